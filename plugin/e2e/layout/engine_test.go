@@ -12,35 +12,36 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const commands = module + "/plugin/internal/"
+const (
+	engines  = module + "/plugin/internal"
+	commands = engines + "/cmd"
+)
 
 // The packages that commands are built on take values, so that every command can call them.
-func TestEngineKnowsNoCommandLine(t *testing.T) {
-	imports := map[string][]string{}
+func TestEnginesKnowNoCommandLine(t *testing.T) {
 	for _, p := range list(t) {
-		imports[p.ImportPath] = p.Imports
-	}
-
-	reached := []string{commands + "checkrun", commands + "live"}
-	for i := 0; i < len(reached); i++ {
-		require.Contains(t, imports, reached[i])
-		for _, imported := range imports[reached[i]] {
-			assert.False(t, within(imported, "github.com/spf13/cobra", "github.com/spf13/pflag"), "%s imports %s", reached[i], imported)
-			if within(imported, module) && !slices.Contains(reached, imported) {
-				reached = append(reached, imported)
-			}
+		if !within(p.ImportPath, engines) || within(p.ImportPath, commands) {
+			continue
+		}
+		for _, imported := range p.Imports {
+			assert.False(t, within(imported, commands, "github.com/spf13"), "%s imports %s", p.ImportPath, imported)
 		}
 	}
 }
 
-func TestOnlyTheRootImportsTheCheckCommand(t *testing.T) {
-	var importers []string
+func TestNoCommandImportsAnother(t *testing.T) {
+	shared := []string{"checkflags", "cli", "completion", "explainflags", "feed"}
+
 	for _, p := range list(t) {
-		if slices.Contains(p.Imports, commands+"check") {
-			importers = append(importers, p.ImportPath)
+		if p.ImportPath == module+"/plugin" {
+			continue
+		}
+		for _, imported := range p.Imports {
+			if name, isCommand := strings.CutPrefix(imported, commands+"/"); isCommand {
+				assert.Contains(t, shared, name, "%s imports a command: call its engine instead", p.ImportPath)
+			}
 		}
 	}
-	assert.Equal(t, []string{module + "/plugin"}, importers, "call checkrun.Run instead")
 }
 
 func TestOnePackageEvaluatesChanges(t *testing.T) {

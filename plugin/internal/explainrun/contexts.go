@@ -1,15 +1,12 @@
-package explain
+package explainrun
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
@@ -17,79 +14,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// liveOptions are the flags of explain that are about clusters only.
-type liveOptions struct {
-	contexts []string
-	// several tells that contexts were named; a shard may have none of them.
-	several bool
-	watchOptions
+// ContextFailure is a cluster that could not be read.
+type ContextFailure struct {
+	Context string
+	Err     error
 }
 
-func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringSliceVar(&o.contexts, "contexts", nil, "kubeconfig contexts whose pools go into one table, separated by commas")
-	o.watchOptions.addFlags(fs)
-}
+// Contexts makes one report of the clusters of some kubeconfig contexts. A shard takes them whole.
+func Contexts(ctx context.Context, req Request, contexts []string) (*report.Explain, []ContextFailure, error) {
+	o := newRun(req)
+	o.part = nil
 
-// validate checks that the flags fit to the rest.
-func (o *liveOptions) validate(e *Options) error {
-	o.several = len(o.contexts) > 0
-	switch {
-	case o.several && !e.live():
-		return errors.New("--contexts cannot be used with --filename, --kustomize or --demo")
-	case o.several && e.InputOptions.Config.Context != nil && *e.InputOptions.Config.Context != "":
-		return errors.New("--contexts and --context cannot be used together")
-	case o.several && e.WriteBaseline != "":
-		return errors.New("--write-baseline accepts findings of one cluster: use --context")
-	case o.several && o.watch:
-		return errors.New("--watch follows one cluster: use --context")
-	}
-	o.contexts = lists.Set(o.contexts)
-	if o.several && e.shard != nil {
-		o.contexts, e.part = dealt(o.contexts, *e.shard), nil
-	}
-	return o.watchOptions.validate(e)
-}
-
-// dealt are the contexts of a shard: every N-th, so that no shard has two more than
-// another.
-func dealt(contexts []string, s report.Shard) []string {
-	var out []string
-	for i := s.Index - 1; i < len(contexts); i += s.Of {
-		out = append(out, contexts[i])
-	}
-	return out
-}
-
-// explainContexts makes one report of several clusters. One that cannot be read
-// does not spoil the others; the exit code tells of it all the same.
-func (o *Options) explainContexts(ctx context.Context) error {
-	views, failures := o.lookAround(ctx)
+	views, errs := o.lookAround(ctx, contexts)
 	all, err := o.join(views)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	for i, failure := range failures {
-		if failure == nil {
+
+	var failures []ContextFailure
+	for i, err := range errs {
+		if err == nil {
 			continue
 		}
-		name := o.contexts[i]
-		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", report.Clean(name), cli.EscapeLines(failure.Error()))
+		failures = append(failures, ContextFailure{Context: contexts[i], Err: err})
 		all.Result.NotEvaluated = append(all.Result.NotEvaluated, model.NotEvaluated{
-			ID: report.UnreachableContext, Because: "context " + name + " could not be read: " + failure.Error(),
+			ID: report.UnreachableContext, Because: "context " + contexts[i] + " could not be read: " + err.Error(),
 			How: "check access to the cluster, or remove it from --contexts",
 		})
 	}
-	err = o.Conclude(all)
-	// The report of a shard is handed on, and whoever merges the shards fails.
-	if o.shard == nil && slices.ContainsFunc(failures, func(err error) bool { return err != nil }) {
-		return cli.ExitError{Code: cli.ExitFailed}
-	}
-	return err
+	return all, failures, nil
 }
 
 // sideBySide is how many clusters are read at once.
@@ -100,21 +57,21 @@ const sideBySide = 8
 const silence = time.Minute
 
 // lookAround reads the clusters side by side.
-func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {
-	live.LimitRequests(o.InputOptions.Config, silence)
-	o.progress = live.NewProgress(o.InputOptions.ErrOut, fmt.Sprintf("reading %d clusters", len(o.contexts)))
+func (o *run) lookAround(ctx context.Context, contexts []string) ([]*view, []error) {
+	live.LimitRequests(o.Config, silence)
+	o.progress = live.NewProgress(o.Log, fmt.Sprintf("reading %d clusters", len(contexts)))
 	defer o.progress.Stop()
-	views, failures := make([]*view, len(o.contexts)), make([]error, len(o.contexts))
-	parallel.Each(sideBySide, o.contexts, func(i int, name string) {
-		views[i], failures[i] = o.Look(ctx, live.WithContext(o.InputOptions.Config, name))
+	views, failures := make([]*view, len(contexts)), make([]error, len(contexts))
+	parallel.Each(sideBySide, contexts, func(i int, name string) {
+		views[i], failures[i] = o.look(ctx, live.WithContext(o.Config, name))
 	})
 	return views, failures
 }
 
 // join makes one document. What annotations accept is decided cluster by
 // cluster: pools of two clusters may have the same name.
-func (o *Options) join(views []*view) (*report.Explain, error) {
-	all := &report.Explain{At: o.Clock, Table: o.table, Contexts: true, Read: &model.ReadStats{}, Shard: o.shard}
+func (o *run) join(views []*view) (*report.Explain, error) {
+	all := &report.Explain{At: o.Now, Table: o.Table, Contexts: true, Read: &model.ReadStats{}, Shard: o.Shard}
 	missing := map[poolname.Ref]int{}
 	var runs [][]model.Finding
 	for _, v := range views {
@@ -124,7 +81,7 @@ func (o *Options) join(views []*view) (*report.Explain, error) {
 		for _, name := range v.missing {
 			missing[name]++
 		}
-		doc, err := v.Settled()
+		doc, err := v.settled()
 		if err != nil {
 			return nil, err
 		}

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"sync"
@@ -18,16 +18,16 @@ const oldDump = time.Hour
 // input may be old and --now does not date it. A quiet cluster has old timestamps too, so the health stays.
 func (v *view) dumpAgeNoter() func(*health.Report) {
 	note := sync.OnceValue(func() string {
-		newest := newestTimestamp(v.snapshot, v.Clock)
-		if newest.IsZero() || v.Clock.Sub(newest) < oldDump {
+		newest := newestTimestamp(v.snapshot, v.Now)
+		if newest.IsZero() || v.Now.Sub(newest) < oldDump {
 			return ""
 		}
-		return "limits count up to now, but the newest timestamp in the input is " + duration.HumanDuration(v.Clock.Sub(newest)) +
+		return "limits count up to now, but the newest timestamp in the input is " + duration.HumanDuration(v.Now.Sub(newest)) +
 			" old; if the dump is old too, pass the time at which it was taken as --now"
 	})
 
 	return func(r *health.Report) {
-		if !v.FromFiles() || v.Now != "" {
+		if !v.fromFiles() || v.Dated {
 			return
 		}
 

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"context"
@@ -21,10 +21,10 @@ const fewNamespaces = 5
 
 // placedNames tells CLUSTER/POOL from NAMESPACE/POOL, which must be known before a namespace is
 // chosen for reading. It tries the word as a namespace, then the context's, then all.
-func (o *Options) placedNames(ctx context.Context, flags *genericclioptions.ConfigFlags) []poolname.Ref {
+func (o *run) placedNames(ctx context.Context, flags *genericclioptions.ConfigFlags) []poolname.Ref {
 	names := slices.Clone(o.selection.names)
 	open := lists.Filter(names, mayNameCluster)
-	if len(open) == 0 || o.SelectedNamespace() != "" {
+	if len(open) == 0 || o.Selection.Namespace != "" {
 		return names
 	}
 	c, err := live.Open(flags)
@@ -33,7 +33,7 @@ func (o *Options) placedNames(ctx context.Context, flags *genericclioptions.Conf
 	}
 
 	searches := [][]string{lists.Set(lists.Map(open, func(n poolname.Ref) string { return n.Namespace }))}
-	if own, _, err := flags.ToRawKubeConfigLoader().Namespace(); err == nil && !o.AllNamespaces {
+	if own, _, err := flags.ToRawKubeConfigLoader().Namespace(); err == nil && !o.Selection.AllNamespaces {
 		searches = append(searches, []string{own})
 	}
 	for _, among := range append(searches, nil) {
@@ -57,7 +57,7 @@ func mayNameCluster(n poolname.Ref) bool {
 }
 
 // placed gives a name the namespace of its pools. Clusters of one name in several namespaces take -A or -n.
-func (o *Options) placed(n poolname.Ref, pools []poolname.Pool) poolname.Ref {
+func (o *run) placed(n poolname.Ref, pools []poolname.Pool) poolname.Ref {
 	if !mayNameCluster(n) {
 		return n
 	}
@@ -65,7 +65,7 @@ func (o *Options) placed(n poolname.Ref, pools []poolname.Pool) poolname.Ref {
 	if !ok {
 		return n
 	}
-	if spaces := resolved.Namespaces(pools); len(spaces) == 1 && !o.AllNamespaces {
+	if spaces := resolved.Namespaces(pools); len(spaces) == 1 && !o.Selection.AllNamespaces {
 		resolved.Namespace = spaces[0]
 	}
 	return resolved
@@ -78,7 +78,7 @@ func (v *view) survey(ctx context.Context) {
 		return
 	}
 
-	c, err := live.Open(v.InputOptions.Config)
+	c, err := live.Open(v.Config)
 	if err != nil {
 		return
 	}

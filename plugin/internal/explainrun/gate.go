@@ -1,33 +1,20 @@
-package explain
+package explainrun
 
 import (
 	"context"
-	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// ForGate returns the group explain of --checks. The gate applies the suppressions.
-func ForGate(sh *cli.Shared) checkrun.Explainer {
-	return func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
-		o := &Options{InputOptions: cli.InputOptions{Shared: sh, Clock: now}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}
-		return o.explainClustersOf(ctx, manifests, dump)
-	}
-}
-
-func (o *Options) explainClustersOf(ctx context.Context, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
-	if err := o.CompleteParameters(); err != nil {
-		return model.Result{}, err
-	}
+// ClustersOf explains the clusters that some manifests belong to. It reads their state from the
+// dump, or from the cluster if that is nil. The gate applies the suppressions.
+func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
 	owners := lists.Filter(manifests, func(m *model.Object) bool { return kinds.OwnsMachines(m.GroupKind()) })
 	if len(owners) == 0 {
 		return model.Result{}, nil
@@ -40,7 +27,7 @@ func (o *Options) explainClustersOf(ctx context.Context, manifests []*model.Obje
 		named[m.Reference()] = true
 		clusters[types.NamespacedName{Namespace: m.Namespace, Name: clusterNameOf(m)}] = true
 	}
-	v := &view{Options: o}
+	v := &view{run: newRun(req)}
 	v.holds = func(p *model.Object) bool {
 		return named[p.Reference()] || clusters[types.NamespacedName{Namespace: p.Namespace, Name: clusterNameOf(p)}]
 	}
@@ -52,7 +39,7 @@ func (o *Options) explainClustersOf(ctx context.Context, manifests []*model.Obje
 	}
 
 	doc := v.document()
-	report.Conceal(doc, func() *mask.Secrets { return o.InputOptions.SecretsOf(v.snapshot) })
+	report.Conceal(doc, v.secrets)
 	result := model.Result{NotEvaluated: doc.NotEvaluated()}
 	for _, f := range doc.Findings() {
 		result.Findings = append(result.Findings, *f)
@@ -62,7 +49,7 @@ func (o *Options) explainClustersOf(ctx context.Context, manifests []*model.Obje
 
 // lookInto explains the pools in some namespaces of the live cluster.
 func (v *view) lookInto(ctx context.Context, namespaces []string) error {
-	c, err := live.Open(v.InputOptions.Config)
+	c, err := live.Open(v.Config)
 	if err != nil {
 		return err
 	}

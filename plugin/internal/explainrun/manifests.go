@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -6,9 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
-
-const manifestsHint = "The input has manifests, which do not show the state of a pool. " +
-	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
 
 // onlyManifests reports whether an input has pools or clusters, and none was read from a cluster.
 func onlyManifests(s *model.Snapshot) bool {

@@ -1,11 +1,10 @@
-package explain
+package explainrun
 
 import (
 	"errors"
 	"fmt"
 	"maps"
 	"os"
-	"path"
 	"slices"
 	"strings"
 
@@ -119,22 +118,13 @@ func describePools(nodePools []*model.Object, own []*pools.Pool) []poolname.Pool
 	return out
 }
 
-// assumedPool gives the name in an assumption as the rules read it: NAME or NAMESPACE/NAME.
-func assumedPool(text string) string {
-	refs := poolname.Parse([]string{text})
-	if len(refs) != 1 || refs[0].Kind != "nodepool" || refs[0].Name == "" {
-		return text
-	}
-	return path.Join(refs[0].Namespace, refs[0].Name)
-}
-
 // errNoPool is in the chain of errors about names that no pool has.
 var errNoPool = errors.New("not found")
 
 // meant says what was probably meant by a name that is no pool's.
-func (o *Options) meant(err error) error {
+func (o *run) meant(err error) error {
 	for _, n := range o.selection.names {
-		if _, there := os.Stat(n.Text); there == nil && !o.FromFiles() {
+		if _, there := os.Stat(n.Text); there == nil && !o.fromFiles() {
 			return fmt.Errorf("%s is a file, not a pool: did you mean --filename %s?", n.Text, n.Text)
 		}
 		if _, ok := catalog.Named(n.Text); ok {

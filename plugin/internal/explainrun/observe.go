@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"context"
@@ -10,25 +10,21 @@ import (
 	"sync"
 	"time"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Observer selects and assesses the pools of a live cluster as explain does, for another command.
 type Observer struct {
-	options  Options
-	interval *feed.Interval
+	run   *run
+	pause Pause
 	// tracker is nil until the first reading.
 	tracker *tracker
 	// last is the latest reading, of so many evaluations.
@@ -36,32 +32,17 @@ type Observer struct {
 	evaluations int
 }
 
-// NewObserver adds the arguments and flags that select pools to a command.
-func NewObserver(sh *cli.Shared, cmd *cobra.Command, interval *feed.Interval) *Observer {
-	ob := &Observer{options: Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}, interval: interval}
-	cmd.ValidArgsFunction = ob.options.completePools
-	ob.options.SelectionOptions.AddFlags(cmd.Flags())
-	ob.options.addClusterFlags(cmd.Flags())
-	ob.options.addLimitFlags(cmd.Flags())
-	return ob
-}
-
-func (o *Options) addClusterFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&o.hostedCluster, "hosted-cluster", "", "only pools of this HostedCluster: NAME or NAMESPACE/NAME")
-	fs.StringVar(&o.selection.cluster, "cluster", "", "only pools of this Cluster: NAME or NAMESPACE/NAME; use --context to select a kubeconfig cluster")
-}
-
-// Complete resolves the arguments.
-func (ob *Observer) Complete(args []string) error {
-	live.LimitRequests(ob.options.InputOptions.Config, silence)
-	return ob.options.Complete(args)
+// NewObserver reads nothing yet.
+func NewObserver(req Request, pause Pause) *Observer {
+	return &Observer{run: newRun(req), pause: pause}
 }
 
 // SelectClusters selects pools, and all pools of Clusters and HostedClusters. Any may be absent.
 func (ob *Observer) SelectClusters(clusters []model.Reference) {
 	ob.Close()
-	ob.options.AllNamespaces = true
-	ob.options.selection.names = lists.Map(clusters, func(r model.Reference) poolname.Ref {
+	ob.run.Selection.AllNamespaces = true
+	ob.run.Selection.Namespace = ""
+	ob.run.selection.names = lists.Map(clusters, func(r model.Reference) poolname.Ref {
 		return poolname.Ref{Text: r.Name, Kind: strings.ToLower(r.Kind), Namespace: r.Namespace, Name: r.Name, Exact: true}
 	})
 }
@@ -116,7 +97,7 @@ type Observed struct {
 // Observe reads the cluster the first time, and later takes in what has changed.
 func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation, err error) {
 	if ob.tracker == nil {
-		if ob.tracker, err = newTracker(ctx, &ob.options, ob.interval); err != nil {
+		if ob.tracker, err = newTracker(ctx, ob.run, ob.pause); err != nil {
 			return nil, err
 		}
 	}
@@ -153,16 +134,20 @@ func (t *tracker) observation() *Observation {
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
 		return !slices.ContainsFunc(out.Whole, func(cluster *model.Object) bool { return takesCluster(n, cluster) })
 	})
-	out.NotFound = v.MissingError()
+	out.NotFound = v.missingError()
 	if out.NotFound == nil && len(t.pools)+len(out.Whole) == 0 {
 		out.NotFound = v.emptyError()
 	}
 	return out
 }
 
+func (v *view) secrets() *mask.Secrets {
+	return suppression.SecretsOf(v.Suppressions.Variables, v.snapshot)
+}
+
 // redactor searches the reading for secrets only once there is a text to redact.
 func (v *view) redactor() func(string) string {
-	secrets := sync.OnceValue(func() *mask.Secrets { return v.InputOptions.SecretsOf(v.snapshot) })
+	secrets := sync.OnceValue(v.secrets)
 	return func(text string) string {
 		if text == "" {
 			return ""

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 // SelectsClusters reports whether the selection means all pools of some Cluster or
 // HostedCluster, and so also a new one.
 func (ob *Observer) SelectsClusters() bool {
-	s := ob.options.selection
+	s := ob.run.selection
 	if len(s.names) == 0 {
 		return s.cluster != "" || s.hostedCluster != ""
 	}

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"context"
@@ -34,7 +34,7 @@ func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
 func (v *view) managers() []model.Reference {
 	var out []model.Reference
 	for gk, r := range pools.Managers() {
-		if v.controllers == "" && slices.ContainsFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
+		if v.Controllers == "" && slices.ContainsFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
 			out = append(out, r)
 		}
 	}

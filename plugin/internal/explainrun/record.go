@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"fmt"
@@ -25,9 +25,7 @@ type record struct {
 func (v *view) records() []record {
 	out := make([]record, 0, len(v.pools)+len(v.clusterPools))
 	for _, p := range v.pools {
-		s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
-		s.Rollout, s.Due = nodePoolRollout(p), earliest(s.Due, p.Timer().Due())
-		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls()})
+		out = append(out, record{Observed{NodePoolStatus(p), p.Object}, &p.Result, p.Rolls()})
 	}
 	for _, p := range v.clusterPools {
 		s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
@@ -35,6 +33,14 @@ func (v *view) records() []record {
 		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls()})
 	}
 	return out
+}
+
+// NodePoolStatus is what a watch keeps of an explained NodePool.
+func NodePoolStatus(p *nodepool.Pool) pool.Status {
+	s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
+	s.Rollout = nodePoolRollout(p)
+	s.Due = earliest(s.Due, p.Timer().Due())
+	return s
 }
 
 // earliest takes the zero time for never.

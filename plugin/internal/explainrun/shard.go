@@ -1,15 +1,9 @@
-package explain
+package explainrun
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"hash/fnv"
-	"os"
 	"slices"
-	"strconv"
-
-	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
@@ -19,46 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
-
-// CompletionIndex is set in the pods of an Indexed Job, from 0.
-const CompletionIndex = "JOB_COMPLETION_INDEX"
-
-// shardOptions say which part of a fleet is explained.
-type shardOptions struct {
-	text string
-	// shard is nil for the whole fleet; part decides what belongs to it, and is nil
-	// where whole contexts are dealt out.
-	shard *report.Shard
-	part  *part
-}
-
-func (o *shardOptions) addFlags(fs *pflag.FlagSet) {
-	fs.StringVar(&o.text, "shard", "", "explain shard I of N, as I/N, or as N in an Indexed Job; combine the results with \"report merge\"")
-}
-
-// complete reads the flag.
-func (o *shardOptions) complete(named bool) error {
-	if o.text == "" {
-		return nil
-	}
-	text := o.text
-	if n, err := strconv.Atoi(text); err == nil {
-		i, err := strconv.Atoi(os.Getenv(CompletionIndex))
-		if err != nil {
-			return fmt.Errorf("--shard %d: use I/%d; N alone is enough where %s is set, as in the pods of an Indexed Job", n, n, CompletionIndex)
-		}
-		text = report.Shard{Index: i + 1, Of: n}.String()
-	}
-	s, err := report.ParseShard(text)
-	switch {
-	case err != nil:
-		return fmt.Errorf("--shard %w", err)
-	case named:
-		return errors.New("--shard cannot be used with pool names")
-	}
-	o.shard, o.part = &s, &part{Shard: s}
-	return nil
-}
 
 // part decides what belongs to a shard: always everything of a cluster. It depends on
 // nothing but the names of clusters and the number of shards.

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"fmt"
@@ -27,11 +27,4 @@ func TestShardsAreStable(t *testing.T) {
 		assert.InDelta(t, 200, count[i], 60, "shard %d", i)
 	}
 	assert.Equal(t, []int{10, 8, 6}, []int{shardOf("prod-eu"), shardOf("prod-us"), shardOf("stage")})
-}
-
-func TestContextsAreDealt(t *testing.T) {
-	contexts := []string{"a", "b", "c", "d", "e"}
-	assert.Equal(t, []string{"a", "d"}, dealt(contexts, report.Shard{Index: 1, Of: 3}))
-	assert.Equal(t, []string{"c"}, dealt(contexts, report.Shard{Index: 3, Of: 3}))
-	assert.Empty(t, dealt(contexts, report.Shard{Index: 7, Of: 7}))
 }

@@ -1,8 +1,7 @@
-package explain
+package explainrun
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -16,28 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// validatePast checks the flags that look back.
-func (o *Options) validatePast() error {
-	switch {
-	case len(o.since) == 0 && !o.history:
-		return nil
-	case o.watch || len(o.contexts) > 0 || o.shard != nil:
-		return errors.New("--since and --history cannot be combined with --watch, --contexts or --shard")
-	case len(o.since) > 0 && o.history:
-		return errors.New("--since and --history cannot be used together")
-	case len(o.since) > 0 && (len(o.states) > 0 || o.issues || len(o.rolls) > 0):
-		return errors.New("--since cannot be combined with --state, --issues or --rolls")
-	case o.Format == "html" || o.Format == "mermaid":
-		return fmt.Errorf("-o %s shows only the current state: use table, json or yaml with --since and --history", o.Format)
-	}
-	return nil
-}
-
 // compare explains the same pools as an earlier input has them, and compares.
 func (v *view) compare(ctx context.Context) error {
-	earlier := *v.Options
-	earlier.Filenames, earlier.Kustomize = v.Options.since, ""
-	opts := earlier.FileOptions()
+	earlier := *v.run
+	earlier.Files.Filenames = v.Since
+	earlier.Files.Kustomize = ""
+	opts := earlier.Files
 	opts.Kinds, opts.Tolerant = explained, true
 	s, err := source.Load(ctx, opts)
 	if err != nil {
@@ -45,15 +28,15 @@ func (v *view) compare(ctx context.Context) error {
 	}
 	at := since.Newest(s)
 	if !at.IsZero() {
-		earlier.params.Now = at
+		earlier.Parameters.Now = at
 	}
-	earlier.params.Assume = nil // they are about the present
-	before := &view{Options: &earlier, namespace: v.namespace}
+	earlier.Parameters.Assume = nil // they are about the present
+	before := &view{run: &earlier, namespace: v.namespace}
 	before.judge(s)
 	v.missing = slices.DeleteFunc(v.missing, func(n poolname.Ref) bool { return !slices.Contains(before.missing, n) })
 	shown := map[model.Reference]bool{}
 	for _, p := range slices.Concat(before.records(), v.records()) {
-		if v.shows(p) {
+		if v.Filter.shows(p) {
 			shown[p.Object.Reference()] = true
 		}
 	}

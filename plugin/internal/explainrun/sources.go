@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"cmp"
@@ -23,7 +23,7 @@ import (
 // judgeSources explains the pools of files, also those whose name another file or unit has too.
 func (v *view) judgeSources(s *model.Snapshot) {
 	copies := manifestCopies(s)
-	if len(copies) == 0 || len(v.since) > 0 { // a comparison pairs pools by name
+	if len(copies) == 0 || len(v.Since) > 0 { // a comparison pairs pools by name
 		v.judge(s)
 		return
 	}
@@ -31,7 +31,7 @@ func (v *view) judgeSources(s *model.Snapshot) {
 	v.holds = func(o *model.Object) bool { return o.Origin.Context == "" }
 	v.judge(s)
 	for _, source := range sources {
-		part := &view{Options: v.Options, namespace: v.namespace}
+		part := &view{run: v.run, namespace: v.namespace}
 		part.holds = func(o *model.Object) bool { return o.Origin.Context == source }
 		part.judge(s.With(lists.Map(copies, func(list []*model.Object) *model.Object { return nearest(list, source) })...))
 		v.pools = append(v.pools, part.pools...)

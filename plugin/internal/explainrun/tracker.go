@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"cmp"
@@ -17,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -28,13 +27,18 @@ import (
 // may lag behind a change. Only an evaluation of all pools gives them.
 const recountDelay = 5 * time.Minute
 
+// Pause is how long to wait after a poll that began at some time.
+type Pause func(begun time.Time) time.Duration
+
 // tracker keeps the records of the selected pools current, for wait, --watch and the exporter.
 // It evaluates only the clusters in which an object has changed or a pool is due.
 type tracker struct {
-	*Options
+	*run
 	source *source.Watch
 	// reports is true if findings are wanted, with their suppressions, and the filters apply.
-	reports   bool
+	reports bool
+	// recounts is true if the findings about no single pool are published, and must not go stale.
+	recounts  bool
 	namespace string
 	// namespaces replace the one if a name is that of a NodePool's MachineDeployment.
 	namespaces []string
@@ -81,8 +85,8 @@ type tracked struct {
 	asked []model.Reference
 }
 
-func newTracker(ctx context.Context, o *Options, interval *feed.Interval) (*tracker, error) {
-	flags := o.InputOptions.Config
+func newTracker(ctx context.Context, o *run, pause Pause) (*tracker, error) {
+	flags := o.Config
 	name := live.ContextName(flags)
 	if err := live.Reachable(flags, name); err != nil {
 		return nil, err
@@ -93,13 +97,13 @@ func newTracker(ctx context.Context, o *Options, interval *feed.Interval) (*trac
 		return nil, err
 	}
 	access := func() source.Getter { return live.Reloaded(flags, name) }
-	return &tracker{Options: o, namespace: namespace, source: source.NewWatch(name, access, interval.After)}, nil
+	return &tracker{run: o, namespace: namespace, source: source.NewWatch(name, access, pause)}, nil
 }
 
 // update brings the records up to date, and judges ages by the given time.
 func (t *tracker) update(ctx context.Context, now time.Time) error {
-	t.Clock = now.UTC()
-	t.params.Now = t.Clock
+	t.Now = now.UTC()
+	t.Parameters.Now = t.Now
 	connected := t.listed != nil
 	err := t.round(ctx)
 	// After a timeout, another attempt would only put off the news.
@@ -156,12 +160,18 @@ func (t *tracker) round(ctx context.Context) error {
 
 // noticeBaseline reports whether the file was edited, replaced or removed since the last call.
 func (t *tracker) noticeBaseline() bool {
-	before, now := t.baseline, t.StatBaseline()
+	before, now := t.baseline, t.statBaseline()
 	t.baseline = now
 	if before == nil || now == nil {
 		return before != now
 	}
 	return !os.SameFile(before, now) || !before.ModTime().Equal(now.ModTime()) || before.Size() != now.Size()
+}
+
+// statBaseline is nil without a file: reading it tells why.
+func (t *tracker) statBaseline() os.FileInfo {
+	info, _ := os.Stat(t.Suppressions.Baseline)
+	return info
 }
 
 // renewLeases keeps watched what the records were made from.
@@ -205,8 +215,8 @@ func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
 		return err
 	}
 	t.marks.keepOnly(t.knows)
-	if t.metricsAddress != "" && len(others)+len(t.findings)+t.suppressions > 0 {
-		t.allDue = earliest(t.allDue, t.Clock.Add(recountDelay))
+	if t.recounts && len(others)+len(t.findings)+t.suppressions > 0 {
+		t.allDue = earliest(t.allDue, t.Now.Add(recountDelay))
 	}
 	return nil
 }
@@ -218,19 +228,19 @@ func (t *tracker) knows(ref model.Reference) bool {
 
 // ignores is true for the ConfigMaps that only wait reads. No shipped role may watch them.
 func (t *tracker) ignores(c source.Change) bool {
-	return !t.Payloads && c.GroupKind == source.ConfigMapResource().GroupKind()
+	return !t.Parameters.Payloads && c.GroupKind == source.ConfigMapResource().GroupKind()
 }
 
 func (t *tracker) isDue(p tracked) bool { return t.reached(p.Due) }
 
-func (t *tracker) reached(due time.Time) bool { return !due.IsZero() && !t.Clock.Before(due) }
+func (t *tracker) reached(due time.Time) bool { return !due.IsZero() && !t.Now.Before(due) }
 
 // sameKinds is false if a list was added, refused or granted, which no event tells.
 func sameKinds(a, b *model.Snapshot) bool {
 	return slices.Equal(a.Kinds(), b.Kinds()) && slices.Equal(a.Problems(), b.Problems())
 }
 
-func (t *tracker) newView() *view { return &view{Options: t.Options, namespace: t.namespace} }
+func (t *tracker) newView() *view { return &view{run: t.run, namespace: t.namespace} }
 
 // evaluateAll takes a large fleet in batches, because explanations are much larger than records.
 func (t *tracker) evaluateAll(ctx context.Context) error {
@@ -255,7 +265,7 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 	t.listed.total = t.total
 	t.marks.keepOnly(t.knows)
 	if t.reports {
-		s, err := t.Suppressor("explain", suppression.Judged{Clock: t.Clock})
+		s, err := t.Suppressions.Suppressor("explain", suppression.Judged{Clock: t.Now})
 		if err != nil {
 			return err
 		}
@@ -267,22 +277,22 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 // evaluate adds the records of the selected pools of a snapshot. It returns the number of
 // all its pools, and the findings that are about none of them.
 func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, others []model.Finding, err error) {
-	t.marks.see(s.All(), t.Clock)
-	t.params.Clock.Advanced = t.marks.advanced
+	t.marks.see(s.All(), t.Now)
+	t.Parameters.Clock.Advanced = t.marks.advanced
 	v, begun := t.newView(), time.Now()
 	v.sparing = t.sparing
 	v.judge(s)
 	if err := v.addDetails(ctx, t.cluster); err != nil {
 		return 0, nil, err
 	}
-	if advanced := t.marks.see(t.keepBehind(s, v.snapshot), t.Clock); advanced {
+	if advanced := t.marks.see(t.keepBehind(s, v.snapshot), t.Now); advanced {
 		// The limits were judged without that progress. A round reads an object once, so this ends.
 		return t.evaluate(ctx, s)
 	}
 	t.sparing = v.unread != ""
 	records, redact, lease := v.records(), v.redactor(), t.source.Lease(begun)
 	if t.reports {
-		doc, err := v.Settled()
+		doc, err := v.settled()
 		if err != nil {
 			return 0, nil, err
 		}
@@ -292,7 +302,7 @@ func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, o
 		p := t.track(r, redact, lease)
 		p.asked = v.asked[r.Object.Reference()]
 		if slices.ContainsFunc(p.asked, func(ref model.Reference) bool { return v.unanswered[ref] }) {
-			p.Due = earliest(p.Due, t.Clock.Add(clock.Refresh)) // after a failed discovery, nothing is watched
+			p.Due = earliest(p.Due, t.Now.Add(clock.Refresh)) // after a failed discovery, nothing is watched
 		}
 		t.pools = append(t.pools, p)
 	}
@@ -320,7 +330,7 @@ func (t *tracker) keepBehind(listed, read *model.Snapshot) []*model.Object {
 func (t *tracker) track(r record, redact func(string) string, lease *source.Lease) tracked {
 	return tracked{
 		Observed: Observed{r.Redacted(redact), r.Object}, findings: findingClasses(r.result.Findings),
-		shown: t.shows(r) && (!t.issues || r.hasIssues()), lease: lease,
+		shown: t.Filter.shows(r) && (!t.Filter.Issues || r.hasIssues()), lease: lease,
 	}
 }
 

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"encoding/json"
@@ -32,8 +32,8 @@ type dump struct {
 }
 
 func (d dump) at(now time.Time) []record {
-	v := &view{Options: &Options{params: d.params}}
-	v.params.Now = now
+	v := &view{run: &run{Request: Request{Parameters: d.params}}}
+	v.Parameters.Now = now
 	v.judge(d.snapshot)
 	return v.records()
 }

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"encoding/json"
@@ -12,11 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
@@ -24,8 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -68,17 +65,13 @@ func newTimeTravel(t *testing.T, changing string, ignores ...suppress.Ignore) *t
 	t.Cleanup(front.Close)
 	flags := genericclioptions.NewConfigFlags(true)
 	flags.KubeConfig = new((&fakekube.Server{Server: front}).Kubeconfig(t, "default", "here"))
-	sh := &cli.Shared{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Config: flags, Loaded: &config.Loaded{}}
-	sh.Loaded.Ignore = ignores
-	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}
-	o.metricsAddress = "127.0.0.1:0"
-	require.NoError(t, o.Complete(nil))
+	o := newRun(Request{Config: flags, Suppressions: suppression.Options{Ignores: ignores}})
 	var err error
-	o.interval.AddFlag(pflag.NewFlagSet("", pflag.ContinueOnError), time.Hour, "")
-	w.tracker, err = newTracker(t.Context(), o, &o.interval)
+	w.tracker, err = newTracker(t.Context(), o, func(time.Time) time.Duration { return time.Hour })
 	require.NoError(t, err)
 	t.Cleanup(w.reset)
 	w.reports = true
+	w.recounts = true
 	return w
 }
 
@@ -251,9 +244,7 @@ func TestAnEditedBaselineReachesAllPools(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte("{apiVersion: "+report.APIVersion+", kind: Baseline, entries: ["+entries+"]}"), 0o600))
 	}
 	write("")
-	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	w.OutputOptions.AddFlags(flags)
-	require.NoError(t, flags.Set("baseline", file))
+	w.Suppressions.Baseline = file
 	require.True(t, w.evaluatesAt("2026-09-20 10:00:00"))
 	require.False(t, w.evaluatesAt("2026-09-20 10:00:10"))
 
@@ -263,5 +254,5 @@ func TestAnEditedBaselineReachesAllPools(t *testing.T) {
 	assert.False(t, w.evaluatesAt("2026-09-20 10:00:30"))
 
 	require.NoError(t, os.Remove(file))
-	assert.ErrorContains(t, w.update(t.Context(), w.Clock), "read baseline")
+	assert.ErrorContains(t, w.update(t.Context(), w.Now), "read baseline")
 }

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"slices"
@@ -7,15 +7,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -23,12 +21,18 @@ import (
 // demoTracker has evaluated the sample fleet.
 func demoTracker(t *testing.T) *tracker {
 	t.Helper()
-	sh := &cli.Shared{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Config: genericclioptions.NewConfigFlags(true)}
-	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, Generation: "auto", demo: true}
-	require.NoError(t, o.Complete(nil))
-	v, err := o.Look(t.Context(), nil)
+	now, err := time.Parse(time.RFC3339, demo.Time)
 	require.NoError(t, err)
-	tr := &tracker{Options: o, listed: v}
+	o := newRun(Request{Demo: true, Now: now})
+	for _, text := range demo.Assumptions() {
+		assumption, err := nodepool.ParseAssumption(text)
+		require.NoError(t, err)
+		o.Parameters.Assume = append(o.Parameters.Assume, assumption)
+	}
+
+	v, err := o.look(t.Context(), nil)
+	require.NoError(t, err)
+	tr := &tracker{run: o, listed: v}
 	tr.pools = tr.judged(v.snapshot)
 	return tr
 }
@@ -109,6 +113,6 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	assert.Subset(t, tr.staleClusters(change(model.GroupKind{Kind: "ClusterClass"}, last.Namespace)).keys, own)
 	assert.NotSubset(t, tr.staleClusters(change(model.GroupKind{Kind: "Event"}, last.Namespace)).keys, own)
 	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).all)
-	first.Health, first.Due = health.Healthy, tr.Clock
+	first.Health, first.Due = health.Healthy, tr.Now
 	assert.Equal(t, own, tr.staleClusters(nil).keys)
 }

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"context"
@@ -17,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -27,7 +26,7 @@ import (
 
 // view is what one input, files or a cluster, says about the chosen pools.
 type view struct {
-	*Options
+	*run
 	snapshot  *model.Snapshot
 	namespace string
 	total     int
@@ -66,14 +65,14 @@ type view struct {
 	holds func(*model.Object) bool
 }
 
-// Look reads an input and explains the chosen pools.
-func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
-	if len(o.workload) == 0 {
+// look reads an input and explains the chosen pools.
+func (o *run) look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+	if len(o.Workload) == 0 {
 		return o.lookAtManagement(ctx, flags)
 	}
 
 	// A wrong value is refused before a large input is read.
-	reader, err := live.NewWorkloadReader(flags, workload.Options{Values: o.workload, Events: true})
+	reader, err := live.NewWorkloadReader(flags, workload.Options{Values: o.Workload, Events: true})
 	if err != nil {
 		return nil, err
 	}
@@ -84,8 +83,8 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 	return v, v.addWorkloadClusters(ctx, reader)
 }
 
-func (o *Options) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
-	v := &view{Options: o, namespace: o.selection.namespace}
+func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+	v := &view{run: o, namespace: o.selection.namespace}
 	if !o.live() {
 		s, err := o.read(ctx)
 		if err != nil {
@@ -135,10 +134,10 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 	if err := v.addOrigins(ctx, c); err != nil {
 		return err
 	}
-	if err := v.addInstallations(ctx, v, c); err != nil {
+	if err := v.addInstallations(ctx, c); err != nil {
 		return err
 	}
-	if v.Payloads {
+	if v.Parameters.Payloads {
 		if err := v.addPayloads(ctx, c); err != nil {
 			return err
 		}
@@ -149,8 +148,8 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 // choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
 func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
-	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
-	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Clock: v.params.Clock, Controllers: v.controllers, Claimed: fleet.Claims})
+	fleet, all := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
+	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: fleet.Claims})
 	if v.holds != nil {
 		all = lists.Filter(all, v.holds)
 		own = lists.Filter(own, func(p *pools.Pool) bool { return v.holds(p.Object) })
@@ -166,7 +165,7 @@ func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	selection.names = v.names
 	var chosen []*model.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
-	for _, name := range v.params.Strangers(all) {
+	for _, name := range v.Parameters.Strangers(all) {
 		v.missing = append(v.missing, poolname.Ref{Text: name, Name: name})
 	}
 	v.leave(all, own, chosen)
@@ -196,14 +195,13 @@ func (v *view) judge(s *model.Snapshot) {
 
 // tabular reports whether rows are all that is shown of several pools.
 func (v *view) tabular() bool {
-	if len(v.workload) > 0 {
+	if len(v.Workload) > 0 {
 		return false // a row cannot be refined
 	}
 
-	filtered := len(v.states)+len(v.rolls)+len(v.healths)+len(v.upgrades) > 0 || v.issues
-	compared := len(v.since) > 0 || v.history || v.shard != nil
-	return !v.live() && !filtered && !compared &&
-		len(v.Targets) > 0 && !slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return !t.Format.Rows })
+	filtered := len(v.Filter.States)+len(v.Filter.Rolls)+len(v.Filter.Healths)+len(v.Upgrades) > 0 || v.Filter.Issues
+	compared := len(v.Since) > 0 || v.History || v.Shard != nil
+	return !v.live() && !filtered && !compared && v.Detail != Pages
 }
 
 // list explains the pools and keeps their rows: a large fleet costs little more than
@@ -213,7 +211,7 @@ func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object) {
 	collector := newRowCollector(len(chosen) + len(v.clusterPools))
 	rows := report.RowMaker{
 		Rows:    make(report.Rows, len(chosen)+len(v.clusterPools)),
-		Reasons: slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return t.Format.Reasons }),
+		Reasons: v.Detail == RowsWithReasons,
 	}
 	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
 		p := fleet.Pool(o)
@@ -252,7 +250,7 @@ func objectsOf(own []*pools.Pool) []*model.Object {
 // document is the report of the view.
 func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
-	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard, Unreadable: unreadableKinds(v.snapshot)}
+	doc := &report.Explain{At: v.Now, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.changes, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
 	doc.Result.NotEvaluated = append(unreadable(v.snapshot), v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
@@ -270,11 +268,11 @@ func (v *view) document() *report.Explain {
 // judged tells that the report speaks about everything but the pools that were not
 // chosen.
 func (v *view) judged() suppression.Judged {
-	return suppression.Judged{Clock: v.Clock, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) }}
+	return suppression.Judged{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) }}
 }
 
-// MissingError is about names that no pool has.
-func (v *view) MissingError() error {
+// missingError is about names that no pool has.
+func (v *view) missingError() error {
 	if len(v.missing) == 0 {
 		return nil
 	}
@@ -342,11 +340,11 @@ func (v *view) ownerless() string {
 
 // liveNamespace is the namespace to read, "" for all: -A, -n, the one that the
 // named pools carry, else that of the context.
-func (o *Options) liveNamespace(flags *genericclioptions.ConfigFlags, names []poolname.Ref) (string, error) {
-	if o.AllNamespaces {
+func (o *run) liveNamespace(flags *genericclioptions.ConfigFlags, names []poolname.Ref) (string, error) {
+	if o.Selection.AllNamespaces {
 		return "", nil
 	}
-	if o.SelectedNamespace() == "" && len(names) > 0 {
+	if o.Selection.Namespace == "" && len(names) > 0 {
 		if spaces, ok := namespacesOf(names); ok {
 			if len(spaces) == 1 {
 				return spaces[0], nil
@@ -377,7 +375,7 @@ func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
 }
 
 // readLive reads a namespace, or all of them, as far as the shard needs it.
-func (o *Options) readLive(ctx context.Context, c *source.Cluster, namespace string) (*model.Snapshot, error) {
+func (o *run) readLive(ctx context.Context, c *source.Cluster, namespace string) (*model.Snapshot, error) {
 	var own []string
 	if namespace != "" {
 		own = []string{namespace}

@@ -1,4 +1,4 @@
-package explain
+package explainrun
 
 import (
 	"cmp"
@@ -20,18 +20,6 @@ import (
 
 // workloadReaders bounds the workload clusters that are in memory at once.
 const workloadReaders = 4
-
-func (o *Options) validateWorkload() error {
-	switch {
-	case len(o.workload) == 0:
-		return nil
-	case o.watch:
-		return errors.New("--workload cannot be used with --watch: a workload cluster is read once")
-	case o.history, len(o.since) > 0:
-		return errors.New("--workload cannot be used with --history or --since: it explains the present")
-	}
-	return nil
-}
 
 // clusterMember is a pool with its workload cluster.
 type clusterMember struct {

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 )
 
 const checkExample = `  # gate a pull request, without a cluster
@@ -64,7 +64,7 @@ func run(ctx context.Context, flags *checkflags.Flags) error {
 		return err
 	}
 
-	req.Explain = explain.ForGate(flags.Input.Shared)
+	req.Explain = explainflags.ForGate(flags.Input.Shared)
 	result, err := checkrun.Run(ctx, req)
 	if err != nil {
 		return err

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"os"
-
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
@@ -52,13 +50,4 @@ func (o *OutputOptions) Suppressor(command string, j suppression.Judged) (suppre
 // SecretsOf finds the secret values of the input.
 func (sh *Shared) SecretsOf(snapshots ...*model.Snapshot) *mask.Secrets {
 	return suppression.SecretsOf(sh.Variables, snapshots...)
-}
-
-// StatBaseline describes the baseline's file. It is nil without one: reading it tells why.
-func (o *OutputOptions) StatBaseline() os.FileInfo {
-	if o.baseline == "" {
-		return nil
-	}
-	info, _ := os.Stat(o.baseline)
-	return info
 }

@@ -11,13 +11,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // demoReport explains the sample, or the pools of it that are named.
 func demoReport(t *testing.T, names ...string) *report.Explain {
 	t.Helper()
-	doc, err := Demo(t.Context(), names...)
+	doc, err := explainrun.Demo(t.Context(), names...)
 	require.NoError(t, err)
 	return doc
 }

@@ -2,61 +2,41 @@
 package explain
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Options are the flags of `explain`.
 type Options struct {
-	cli.InputOptions
+	explainflags.Options
 	cli.OutputOptions
 
-	hostedCluster string
-	Generation    string
-	Assume        []string
-	Payloads      bool
-	controllers   string
-	since         []string
-	workload      []string
-	history       bool
-	demo          bool
-	stuckAfter    string
-	table         report.Table
-	answerFilter
+	controllers string
+	since       []string
+	workload    []string
+	history     bool
+	table       report.Table
+	filter      explainrun.Filter
 	liveOptions
 	shardOptions
 	upgradeOptions
-
-	selection selection
-	params    nodepool.Parameters
-	progress  *live.Progress
 }
 
 // NewCommand builds `explain`.
 func NewCommand(sh *cli.Shared) *cobra.Command {
-	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh, Command: "explain"}}
+	o := &Options{Options: explainflags.New(sh), OutputOptions: cli.OutputOptions{Shared: sh, Command: "explain"}}
 	cmd := &cobra.Command{
 		Use:   "explain [[KIND/]NAME...]",
 		Short: "Show whether a pool is healthy and, if not, why",
@@ -116,14 +96,11 @@ nodes on any payload change, and others defer management-side changes until the 
 			return o.Run(cmd.Context())
 		},
 	}
-	cmd.ValidArgsFunction = o.completePools
 	fs := cmd.Flags()
 	o.InputOptions.AddFlags(fs)
-	o.SelectionOptions.AddFlags(fs)
+	o.AddSelectionFlags(cmd)
 	o.OutputOptions.AddFlags(fs)
-	o.addClusterFlags(fs)
-	o.addLimitFlags(fs)
-	o.answerFilter.addFlags(fs)
+	addFilterFlags(&o.filter, fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (any payload change rolls nodes), B (management-side changes wait for the next rollout) or C (like B, and the workload records the target)")
 	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers, for example v1.11.2 (default: detected from the input)")
 	fs.StringArrayVar(&o.Assume, "assume", nil, "supply a value that no object records, as [POOL:]KEY=VALUE; keys are hash, rolloutHash, rolloutHashWithoutVersion and version; repeatable")
@@ -131,68 +108,32 @@ nodes on any payload change, and others defer management-side changes until the 
 	fs.StringArrayVar(&o.since, "since", nil, "show what changed since an earlier dump, snapshot or folder; repeat it for several files")
 	fs.StringArrayVar(&o.workload, "workload", nil, "look for the pod, budget or Node behind a stuck machine in its workload cluster: "+workload.Forms+"; repeatable")
 	fs.BoolVar(&o.history, "history", false, "show past rollouts, reconstructed from the remaining MachineSets and Machines")
-	fs.BoolVar(&o.demo, "demo", false, "explain a built-in sample fleet")
+	fs.BoolVar(&o.Demo, "demo", false, "explain a built-in sample fleet")
 	o.liveOptions.addFlags(fs)
 	o.shardOptions.addFlags(fs)
 	o.upgradeOptions.addFlags(fs)
 	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "sort the table by "+strings.Join(report.SortKeys(), ", ")+", or a field such as .metadata.name")
 	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print only the table rows")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
-	cli.Offer(fs, "operator-generation", Generations()...)
+	cli.Offer(fs, "operator-generation", explainflags.Generations()...)
 	cli.Offer(fs, "sort-by", report.SortKeys()...)
 	return cmd
 }
 
-// Generations are the values of --operator-generation.
-func Generations() []string { return []string{"auto", "A", "B", "C"} }
-
 // Complete resolves arguments and flags.
 func (o *Options) Complete(args []string) error {
-	if o.demo && o.Now == "" {
+	if o.Demo && o.Now == "" {
 		o.Now = demo.Time
 	}
-	if err := o.InputOptions.Complete(); err != nil {
-		return err
-	}
-	o.selection.args, o.selection.names, o.selection.hostedCluster = args, poolname.Parse(args), o.hostedCluster
-	if !o.live() {
-		o.selection.namespace = o.SelectedNamespace()
-	}
-	var err error
-	if o.selection.matches, err = o.Matcher(); err != nil {
+	if err := o.CompleteSelection(args); err != nil {
 		return err
 	}
 	return errors.Join(o.CompleteParameters(), o.upgradeOptions.complete(), o.shardOptions.complete(len(args) > 0))
 }
 
-// CompleteParameters resolves the flags that tell the rules what no object records.
-func (o *Options) CompleteParameters() error {
-	o.params = nodepool.Parameters{Now: o.Clock, Payloads: o.Payloads}
-	switch o.Generation {
-	case "auto":
-	case "A", "B", "C":
-		o.params.Generation = nodepool.Generation(o.Generation)
-	default:
-		return fmt.Errorf("--operator-generation %q: use auto, A, B or C", o.Generation)
-	}
-	texts := o.Assume
-	if o.demo {
-		texts = slices.Concat(demo.Assumptions(), texts)
-	}
-	for _, text := range texts {
-		a, err := nodepool.ParseAssumption(text)
-		if err != nil {
-			return fmt.Errorf("--assume: %w", err)
-		}
-		a.Pool = assumedPool(a.Pool)
-		o.params.Assume = append(o.params.Assume, a)
-	}
-	return o.completeLimits()
-}
-
 // Validate checks that the flags fit together.
 func (o *Options) Validate() error {
-	if o.demo && o.FromFiles() {
+	if o.Demo && o.FromFiles() {
 		return errors.New("--demo cannot be combined with --filename or --kustomize")
 	}
 	if err := o.table.Validate(); err != nil {
@@ -201,11 +142,37 @@ func (o *Options) Validate() error {
 	if _, err := version.ParseTolerant(o.controllers); o.controllers != "" && err != nil {
 		return fmt.Errorf("--controllers %q: %w: give a release such as v1.11.2", o.controllers, err)
 	}
-	return errors.Join(o.answerFilter.validate(), o.liveOptions.validate(o), o.validatePast(), o.validateWorkload(), o.OutputOptions.Validate())
+	return errors.Join(validateFilter(o.filter), o.liveOptions.validate(o), o.validatePast(), o.validateWorkload(), o.OutputOptions.Validate())
 }
 
-// live reports whether pools are read from clusters.
-func (o *Options) live() bool { return !o.demo && !o.FromFiles() }
+// validatePast checks the flags that look back.
+func (o *Options) validatePast() error {
+	switch {
+	case len(o.since) == 0 && !o.history:
+		return nil
+	case o.watch || len(o.contexts) > 0 || o.shard != nil:
+		return errors.New("--since and --history cannot be combined with --watch, --contexts or --shard")
+	case len(o.since) > 0 && o.history:
+		return errors.New("--since and --history cannot be used together")
+	case len(o.since) > 0 && (len(o.filter.States) > 0 || o.filter.Issues || len(o.filter.Rolls) > 0):
+		return errors.New("--since cannot be combined with --state, --issues or --rolls")
+	case o.Format == "html" || o.Format == "mermaid":
+		return fmt.Errorf("-o %s shows only the current state: use table, json or yaml with --since and --history", o.Format)
+	}
+	return nil
+}
+
+func (o *Options) validateWorkload() error {
+	switch {
+	case len(o.workload) == 0:
+		return nil
+	case o.watch:
+		return errors.New("--workload cannot be used with --watch: a workload cluster is read once")
+	case o.history, len(o.since) > 0:
+		return errors.New("--workload cannot be used with --history or --since: it explains the present")
+	}
+	return nil
+}
 
 // Run explains and writes the report.
 func (o *Options) Run(ctx context.Context) error {
@@ -215,108 +182,50 @@ func (o *Options) Run(ctx context.Context) error {
 	case o.several:
 		return o.explainContexts(ctx)
 	}
-	v, err := o.first(ctx)
+
+	answer, err := explainrun.Run(ctx, o.request())
 	if err != nil {
 		return err
 	}
-	doc, err := v.Settled()
-	if err != nil {
-		return err
+	if answer.Report.Count() == 0 {
+		fmt.Fprintln(o.InputOptions.ErrOut, answer.WhyEmpty)
 	}
-	if doc.Count() == 0 {
-		fmt.Fprintln(o.InputOptions.ErrOut, v.nothing())
-	}
-	if o.FromFiles() && onlyManifests(v.snapshot) {
+	if answer.OnlyManifests {
 		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(manifestsHint, "", ""))
 	}
-	if len(doc.Rows) > largeFleet {
-		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
-		debug.SetGCPercent(firstGCPercent)
-	}
-	return o.Conclude(doc)
+	return o.Conclude(answer.Report)
 }
 
-// largeFleet is the number of pools from which memory is put in order before the table.
-const largeFleet = 1000
+const manifestsHint = "The input has manifests, which do not show the state of a pool. " +
+	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
 
-// first looks at the one input, and shows how the reading of a cluster goes on.
-func (o *Options) first(ctx context.Context) (*view, error) {
-	o.showProgress()
-	defer o.progress.Stop()
-	v, err := o.Look(ctx, o.InputOptions.Config)
-	if err == nil && len(o.since) > 0 {
-		err = v.compare(ctx)
-	}
-	if err == nil {
-		v.survey(ctx)
-		err = v.MissingError()
-	}
-	if errors.Is(err, live.ErrNoCluster) || errors.Is(err, errNoPool) {
-		err = o.meant(err)
-	}
-	return v, err
+// request is what the validated flags ask for.
+func (o *Options) request() explainrun.Request {
+	req := o.Request()
+	req.Controllers = o.controllers
+	req.Since = o.since
+	req.Workload = o.workload
+	req.History = o.history
+	req.Upgrades = o.upgrades
+	req.Filter = o.filter
+	req.Shard = o.shard
+	req.Table = o.table
+	req.Detail = o.detail()
+	req.Suppressions = o.Suppressions()
+	req.Log = o.InputOptions.ErrOut
+	return req
 }
 
-func (o *Options) showProgress() {
-	text := "reading files"
-	if o.live() {
-		text = "reading cluster " + cmp.Or(live.ContextName(o.InputOptions.Config), "(no context)")
-	}
-	o.progress = live.NewProgress(o.InputOptions.ErrOut, text)
-}
-
-// read reads files.
-func (o *Options) read(ctx context.Context) (*model.Snapshot, error) {
-	opts := o.FileOptions()
-	opts.Kinds, opts.Tolerant = explained, true
-	if o.demo {
-		return loadDemo(ctx, opts)
-	}
-	s, err := source.Load(ctx, opts)
-	if err == nil {
-		err = oneOrigin(s)
-	}
-	return s, err
-}
-
-// oneOrigin refuses dumps of several management clusters that have a pool or a cluster of
-// the same name: what belongs to one would be told of the other.
-func oneOrigin(s *model.Snapshot) error {
-	roots := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
-	for _, r := range s.Repeats() {
-		a, b := r.Kept.Get("metadata", "uid").Text(), r.Dropped.Get("metadata", "uid").Text()
-		if a == "" || b == "" || a == b || !slices.Contains(roots, r.Kept.GroupKind()) {
-			continue
+// detail is the most that any of the reports shows of several pools.
+func (o *Options) detail() explainrun.Detail {
+	detail := explainrun.Rows
+	for _, target := range o.Targets {
+		if !target.Format.Rows {
+			return explainrun.Pages
 		}
-		one, other, folders := model.Environments(r.Dropped, r.Kept)
-		if !folders {
-			one, other = r.Dropped.Origin.File, r.Kept.Origin.File
-		}
-		return fmt.Errorf("%s %s/%s has different UIDs in %s and %s: explain dumps from different management clusters or times separately",
-			r.Kept.Kind, r.Kept.Namespace, r.Kept.Name, one, other)
-	}
-	return nil
-}
-
-// explained reports whether objects of the kind can matter to an explanation.
-func explained(gk model.GroupKind) bool {
-	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.Reads(gk)
-}
-
-// unreadable lists files below directories that could not be read although the
-// rest was.
-func unreadable(s *model.Snapshot) []model.NotEvaluated {
-	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
-	var broken, unrendered []model.Problem
-	for _, p := range s.Problems() {
-		switch {
-		case p.Idle:
-		case p.Unrendered: // its own advice names flags of check
-			p.How = "if it makes pools, render it and give explain the output, or use check"
-			unrendered = append(unrendered, p)
-		default:
-			broken = append(broken, p)
+		if target.Format.Reasons {
+			detail = explainrun.RowsWithReasons
 		}
 	}
-	return checkrun.Unread(append(broken, unrendered...))
+	return detail
 }

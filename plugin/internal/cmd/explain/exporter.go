@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -60,18 +61,18 @@ func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
 	_, _ = w.Write(page.Bytes()) // the client notices
 }
 
-func (e *exporter) publish(t *tracker) {
-	r := &metrics.Reading{At: t.Clock, Unreadable: unreadableKinds(t.listed.snapshot), Findings: map[metrics.Finding]int{}}
-	for _, f := range t.findings {
+func (e *exporter) publish(reading explainrun.Reading) {
+	r := &metrics.Reading{At: reading.At, Unreadable: reading.Unreadable, Findings: map[metrics.Finding]int{}}
+	for _, f := range reading.Findings {
 		r.Findings[f]++
 	}
-	for _, p := range t.pools {
-		if !p.shown {
+	for _, p := range reading.Pools {
+		if !p.Shown {
 			continue
 		}
 		p.Context, p.Cluster = report.Clean(p.Context), report.Clean(p.Cluster) // the server checks the other names
 		r.Pools = append(r.Pools, p.Status)
-		for _, f := range p.findings {
+		for _, f := range p.Findings {
 			r.Findings[f]++
 		}
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 )
 
 // show gives the follower a look, with a filter of healths, and returns what it prints.
@@ -97,12 +98,10 @@ func TestFollowerIsCalm(t *testing.T) {
 // demoPools repeats the NodePools of the sample, each with a name of its own.
 func demoPools(t *testing.T, n int) []pool.Status {
 	t.Helper()
-	doc, err := Demo(t.Context())
-	require.NoError(t, err)
-	sample := (&view{pools: doc.Pools}).records()
+	sample := demoReport(t).Pools
 	out := make([]pool.Status, n)
 	for i := range out {
-		out[i] = sample[i%len(sample)].Status
+		out[i] = explainrun.NodePoolStatus(sample[i%len(sample)])
 		out[i].Name = fmt.Sprintf("%s-%05d", out[i].Name, i)
 	}
 	return out

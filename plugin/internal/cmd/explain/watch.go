@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -38,7 +39,7 @@ func (o *watchOptions) validate(e *Options) error {
 		return errors.New("--metrics-address needs --watch: to print the metrics once, use -o prometheus")
 	case !o.watch:
 		return nil
-	case !e.live():
+	case !e.Live():
 		return errors.New("--watch cannot be used with --filename, --kustomize or --demo")
 	case o.interval.Duration < time.Second:
 		return fmt.Errorf("--interval %s: give a second or more", o.interval)
@@ -58,7 +59,8 @@ func (o *watchOptions) validate(e *Options) error {
 
 // watcher is a run of explain --watch.
 type watcher struct {
-	*tracker
+	*cli.Shared
+	watch    *explainrun.Watch
 	follower *follower
 	// exporter is nil without --metrics-address.
 	exporter *exporter
@@ -73,14 +75,12 @@ func (o *Options) follow(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	gctune.ExpectLongRun()
-	live.LimitRequests(o.InputOptions.Config, silence)
-	t, err := newTracker(ctx, o, &o.interval)
+	watch, err := explainrun.NewWatch(ctx, o.request(), explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})
 	if err != nil {
-		return o.meant(err)
+		return err
 	}
-	defer t.reset()
-	t.reports = true
-	w := &watcher{tracker: t, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", limit: o.Limit}}
+	defer watch.Close()
+	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", limit: o.Limit}}
 	if o.metricsAddress != "" {
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
@@ -91,8 +91,8 @@ func (o *Options) follow(ctx context.Context) error {
 	if err := w.start(ctx); err != nil && ctx.Err() == nil {
 		return err
 	}
-	for t.source.Wait(ctx) {
-		err := t.update(ctx, time.Now())
+	for watch.Wait(ctx) {
+		err := watch.Update(ctx)
 		if err == nil {
 			err = w.take()
 		}
@@ -106,39 +106,33 @@ func (o *Options) follow(ctx context.Context) error {
 
 // start makes the first reading. An exporter outlives its failure, in order to report it.
 func (w *watcher) start(ctx context.Context) error {
-	if _, err := live.Open(w.InputOptions.Config); err != nil {
+	if _, err := live.Open(w.Config); err != nil {
 		return err
 	}
-	w.showProgress()
-	err := w.update(ctx, time.Now())
-	w.progress.Stop()
-	w.progress = nil // the lines are progress enough
-	if err != nil {
+	if err := w.watch.Start(ctx); err != nil {
 		if w.exporter == nil || ctx.Err() != nil {
 			return err
 		}
 		w.failed(err)
 		return nil
 	}
-	if len(w.listed.missing) > 0 {
-		w.listed.survey(ctx)
-	}
-	if err := w.listed.MissingError(); err != nil {
-		return w.meant(err)
+	if err := w.watch.CheckNames(ctx); err != nil {
+		return err
 	}
 	return w.take()
 }
 
 // take publishes a reading, and prints what has changed.
 func (w *watcher) take() error {
+	reading := w.watch.Reading()
 	if w.exporter != nil {
-		w.exporter.publish(w.tracker)
+		w.exporter.publish(reading)
 	}
-	if note := w.watchNote(); note != "" {
+	if note := w.watch.Note(); note != "" {
 		w.notify("warning: " + note)
 	}
-	for _, p := range w.listed.snapshot.Problems() {
-		if !hidesPools(p.Kind) || slices.Contains(w.unreadable, p.Kind.Kind) {
+	for _, p := range reading.Refusals {
+		if slices.Contains(w.unreadable, p.Kind.Kind) {
 			continue
 		}
 		if w.follower.looks > 0 {
@@ -150,17 +144,17 @@ func (w *watcher) take() error {
 	}
 	if w.failure != "" {
 		w.failure = ""
-		w.notify(w.Clock.Format(time.RFC3339) + " the cluster can be read again")
+		w.notify(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
 	}
-	w.unreadable = unreadableKinds(w.listed.snapshot)
-	all, shown := make([]pool.Status, len(w.pools)), make(map[pool.ID]bool, len(w.pools))
-	for i, p := range w.pools {
+	w.unreadable = reading.Unreadable
+	all, shown := make([]pool.Status, len(reading.Pools)), make(map[pool.ID]bool, len(reading.Pools))
+	for i, p := range reading.Pools {
 		all[i] = p.Status
-		if p.shown {
+		if p.Shown {
 			shown[p.ID] = true
 		}
 	}
-	return w.follower.take(all, shown, w.Clock)
+	return w.follower.take(all, shown, w.watch.Now())
 }
 
 func (w *watcher) failed(err error) {
@@ -178,12 +172,12 @@ func (w *watcher) printError(err error) {
 	w.failure = err.Error()
 
 	if w.follower.json {
-		err = errors.Join(err, feed.WriteJSON(w.follower.out, feed.Event{Time: w.Clock, Type: feed.Error, Message: err.Error()}))
+		err = errors.Join(err, feed.WriteJSON(w.follower.out, feed.Event{Time: w.watch.Now(), Type: feed.Error, Message: err.Error()}))
 	}
-	w.notify(w.Clock.Format(time.RFC3339) + " error: " + cli.EscapeLines(err.Error()))
+	w.notify(w.watch.Now().Format(time.RFC3339) + " error: " + cli.EscapeLines(err.Error()))
 }
 
 // notify writes a line to standard error.
 func (w *watcher) notify(text string) {
-	fmt.Fprint(w.InputOptions.ErrOut, feed.Line(w.InputOptions.ErrOut, text))
+	fmt.Fprint(w.ErrOut, feed.Line(w.ErrOut, text))
 }

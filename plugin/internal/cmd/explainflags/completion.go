@@ -1,4 +1,4 @@
-package explain
+package explainflags
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/completion"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -78,12 +79,12 @@ func (o *Options) completePools(cmd *cobra.Command, args []string, typed string)
 // completedNames lists the objects of some kinds in the named files, else in the cluster.
 func (o *Options) completedNames(ctx context.Context, kinds []completedKind) []string {
 	var out []string
-	if o.live() {
+	if o.Live() {
 		found := make([][]string, len(kinds))
 		parallel.Each(len(kinds), kinds, func(i int, k completedKind) {
 			for _, version := range k.versions {
 				resource := schema.GroupVersionResource{Group: k.Group, Version: version, Resource: strings.ToLower(k.Kind) + "s"}
-				if found[i] = completion.LiveNames(ctx, o.InputOptions.Config, resource, o.Namespace()); found[i] != nil {
+				if found[i] = completion.LiveNames(ctx, o.Config, resource, o.Namespace()); found[i] != nil {
 					break
 				}
 			}
@@ -99,8 +100,8 @@ func (o *Options) namesOfFiles(ctx context.Context, kinds []completedKind) []str
 	ctx, cancel := context.WithTimeout(ctx, completion.Timeout)
 	defer cancel()
 	opts, load := o.FileOptions(), source.Load
-	if o.demo {
-		load = loadDemo
+	if o.Demo {
+		load = explainrun.LoadDemo
 	} else if slices.Contains(opts.Filenames, "-") {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -65,21 +66,18 @@ func (o *fnOptions) explainReport(ctx context.Context, call *fnCall) (*report.Ex
 	}
 	explain := &o.explain
 	explain.InputOptions = cli.InputOptions{Shared: &sh, Filenames: lists.Distinct(append([]string{"-"}, baseNames...)), Recursive: true, Now: o.now}
-	explain.OutputOptions = cli.OutputOptions{Shared: &sh, SuppressOptions: o.output.SuppressOptions}
-	if err := explain.InputOptions.Complete(); err != nil {
+	if err := explain.Complete(); err != nil {
 		return nil, err
 	}
 	if err := explain.CompleteParameters(); err != nil {
 		return nil, err
 	}
-	v, err := explain.Look(ctx, nil)
-	if err != nil {
-		return nil, err
-	}
-	if err := v.MissingError(); err != nil {
-		return nil, err
-	}
-	return v.Settled()
+
+	output := cli.OutputOptions{Shared: &sh, SuppressOptions: o.output.SuppressOptions}
+	req := explain.Request()
+	req.Suppressions = output.Suppressions()
+	answer, err := explainrun.Run(ctx, req)
+	return answer.Report, err
 }
 
 // poolState is what a result says about a pool, or about one of its Secrets.

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -33,7 +33,7 @@ type fnOptions struct {
 	// output has the settings that decide the exit code.
 	output cli.OutputOptions
 	// explain has the flags of the explain group.
-	explain explain.Options
+	explain explainflags.Options
 }
 
 // NewCommand builds `fn`.
@@ -63,7 +63,7 @@ returns its items always fails, and a transformer is silently skipped without
 	cmd.Flags().StringArrayVar(&o.explain.Assume, "assume", nil, "for the explain group: supply a value that no object records, as [POOL:]KEY=VALUE; repeatable")
 	cmd.Flags().StringVar(&o.explain.Generation, "operator-generation", "auto", "for the explain group: HyperShift operator design: auto, A, B or C")
 	cli.Offer(cmd.Flags(), "emit", "items", "none")
-	cli.Offer(cmd.Flags(), "operator-generation", explain.Generations()...)
+	cli.Offer(cmd.Flags(), "operator-generation", explainflags.Generations()...)
 	cmd.Flags().BoolVar(&o.explain.Payloads, "payloads", false, "for the explain group: compare the ignition payloads in NodePool Secrets; secret values are never shown")
 	return cmd
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -152,7 +152,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*
 	req.Source = next
 	req.Selects = nil // a sync is applied as a whole, so --namespace must not narrow the gate
 	req.ApproveArgs = nil
-	req.Explain = explain.ForGate(o.Shared)
+	req.Explain = explainflags.ForGate(o.Shared)
 
 	result, err := checkrun.Run(ctx, req)
 	if plan := next.Plan(); plan != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
@@ -191,7 +191,7 @@ func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out
 
 // readChange makes a reading of the pools that the change concerns. Only once it has arrived at
 // a pool is it followed through the controllers.
-func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
+func (r *reader) readChange(ctx context.Context, now time.Time, seen *explainrun.Observation) (*reading, error) {
 	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[model.Reference]bool{}, Fetch: r.fetch, Units: r.units}
 	for _, p := range seen.Pools {
 		in.Rolling[p.Object.Reference()] = p.Rolling

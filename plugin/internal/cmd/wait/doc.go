@@ -19,7 +19,7 @@
 //
 // # Reading for a long time
 //
-// The readings come from explain.Observer, as those of explain --watch do. It lists each kind once
+// The readings come from explainrun.Observer, as those of explain --watch do. It lists each kind once
 // and then watches it, the Machines of a named pool by the label cluster.x-k8s.io/cluster-name.
 //
 // After a 429 it backs off and resumes the watch, warns after 30 seconds, and lists again after 2 to

@@ -10,14 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // reader makes readings of the cluster.
 type reader struct {
-	observer *explain.Observer
+	observer *explainrun.Observer
 	// cluster is that of the latest observation.
 	cluster *source.Cluster
 	tracer  propagation.Tracer
@@ -78,7 +78,7 @@ func (r *reader) read(ctx context.Context) (*reading, error) {
 }
 
 // readSelection makes a reading of the pools that names and selectors mean.
-func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
+func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explainrun.Observation) (*reading, error) {
 	if seen.NotFound == nil {
 		r.found = true
 	}
@@ -115,8 +115,8 @@ func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explain
 	return out, nil
 }
 
-func poolsOf(observed []explain.Observed) []propagation.Pool {
-	return lists.Map(observed, func(p explain.Observed) propagation.Pool {
+func poolsOf(observed []explainrun.Observed) []propagation.Pool {
+	return lists.Map(observed, func(p explainrun.Observed) propagation.Pool {
 		return propagation.Pool{Object: p.Object, Cluster: p.Cluster}
 	})
 }
@@ -124,7 +124,7 @@ func poolsOf(observed []explain.Observed) []propagation.Pool {
 // unreadKinds refuses a reading that can lack a pool or an edit. explain only notes that,
 // but here it would look like success. A server that is starting also refuses lists.
 // A user may have rights to only one of HyperShift and Cluster API.
-func (r *reader) unreadKinds(seen *explain.Observation) (notes []string, err error) {
+func (r *reader) unreadKinds(seen *explainrun.Observation) (notes []string, err error) {
 	r.clusterAPI = r.clusterAPI || len(seen.Whole)+len(seen.Partly) > 0
 	for _, p := range seen.Pools {
 		hosted := p.Object.GroupKind() == nodepool.NodePoolKind

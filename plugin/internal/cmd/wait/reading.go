@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -38,7 +38,7 @@ type reading struct {
 	notices []string
 }
 
-func (r *reading) addAbsent(delays map[model.Reference]propagation.Delay, seen *explain.Observation) {
+func (r *reading) addAbsent(delays map[model.Reference]propagation.Delay, seen *explainrun.Observation) {
 	for _, ref := range slices.SortedFunc(maps.Keys(delays), compareReferences) {
 		s := status{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Context: seen.Cluster.Context}}}
 		if ref.Kind == "Cluster" {

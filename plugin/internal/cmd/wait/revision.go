@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
@@ -65,7 +65,7 @@ func relate(ctx context.Context, clone git.Repository, awaited, id string) synce
 
 // awaitRevision sets what a reading still lacks of the commit. The inputs are what else the pools
 // are made from. If it lacks nothing, the doubt says what was assumed.
-func (r *reader) awaitRevision(ctx context.Context, out *reading, seen *explain.Observation, inputs []*model.Object) (doubt string, err error) {
+func (r *reader) awaitRevision(ctx context.Context, out *reading, seen *explainrun.Observation, inputs []*model.Object) (doubt string, err error) {
 	answer, err := r.askForCommit(ctx, out.at, seen, inputs)
 	if err != nil {
 		return "", err
@@ -98,9 +98,9 @@ func (r *reader) units(ctx context.Context, fluxSpaces []string) (*model.Snapsho
 	return listed.Snapshot(), nil
 }
 
-func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explain.Observation, inputs []*model.Object) (synced.Answer, error) {
+func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explainrun.Observation, inputs []*model.Object) (synced.Answer, error) {
 	in := synced.Input{Now: now}
-	in.Objects = slices.Concat(lists.Map(seen.Pools, func(p explain.Observed) *model.Object { return p.Object }), seen.Whole, inputs)
+	in.Objects = slices.Concat(lists.Map(seen.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), seen.Whole, inputs)
 	switch {
 	case !r.found:
 		in.Scope = synced.Missing

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
@@ -43,7 +43,7 @@ type status struct {
 	kept bool
 }
 
-func newStatus(p explain.Observed, d propagation.Delay, redact func(string) string) status {
+func newStatus(p explainrun.Observed, d propagation.Delay, redact func(string) string) status {
 	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: poolspec.SizeOf(p.Object).Autoscaled()}
 	s.generation, _ = p.Object.Get("metadata", "generation").Int()
 	// The pool stays Healthy for a while after its operator stops, although no edit reaches its machines.

@@ -8,9 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
@@ -18,7 +20,8 @@ import (
 // Options are the flags of `wait`.
 type Options struct {
 	*cli.Shared
-	observer    *explain.Observer
+	pools       explainflags.Options
+	observer    *explainrun.Observer
 	timeout     time.Duration
 	interval    feed.Interval
 	keepWaiting bool
@@ -32,7 +35,7 @@ type Options struct {
 
 // NewCommand builds `wait`.
 func NewCommand(sh *cli.Shared) *cobra.Command {
-	o := &Options{Shared: sh}
+	o := &Options{Shared: sh, pools: explainflags.New(sh)}
 	cmd := &cobra.Command{
 		Use:   "wait [[KIND/]NAME...]",
 		Short: "Wait until pools are healthy, and fail with the cause when one is stuck",
@@ -68,7 +71,7 @@ cluster or a change that cannot be followed, 3 the time ran out. --keep-waiting 
 			return o.Run(cmd.Context())
 		},
 	}
-	o.observer = explain.NewObserver(sh, cmd, &o.interval)
+	o.pools.AddSelectionFlags(cmd)
 	fs := cmd.Flags()
 	fs.DurationVar(&o.timeout, "timeout", 30*time.Minute, "how long to wait; 0 for no limit")
 	o.interval.AddFlag(fs, 5*time.Second, "polling interval")
@@ -92,7 +95,12 @@ func (o *Options) Complete(cmd *cobra.Command, args []string) error {
 			return fmt.Errorf("--revision %q: %w", o.revision, err)
 		}
 	}
-	return o.observer.Complete(args)
+
+	explainrun.LimitRequests(o.Config)
+	if err := o.pools.CompleteSelection(args); err != nil {
+		return err
+	}
+	return o.pools.CompleteParameters()
 }
 
 // Validate checks the flags.
@@ -117,8 +125,9 @@ func (o *Options) Run(ctx context.Context) error {
 		deadline = time.Now().Add(o.timeout)
 	}
 
-	r := &reader{observer: o.observer}
+	r := &reader{}
 	out := newPrinter(o.IOStreams, o.format == "json")
+	var clusters []model.Reference
 	if o.input.given() {
 		plan, err := o.input.plan(ctx)
 		if err != nil {
@@ -127,9 +136,16 @@ func (o *Options) Run(ctx context.Context) error {
 		if out.warn(plan.Notes); len(plan.Pools) == 0 {
 			return out.finish(cli.ExitOK, o.input.nothingToWaitFor(), nil)
 		}
-		o.observer.SelectClusters(plan.Clusters())
+		clusters = plan.Clusters()
 		r.change = o.input.follow(ctx, plan, o.input.Base.Ref, deadline, out)
 		out.unevaluated = plan.Unevaluated
+	}
+
+	// The request follows the plan, which reads the variables that may be secret.
+	o.observer = explainrun.NewObserver(o.pools.Request(), o.interval.After)
+	r.observer = o.observer
+	if r.change != nil {
+		o.observer.SelectClusters(clusters)
 	}
 	if o.commit != "" {
 		r.revision = newRevision(ctx, o.commit)

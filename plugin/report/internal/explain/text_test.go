@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	command "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -22,7 +22,7 @@ import (
 // demo explains the sample of --demo, or the pools of it that are named.
 func demo(t *testing.T, names ...string) *explain.Explain {
 	t.Helper()
-	doc, err := command.Demo(t.Context(), names...)
+	doc, err := explainrun.Demo(t.Context(), names...)
 	require.NoError(t, err)
 	return doc
 }

@@ -1,0 +1,16 @@
+package explain
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+func TestContextsAreDealt(t *testing.T) {
+	contexts := []string{"a", "b", "c", "d", "e"}
+	assert.Equal(t, []string{"a", "d"}, dealt(contexts, report.Shard{Index: 1, Of: 3}))
+	assert.Equal(t, []string{"c"}, dealt(contexts, report.Shard{Index: 3, Of: 3}))
+	assert.Empty(t, dealt(contexts, report.Shard{Index: 7, Of: 7}))
+}

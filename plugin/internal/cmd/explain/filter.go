@@ -1,0 +1,54 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+var rollAnswers = []string{"yes", "no", "unknown"}
+
+func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
+	fs.StringSliceVar(&f.States, "state", nil, "only pools in one of these states, separated by commas")
+	fs.StringSliceVar(&f.Healths, "health", nil, "only pools with one of these healths, separated by commas: "+strings.Join(healthNames(), ", "))
+	fs.BoolVar(&f.Issues, "issues", false, "only pools with unsuppressed errors or warnings")
+	fs.StringSliceVar(&f.Rolls, "rolls", nil, "filter by whether machines are being or will be replaced: yes, no or unknown, separated by commas")
+	cli.Offer(fs, "state", report.States()...)
+	cli.Offer(fs, "health", healthNames()...)
+	cli.Offer(fs, "rolls", rollAnswers...)
+}
+
+func validateFilter(f explainrun.Filter) error {
+	for _, state := range f.States {
+		switch {
+		case lists.ContainsFold(report.States(), state):
+		case lists.ContainsFold(healthNames(), state):
+			return fmt.Errorf("--state %q is a health: did you mean --health %s?", state, state)
+		default:
+			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
+		}
+	}
+	for _, answer := range f.Rolls {
+		if !slices.Contains(rollAnswers, answer) {
+			return fmt.Errorf("--rolls %q: use yes, no or unknown", answer)
+		}
+	}
+	for _, name := range f.Healths {
+		if !lists.ContainsFold(healthNames(), name) {
+			return fmt.Errorf("--health %q: use one of %s", name, strings.Join(healthNames(), ", "))
+		}
+	}
+	return nil
+}
+
+func healthNames() []string {
+	return lists.Map(health.All(), func(h health.Health) string { return string(h) })
+}

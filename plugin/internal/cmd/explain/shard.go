@@ -1,0 +1,50 @@
+package explain
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// CompletionIndex is set in the pods of an Indexed Job, from 0.
+const CompletionIndex = "JOB_COMPLETION_INDEX"
+
+// shardOptions say which part of a fleet is explained.
+type shardOptions struct {
+	text string
+	// shard is nil for the whole fleet.
+	shard *report.Shard
+}
+
+func (o *shardOptions) addFlags(fs *pflag.FlagSet) {
+	fs.StringVar(&o.text, "shard", "", "explain shard I of N, as I/N, or as N in an Indexed Job; combine the results with \"report merge\"")
+}
+
+// complete reads the flag.
+func (o *shardOptions) complete(named bool) error {
+	if o.text == "" {
+		return nil
+	}
+	text := o.text
+	if n, err := strconv.Atoi(text); err == nil {
+		i, err := strconv.Atoi(os.Getenv(CompletionIndex))
+		if err != nil {
+			return fmt.Errorf("--shard %d: use I/%d; N alone is enough where %s is set, as in the pods of an Indexed Job", n, n, CompletionIndex)
+		}
+		text = report.Shard{Index: i + 1, Of: n}.String()
+	}
+	s, err := report.ParseShard(text)
+	switch {
+	case err != nil:
+		return fmt.Errorf("--shard %w", err)
+	case named:
+		return errors.New("--shard cannot be used with pool names")
+	}
+	o.shard = &s
+	return nil
+}

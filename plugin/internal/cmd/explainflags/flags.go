@@ -1,0 +1,152 @@
+// Package explainflags makes a request for explainrun of the flags that explain, wait and fn share.
+package explainflags
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+)
+
+// Options are those flags. A command offers the ones that it needs.
+type Options struct {
+	cli.InputOptions
+	Generation string
+	Assume     []string
+	Payloads   bool
+	Demo       bool
+
+	selection  explainrun.Selection
+	stuckAfter string
+	parameters nodepool.Parameters
+}
+
+// New has the defaults.
+func New(sh *cli.Shared) Options {
+	return Options{InputOptions: cli.InputOptions{Shared: sh}, Generation: "auto"}
+}
+
+// Generations are the values of --operator-generation.
+func Generations() []string { return []string{"auto", "A", "B", "C"} }
+
+// AddSelectionFlags adds the arguments and flags that select pools, and --stuck-after.
+func (o *Options) AddSelectionFlags(cmd *cobra.Command) {
+	cmd.ValidArgsFunction = o.completePools
+
+	fs := cmd.Flags()
+	o.SelectionOptions.AddFlags(fs)
+	fs.StringVar(&o.selection.HostedCluster, "hosted-cluster", "", "only pools of this HostedCluster: NAME or NAMESPACE/NAME")
+	fs.StringVar(&o.selection.Cluster, "cluster", "", "only pools of this Cluster: NAME or NAMESPACE/NAME; use --context to select a kubeconfig cluster")
+	fs.StringVar(&o.stuckAfter, "stuck-after", "", "give every step at least this long, for example 45m, before a pool is Stuck or Degraded")
+}
+
+// CompleteSelection resolves the input, the arguments and the selectors.
+func (o *Options) CompleteSelection(args []string) error {
+	if err := o.Complete(); err != nil {
+		return err
+	}
+	matches, err := o.Matcher()
+	if err != nil {
+		return err
+	}
+
+	o.selection.Args = args
+	o.selection.Namespace = o.SelectedNamespace()
+	o.selection.AllNamespaces = o.AllNamespaces
+	o.selection.Matches = matches
+	return nil
+}
+
+// CompleteParameters resolves the flags that tell the rules what no object records.
+func (o *Options) CompleteParameters() error {
+	o.parameters = nodepool.Parameters{Payloads: o.Payloads}
+	switch o.Generation {
+	case "auto":
+	case "A", "B", "C":
+		o.parameters.Generation = nodepool.Generation(o.Generation)
+	default:
+		return fmt.Errorf("--operator-generation %q: use auto, A, B or C", o.Generation)
+	}
+
+	texts := o.Assume
+	if o.Demo {
+		texts = slices.Concat(demo.Assumptions(), texts)
+	}
+	for _, text := range texts {
+		a, err := nodepool.ParseAssumption(text)
+		if err != nil {
+			return fmt.Errorf("--assume: %w", err)
+		}
+		a.Pool = assumedPool(a.Pool)
+		o.parameters.Assume = append(o.parameters.Assume, a)
+	}
+	return o.completeLimits()
+}
+
+// assumedPool gives the name in an assumption as the rules read it: NAME or NAMESPACE/NAME.
+func assumedPool(text string) string {
+	refs := poolname.Parse([]string{text})
+	if len(refs) != 1 || refs[0].Kind != "nodepool" || refs[0].Name == "" {
+		return text
+	}
+	return path.Join(refs[0].Namespace, refs[0].Name)
+}
+
+// completeLimits takes --stuck-after from the flag, or else from the settings.
+func (o *Options) completeLimits() error {
+	text := o.stuckAfter
+	if text == "" {
+		settings, err := o.Settings()
+		if err != nil || settings.StuckAfter == "" {
+			return err
+		}
+		text = settings.StuckAfter
+	}
+	limit, err := time.ParseDuration(text)
+	if err != nil || limit < 0 {
+		return fmt.Errorf("--stuck-after %q: use a duration such as 45m or 2h", text)
+	}
+	o.parameters.Clock.StuckAfter = limit
+	return nil
+}
+
+// Live reports whether pools are read from clusters.
+func (o *Options) Live() bool { return !o.Demo && !o.FromFiles() }
+
+// Request is what the completed flags ask for.
+func (o *Options) Request() explainrun.Request {
+	return explainrun.Request{
+		Files:        o.FileOptions(),
+		Demo:         o.Demo,
+		Config:       o.Config,
+		Selection:    o.selection,
+		Now:          o.Clock,
+		Dated:        o.Now != "",
+		Parameters:   o.parameters,
+		Suppressions: suppression.Options{Variables: o.Variables},
+	}
+}
+
+// ForGate returns the group explain of --checks.
+func ForGate(sh *cli.Shared) checkrun.Explainer {
+	return func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
+		o := New(sh)
+		o.Clock = now
+		if err := o.CompleteParameters(); err != nil {
+			return model.Result{}, err
+		}
+		return explainrun.ClustersOf(ctx, o.Request(), manifests, dump)
+	}
+}

@@ -1,0 +1,176 @@
+// Package explainrun is the engine behind explain, wait and the group explain of every gate.
+// It takes values, and knows no command line.
+package explainrun
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"runtime/debug"
+	"time"
+
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// Request says which pools to explain, and what is known beside the input.
+type Request struct {
+	// Files are read if they name a file or a kustomization. Otherwise the input is the
+	// sample if Demo is set, or else the cluster of Config.
+	Files  source.Options
+	Demo   bool
+	Config *genericclioptions.ConfigFlags
+
+	Selection Selection
+	Filter    Filter
+	// Shard is nil for the whole fleet.
+	Shard *report.Shard
+
+	// Now is the time by which ages are judged. Dated is true if the user chose it.
+	Now   time.Time
+	Dated bool
+	// Parameters tell the rules what no object records.
+	Parameters nodepool.Parameters
+	// Controllers is the running release of Cluster API, "" to detect it.
+	Controllers string
+
+	// Since names an earlier input to compare with.
+	Since []string
+	// Workload has the values of --workload.
+	Workload []string
+	History  bool
+	Upgrades []Upgrade
+
+	Detail       Detail
+	Table        report.Table
+	Suppressions suppression.Options
+	// Log shows how the reading goes on, and may be nil.
+	Log io.Writer
+}
+
+// Selection names pools as kubectl's arguments and selectors do.
+type Selection struct {
+	// Args are the words of the form [KIND/]NAME.
+	Args []string
+	// Namespace is "" for all of the files, or for that of the kubeconfig's context.
+	Namespace     string
+	AllNamespaces bool
+	// HostedCluster and Cluster are NAME or NAMESPACE/NAME, "" for all.
+	HostedCluster, Cluster string
+	// Matches applies selectors, nil for all.
+	Matches func(*model.Object) bool
+}
+
+// Detail is how much of several pools the reports show. Less lets a large fleet take less memory.
+type Detail int
+
+// The levels of detail.
+const (
+	Pages Detail = iota
+	Rows
+	RowsWithReasons
+)
+
+// Answer is the outcome of Run.
+type Answer struct {
+	Report *report.Explain
+	// WhyEmpty is a sentence for a report without pools.
+	WhyEmpty string
+	// OnlyManifests is true if no pool of the files was read from a cluster.
+	OnlyManifests bool
+}
+
+// run is a request with what is derived from it.
+type run struct {
+	Request
+	selection selection
+	// part decides what belongs to the shard, and is nil for all.
+	part     *part
+	progress *live.Progress
+}
+
+func newRun(req Request) *run {
+	o := &run{Request: req}
+	o.Parameters.Now = req.Now
+
+	chosen := req.Selection
+	o.selection = selection{
+		args: chosen.Args, names: poolname.Parse(chosen.Args),
+		hostedCluster: chosen.HostedCluster, cluster: chosen.Cluster, matches: chosen.Matches,
+	}
+	if !o.live() {
+		o.selection.namespace = chosen.Namespace
+	}
+	if req.Shard != nil {
+		o.part = &part{Shard: *req.Shard}
+	}
+	return o
+}
+
+func (o *run) fromFiles() bool { return len(o.Files.Filenames) > 0 || o.Files.Kustomize != "" }
+
+// live reports whether pools are read from clusters.
+func (o *run) live() bool { return !o.Demo && !o.fromFiles() }
+
+// Run reads one input and explains the selected pools.
+func Run(ctx context.Context, req Request) (Answer, error) {
+	o := newRun(req)
+	v, err := o.first(ctx)
+	if err != nil {
+		return Answer{}, err
+	}
+	doc, err := v.settled()
+	if err != nil {
+		return Answer{}, err
+	}
+
+	answer := Answer{Report: doc, OnlyManifests: o.fromFiles() && onlyManifests(v.snapshot)}
+	if doc.Count() == 0 {
+		answer.WhyEmpty = v.nothing()
+	}
+	if len(doc.Rows) > largeFleet {
+		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
+		debug.SetGCPercent(firstGCPercent)
+	}
+	return answer, nil
+}
+
+// largeFleet is the number of pools from which memory is put in order before the table.
+const largeFleet = 1000
+
+// first looks at the one input, and shows how the reading of a cluster goes on.
+func (o *run) first(ctx context.Context) (*view, error) {
+	o.showProgress()
+	defer o.progress.Stop()
+	v, err := o.look(ctx, o.Config)
+	if err == nil && len(o.Since) > 0 {
+		err = v.compare(ctx)
+	}
+	if err == nil {
+		v.survey(ctx)
+		err = v.missingError()
+	}
+	if errors.Is(err, live.ErrNoCluster) || errors.Is(err, errNoPool) {
+		err = o.meant(err)
+	}
+	return v, err
+}
+
+func (o *run) showProgress() {
+	if o.Log == nil {
+		return
+	}
+	text := "reading files"
+	if o.live() {
+		text = "reading cluster " + cmp.Or(live.ContextName(o.Config), "(no context)")
+	}
+	o.progress = live.NewProgress(o.Log, text)
+}
