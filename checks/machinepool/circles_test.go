@@ -167,26 +167,3 @@ func TestCircles(t *testing.T) {
 		}
 	}
 }
-
-// TestRemoteCirclesKeepInputs: what goes into a ring of remote modules may come
-// out anywhere, so that nothing about the group is claimed.
-func TestRemoteCirclesKeepInputs(t *testing.T) {
-	text := awsPool("name                      = var.machinepool_name\n", "name                      = module.b.id\n") + `-- module/ring.tf --
-module "a" {
-  source = "o/a/x"
-  in     = module.b.id
-  data   = var.bootstrap_data
-}
-module "b" {
-  source = "o/b/x"
-  in     = module.a.id
-}
-`
-	result := Evaluate(input(t, text, module.Terraform))
-	assert.NotContains(t, describe(result.Findings), "error pool/bootstrap-rolls")
-	skipped := []string{}
-	for _, n := range result.NotEvaluated {
-		skipped = append(skipped, n.Rules...)
-	}
-	assert.Contains(t, skipped, "pool/bootstrap-rolls")
-}

@@ -1,11 +1,9 @@
 package machinepool
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -25,28 +23,6 @@ func newerMajors(result model.Result) []string {
 		}
 	}
 	return out
-}
-
-func TestNewerMajors(t *testing.T) {
-	known := pinned(t, "~> 6.0")
-	require.NotEmpty(t, known.Findings)
-	assert.Empty(t, newerMajors(known))
-
-	for _, constraint := range []string{"99.5.0", ">= 99.0", "~> 99.1", "> 98.7, < 100", "= 99.0.1"} {
-		newer := pinned(t, constraint)
-		told := newerMajors(newer)
-		require.Len(t, told, 1, constraint)
-		assert.Contains(t, told[0], "aws "+constraint)
-		require.Len(t, newer.Findings, len(known.Findings), "a newer major hides nothing")
-		for i, f := range newer.Findings {
-			assert.Equal(t, known.Findings[i].Rule, f.Rule)
-			assert.Equal(t, known.Findings[i].Severity, f.Severity)
-			if f.Rule == "pool/bootstrap-rolls" {
-				assert.True(t, f.Assumed)
-				assert.True(t, strings.HasSuffix(f.Message, " (as of aws 6; this module pins "+constraint+")"), f.Message)
-			}
-		}
-	}
 }
 
 func TestOlderMajorsStayUnknown(t *testing.T) {

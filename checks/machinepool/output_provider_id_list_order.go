@@ -1,77 +1,10 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
-
-func outputProviderIDListShape() Rule {
-	return Rule{
-		Meta: model.Meta{
-			ID: "output/provider-id-list-shape", Severity: model.Warning,
-			Title: "provider_id_list is missing or unsorted",
-			Why: "If the order changes between refreshes, every plan shows a difference. sort(), distinct(), keys() and other ordered expressions " +
-				"satisfy the rule. tfcapi-lint checks only the output's own expression and warns when the list is sorted in a local; here that is " +
-				"an info. A missing output is an error.",
-			Fix:    "Wrap the expression of the output in sort().",
-			Source: "CAPTF MachinePool role, provider_id_list (output); tfcapi-lint output/provider-id-list-shape",
-			Fails:  model.Example{Args: lint, Files: outputProviderIDListFails},
-			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
-		},
-		Check: checkProviderIDList,
-	}
-}
-
-func checkProviderIDList(in *Input, out *model.Sink) {
-	want, _ := in.Contract.Output(contract.ProviderIDList)
-	if in.Module.Output(want.Name) == nil {
-		out.Report(rated(missingOutput(in, want, "output %s is not declared: a pool must report every instance that is not terminated", want.Name), model.Error))
-		return
-	}
-	list, ok := in.output(want.Name)
-	if !ok {
-		return
-	}
-	at := list.Expr.Range()
-	f := cure(found(at, "output."+want.Name, ""), "wrap the expression in sort()", in.wrap(list, "sort(", ")"))
-	switch o := shape.OrderOf(list); {
-	case o.Order == shape.Unstable && !o.Distinct:
-		f.Message = "provider_id_list keeps the order of the cloud API's response, which can differ between refreshes"
-	case o.Named && (o.Order == shape.Stable || o.Distinct):
-		f.Severity = model.Info
-		f.Message = "provider_id_list is sorted in the value that it references: that is correct, but tfcapi-lint checks only this expression and warns"
-	default:
-		return
-	}
-	out.Report(f)
-}
-
-func outputProviderIDOrder() Rule {
-	return Rule{
-		Meta: model.Meta{
-			ID: "output/provider-id-order", Severity: model.Info,
-			Title: "distinct() does not sort provider_id_list",
-			Why: "distinct() removes duplicates and leaves the order as it was. The controller sorts what it writes, so only the plan is noisy: an " +
-				"apply -refresh-only can show a difference with the same instances.",
-			Fix:    "Wrap the expression in sort().",
-			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: outputProviderIDOrderFails},
-			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
-		},
-		Check: func(in *Input, out *model.Sink) {
-			list, ok := in.output(contract.ProviderIDList)
-			if !ok {
-				return
-			}
-			if o := shape.OrderOf(list); o.Distinct && o.Order == shape.Unstable {
-				f := found(list.Expr.Range(), "output."+contract.ProviderIDList, "distinct() does not sort provider_id_list, so a refresh can show a difference for the same instances")
-				out.Report(cure(f, "wrap the expression in sort()", in.wrap(list, "sort(", ")")))
-			}
-		},
-	}
-}
 
 // wrap puts text around an expression; JSON files are left to people.
 func (in *Input) wrap(n shape.Node, before, after string) []model.Edit {
@@ -81,23 +14,9 @@ func (in *Input) wrap(n shape.Node, before, after string) []model.Edit {
 	return fix.Wrap(n.Expr.Range(), before, after)
 }
 
-const outputProviderIDListFails = `-- module/outputs.tf --
-data "aws_instances" "members" {}
-output "provider_id_list" {
-  value = [for id in data.aws_instances.members.ids : "aws:///eu-west-1a/${id}"]
-}
-`
-
 const outputProviderIDListPasses = `-- module/outputs.tf --
 data "aws_instances" "members" {}
 output "provider_id_list" {
   value = sort([for id in data.aws_instances.members.ids : "aws:///eu-west-1a/${id}"])
-}
-`
-
-const outputProviderIDOrderFails = `-- module/outputs.tf --
-data "aws_instances" "members" {}
-output "provider_id_list" {
-  value = distinct([for id in data.aws_instances.members.ids : "aws:///eu-west-1a/${id}"])
 }
 `

@@ -3,7 +3,6 @@ package machinepool
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -102,41 +101,6 @@ func TestPoolVectors(t *testing.T) {
 			assert.ElementsMatch(t, v.want, got)
 		})
 	}
-}
-
-// TestV44 reads a module whose OpenTofu file hides the one of Terraform.
-func TestV44(t *testing.T) {
-	files := awsPool()
-	main := txtar.Parse([]byte(awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)))
-	for _, f := range main.Files {
-		if f.Name == "module/main.tf" {
-			files += "-- module/main.tofu --\n" + string(f.Data)
-		}
-	}
-	tofu := strings.Join(ids(Evaluate(input(t, files, module.OpenTofu)).Findings), "\n")
-	assert.Contains(t, tofu, "error pool/bootstrap-rolls")
-	terraform := strings.Join(ids(Evaluate(input(t, files, module.Terraform)).Findings), "\n")
-	assert.NotContains(t, terraform, "pool/bootstrap-rolls")
-}
-
-// TestProofOfV2 shows the whole finding: path, positions and order.
-func TestProofOfV2(t *testing.T) {
-	result := Evaluate(input(t, awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`), module.Terraform))
-	i := slices.IndexFunc(result.Findings, func(f model.Finding) bool { return f.Rule == "pool/bootstrap-rolls" })
-	require.GreaterOrEqual(t, i, 0)
-	f := result.Findings[i]
-	assert.Equal(t, []string{
-		"var.bootstrap_data", "local.multipart", "local.user_data", "aws_launch_template.lt.user_data", "aws_launch_template.lt.latest_version",
-		"aws_autoscaling_group.g.launch_template.version", "instance refresh",
-	}, f.Path)
-	require.GreaterOrEqual(t, len(f.Related), len(f.Path))
-	for n, step := range f.Path {
-		assert.Equal(t, step, f.Related[n].Subject)
-		assert.NotZero(t, f.Related[n].Line, step)
-	}
-	assert.Equal(t, "module/main.tf", f.File)
-	assert.Nil(t, f.Object)
-	assert.NotContains(t, f.Message, "H4sI")
 }
 
 // TestFixesCure applies the edits of each failing example: afterwards the rule

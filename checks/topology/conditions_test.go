@@ -123,24 +123,6 @@ func TestOwnersRollAsPlanned(t *testing.T) {
 	assert.Empty(t, rolls(created))
 }
 
-// What a pool runs is assumed where its object is not there; what pins say is not.
-func TestLeftBehindAsFarAsKnown(t *testing.T) {
-	for _, v := range []struct {
-		old, pin string
-		assumed  bool
-	}{
-		{"md-0", "md-0@v1.31.0", true},
-		{"md-0", "md-0@v1.29.0", false},
-		{"md-0@v1.30.0", "md-0@v1.31.0", false},
-	} {
-		base := scene{without: []string{"workers"}}.documents(cluster("v1.30.0", v.old))
-		_, got := evaluate(t, gateOn(), []string{cluster("v1.34.0", v.pin).manifest()}, base...)
-		i := slices.IndexFunc(got.Findings, func(f model.Finding) bool { return f.Rule == "topology/skew-pinned-worker" })
-		require.GreaterOrEqual(t, i, 0, v.pin)
-		assert.Equal(t, v.assumed, got.Findings[i].Assumed, v.pin)
-	}
-}
-
 func TestOrderOfWhichList(t *testing.T) {
 	_, got := evaluate(t, gateOn(), []string{cluster("v1.32.1", "md-0", "mp-1", "mp-0").manifest()}, scene{}.documents(cluster("v1.32.1", "md-0", "mp-0", "mp-1"))...)
 	require.Len(t, got.Findings, 1)

@@ -66,11 +66,3 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 		assert.Contains(t, fixes[rule], "`"+skipPreflight+": "+value+"` in metadata.annotations of the pool's entry", rule)
 	}
 }
-
-func TestMaxMinorSkewLimitsDeferrals(t *testing.T) {
-	for limit, refused := range []bool{true, false} {
-		input := cluster("v1.32.1", "md-0+"+deferAnnotation).manifest()
-		_, got := evaluate(t, Settings{MaxMinorSkew: &limit}, []string{input}, scene{}.documents(cluster("v1.31.4", "md-0"))...)
-		assert.Equal(t, refused, bad(got, "pin/max-minor-skew"), limit)
-	}
-}

@@ -9,43 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/hosted-release-refused", Severity: model.Error,
-	Title: "The operator refuses the HostedCluster's release",
-	Why: "The API server accepts the change, but the operator sets ValidReleaseImage to False and keeps the control plane at its release. " +
-		"It refuses an older minor version, and a newer one with the network type OpenShiftSDN.",
-	Fix:    "Revert the release. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off.",
-	Source: "HyperShift operator, condition ValidReleaseImage of HostedClusters",
-	Fails:  hostedExample("4.17.9"), Passes: hostedExample("4.18.9"),
-}, Check: func(in *Input, out *model.Sink) {
-	for _, s := range in.releaseSteps() {
-		if !s.known() {
-			out.Skip(model.NotEvaluated{
-				ID: "release-version", Object: s.object.Ref(),
-				Because: "a release image of HostedCluster " + s.object.Name + " does not show its version, so a downgrade may be missed",
-				How:     "name the release by its tag",
-			})
-		} else if why := s.refusal(); why != "" {
-			out.Report(s.finding(why + ": the operator refuses it and keeps the control plane at " + s.from.String()))
-		}
-	}
-}}
-
-var hostedMinorSkipped = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/hosted-minor-skipped", Severity: model.Warning,
-	Title:  "A HostedCluster skips a minor version",
-	Why:    "The operator accepts the release, but Kubernetes supports upgrading the API server by one minor version at a time.",
-	Fix:    "Upgrade one minor version at a time, and let each step finish.",
-	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
-	Fails:  hostedExample("4.20.3"), Passes: hostedExample("4.19.5"),
-}, Check: func(in *Input, out *model.Sink) {
-	for _, s := range in.releaseSteps() {
-		if s.known() && s.refusal() == "" && s.minors() > 1 {
-			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minors(), s.from)))
-		}
-	}
-}}
-
 // releaseStep is a change of a HostedCluster's release. Unknown versions are zero.
 type releaseStep struct {
 	cluster

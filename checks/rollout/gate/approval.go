@@ -1,12 +1,9 @@
 package gate
 
 import (
-	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Approver looks up recorded approvals.
@@ -73,44 +70,4 @@ func (in *Input) Permits(r rollout.Rollout) bool {
 func (in *Input) repeatsReason(r rollout.Rollout) bool {
 	text := in.reason(r)
 	return text != "" && in.Base != nil && (&Input{New: in.Base}).reason(r) == text
-}
-
-var staleApproval = Rule{Meta: model.Meta{
-	ID: "rollout/stale-approval", Severity: model.Warning,
-	Title:  "An annotation from an earlier change allows this rollout",
-	Why:    "The " + AllowAnnotation + " annotation stays in the manifest and allows every later rollout. The base has the same reason, so it was probably written for another change.",
-	Fix:    "Remove the annotation and record an approval with `kubectl rollout-pin approve`, or write a new reason.",
-	Source: source,
-	Fails:  annotatedExample("--no-rollout", "v1.32.4", AllowAnnotation+": agreed last March", AllowAnnotation+": agreed last March"),
-	Passes: annotatedExample("--no-rollout", "v1.32.4", AllowAnnotation+": security release", AllowAnnotation+": agreed last March"),
-}, Check: func(in *Input, out *model.Sink) {
-	if !in.NoRollout || in.RequireApproval {
-		return
-	}
-	base := &Input{New: in.Base}
-	for r := range in.caused {
-		if in.Approval(r).Reason != "" || !in.repeatsReason(r) {
-			continue
-		}
-		// A cluster may have the reason already because an earlier sync applied a part of the change.
-		if o := cmp.Or(base.object(r), base.cluster(r)); o != nil && o.Rendered() {
-			f := in.find(r, fmt.Sprintf("%s is allowed to roll by a reason that the base already had: %q", poolName(r), in.reason(r)))
-			f.Fix = &model.Fix{Description: "remove the " + AllowAnnotation + " annotation and run `kubectl rollout-pin approve`, or write a new reason"}
-			out.Report(f)
-		}
-	}
-}}
-
-// Weakened describes the finding about a change that loosens the gate which checks it.
-// The caller reports it, since it takes the settings and suppressions of both sides.
-func Weakened() model.Meta {
-	return model.Meta{
-		ID: "rollout/gate-weakened", Severity: model.Warning,
-		Title:  "The change weakens the gate that checks it",
-		Why:    "A pull request can pass --no-rollout by adding a suppression, a baseline entry or an ignored path, or by relaxing the settings. Under --require-approval, or if the settings of the base have noRollout, such an edit takes effect only after it is merged.",
-		Fix:    "Make the edit in a pull request of its own. To let one rollout pass, use `kubectl rollout-pin approve`.",
-		Source: source,
-		Fails:  example("--no-rollout", "v1.32.4", "rollout-pin.dev/ignore.rollout.not-allowed: urgent"),
-		Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
-	}
 }

@@ -1,0 +1,29 @@
+package machinepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func poolIgnoreWithoutScaler() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "pool/ignore-without-scaler", Severity: model.Warning,
+			Title: "replicas has no effect while autoscaling is off",
+			Why: "The group ignores its desired count, and nothing else sets its size while autoscaling is off. A change to spec.replicas then does " +
+				"nothing.",
+			Fix:    "Keep an autoscale setting with its limits at var.replicas while autoscaling is off, or use two groups of which only one ignores its count.",
+			Source: "CAPTF MachinePool role",
+			Fails: model.Example{Args: lint, Files: azurePool(
+				"resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n", "resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n  count               = var.autoscaling.enabled ? 1 : 0\n")},
+			Passes: model.Example{Args: lint, Files: azurePool()},
+		},
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
+			if in.boundsOf(sink).unsized() {
+				f := found(sink.RangeOf("lifecycle"), sink.Address(),
+					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", sink.Address())
+				out.Report(cure(f, "pin the size in another way while autoscaling is off", nil))
+			}
+		}),
+	}
+}

@@ -1,0 +1,38 @@
+package machinepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func poolLabelsNotRendered() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "pool/labels-not-rendered", Severity: model.Error,
+			Title: "Node labels are not applied",
+			Why: "Pool instances have no Machine objects, so Cluster API does not copy labels to their Nodes. Unless the module passes node_labels " +
+				"to the kubelet's registration, they are silently ignored.",
+			Fix: "Render the labels beside the payload (a second MIME part with a kubelet drop-in, for example), or reject labels with a " +
+				"precondition.",
+			Source: "CAPTF MachinePool role, node_labels (input)",
+			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "")},
+		},
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
+			v := in.Module.Variable(contract.NodeLabels)
+			if v == nil {
+				return
+			}
+			lost, open := in.lacks(sink, contract.NodeLabels)
+			switch {
+			case lost != nil && lost.Stuck == "":
+				f := found(sink.Resource().Block.DefRange(), sink.Address(),
+					"var.%s does not reach the user data of %s, and no precondition rejects labels%s: they are silently ignored", contract.NodeLabels, sink.Address(), lost.inFormat())
+				f.Related = append(f.Related, related(v.Block.DefRange(), "var."+v.Name, "the input"))
+				out.Report(cure(f, "render the labels into the registration of the kubelet, or reject them with a precondition", nil))
+			case lost == nil && open:
+				in.skipSink(sink, contract.NodeLabels, out)
+			}
+		}),
+	}
+}

@@ -1,0 +1,92 @@
+package machinepool
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func poolLabelsRestricted() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "pool/labels-restricted", Severity: model.Info,
+			Title: "Node labels are not filtered",
+			Why: "A kubelet may set only a few kubernetes.io and k8s.io labels on its Node, and fails to start if it is given others. The module " +
+				"must filter them out.",
+			Fix:    "Leave out keys that match (^|[.])(kubernetes|k8s)[.]io/ before they are rendered.",
+			Source: "CAPTF MachinePool role, node_labels (input)",
+			Fails: model.Example{Args: lint, Files: awsPool(
+				`{ for k, v in var.node_labels : k => v if !can(regex("(kubernetes|k8s)\\.io/", k)) }`, "var.node_labels")},
+		},
+		Check: eachSink(checkLabelsRestricted),
+	}
+}
+
+// shellFilter matches a command or a case pattern that sorts out labels at boot.
+var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W+k8s)?\W+io|\*\.?kubernetes\.io/?\*`)
+
+func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
+	t := in.trials()
+	for _, s := range about(t.all, restrictedLabel) {
+		if !in.passesLabel(s, sink) {
+			continue
+		}
+		if in.hasText(shellFilter) {
+			return
+		}
+
+		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
+		f := proved(cmp.Or(lastPlace(steps), t.userData(s, sink).at), sink.Address(), steps,
+			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
+		out.Report(cure(f, "leave out keys of kubernetes.io and k8s.io", nil))
+		return
+	}
+}
+
+// passesLabel reports that the only label of a situation reaches the user data. It is traced
+// if unknown values hide the labels from a trial.
+func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
+	t := in.trials()
+	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
+	if t.accepts(s) && !s.mayReject(contract.NodeLabels) {
+		code := t.userData(s, sink).code
+		if strings.Contains(code, key) && strings.Contains(code, restrictedValue) {
+			return true
+		}
+
+		labelled := about(t.all, someLabels)[0]
+		if strings.Contains(t.userData(labelled, sink).code, sampleLabels[0]) {
+			return false
+		}
+	}
+
+	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
+		return false
+	}
+	return in.labelDelivery(sink, key).Certainty == flow.Yes && in.refuses(withLabel(key), sink) == flow.No
+}
+
+// labelDelivery follows one label. Its key changes too, since a filter may look at keys alone.
+func (in *Input) labelDelivery(sink *flow.Node, key string) flow.Delivery {
+	view := in.flows().Following(withLabel(key), flow.Source{
+		Name:  contract.NodeLabels,
+		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
+		Mark:  key,
+	})
+	return labelsIn(view, sink)
+}
+
+// labelsIn looks at the user data, and at the objects that it fetches.
+func labelsIn(view *flow.View, sink *flow.Node) flow.Delivery {
+	group := view.Node(sink.Address())
+	if d := view.Delivers(group, contract.NodeLabels); d.Certainty != flow.No {
+		return d
+	}
+	return view.Fetches(group, contract.NodeLabels)
+}

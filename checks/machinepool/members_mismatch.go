@@ -1,0 +1,112 @@
+package machinepool
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+func outputMembersMismatch() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "output/members-mismatch", Severity: model.Warning,
+			Title: "provider_id_list is not the list of live instances",
+			Why: "Cluster API deletes the Node of a live instance that is left out, even if the group has more than it should. A terminated or " +
+				"foreign instance in the list keeps the pool from converging.",
+			Fix:    "List every instance of the group that is not terminated, whatever the desired count, its zone or its age.",
+			Source: "CAPTF MachinePool role, provider_id_list rule 1",
+			Fails:  model.Example{Args: lint, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
+		},
+		Check: firstBreach("list every instance of the group that is not terminated", listsLiveMembers, listsLargePool, listsOwnMembers),
+	}
+}
+
+func listsLiveMembers(in *Input, s *situation) *breach {
+	ids, known := trial.List(s.Output(contract.ProviderIDList))
+	if !known || s.topic == noDomains {
+		return nil // the module chose the zones, and may look only there
+	}
+
+	live := len(s.liveMembers())
+	if s.Platform() == nil {
+		// Single machines are their own list.
+		sink := in.onlySink(s)
+		if sink == nil || isGroup(sink) {
+			return nil
+		}
+		if live != len(s.Cloud.Members) {
+			return nil
+		}
+		live = len(s.instancesOf(sink))
+	}
+
+	// The controller removes duplicates.
+	listed := lists.Map(ids, trial.Sketch)
+	if n := mostDistinct(listed); n < live {
+		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live)
+	}
+	if n := len(lists.Set(listed)); n > live {
+		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d entries for %d live instances", n, live)
+	}
+	return nil
+}
+
+// mayCut matches the ways to cut a list at a fixed length.
+var mayCut = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
+
+// listsLargePool tries more members than status.instances holds. That is slow, so only a module that may cut a list gets it.
+func listsLargePool(in *Input, s *situation) *breach {
+	const size = 1001
+
+	if s.topic != usualPool || s.Platform() == nil {
+		return nil
+	}
+	if !in.hasText(mayCut) {
+		return nil
+	}
+
+	large := withReplicas(otherSize, size)
+	apart := trials{sample: in.trials().sample, evaluator: trial.New(in.Module, in.Contract)}
+	apart.start(large)
+	b := listsLiveMembers(in, large)
+	if b == nil || !in.trials().accepts(large) {
+		return nil
+	}
+	b.with = large.with
+	return b
+}
+
+// poolTag matches a tag that may tell pools apart.
+var poolTag = regexp.MustCompile(`(?i)group|pool|name`)
+
+// listsOwnMembers looks for a query that is the same for every pool of a cluster.
+func listsOwnMembers(in *Input, s *situation) *breach {
+	list, declared := in.output(contract.ProviderIDList)
+	if s.topic != usualPool || !declared {
+		return nil
+	}
+	read := in.flows().Free().SourcesOf(list).Nodes
+	read = lists.Distinct(slices.Concat(read, lists.Concat(read, (*flow.Node).Behind)))
+	sources := lists.Filter(read, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
+	if len(sources) != 1 {
+		return nil
+	}
+
+	address := sources[0].Address()
+	query := s.written(address, "filter", "instance_tags")
+	if strings.Contains(query, trial.Gap) || strings.Contains(query, samplePool) {
+		return nil
+	}
+	if !strings.Contains(query, sampleCluster) || poolTag.MatchString(query) {
+		return nil
+	}
+	b := breachAt(sources[0].Resource().Block.DefRange(), address, "%s lists the instances of both", address)
+	b.with = "two pools in one cluster"
+	return b
+}

@@ -1,0 +1,40 @@
+package machinepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func poolNeverConverges() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "pool/never-converges", Severity: model.Error,
+			Title: "Every plan has a change",
+			Why: "timestamp(), plantimestamp(), uuid() and bcrypt() return a different result each time. An argument that depends on one changes in " +
+				"every plan, so the pool is always reported as drifted.",
+			Fix:    "Remove the function, or store its first result in a time_static resource or a terraform_data with ignore_changes.",
+			Source: "CAPTF MachinePool role, Bootstrap rotation (a module that never converges)",
+			Fails:  model.Example{Args: lint, Files: awsPool("  tags                   = var.captf_tags\n", "  tags                   = merge(var.captf_tags, { applied = timestamp() })\n")},
+		},
+		Check: func(in *Input, out *model.Sink) {
+			free := in.flows().Free()
+			for _, n := range in.resources() {
+				if free.Of(n.Argument("*"), flow.Impure) == flow.Yes {
+					in.reportImpure(n.Address(), out)
+				}
+			}
+		},
+	}
+}
+
+func (in *Input) reportImpure(address string, out *model.Sink) {
+	view := in.flows().Of(flow.Impure)
+	n := view.Node(address)
+	t := n.Argument("*")
+	if view.Of(t, flow.Impure) != flow.Yes {
+		return
+	}
+	path := append(t.Steps(), flow.Step{Text: "a change in every plan", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+	f := proved(lastPlace(path), address, path, "%s depends on %s, which returns a different result each time: the module never converges", address, path[0].Text)
+	out.Report(cure(f, "remove the function, or store its first result", nil))
+}

@@ -1,0 +1,102 @@
+package machinepool
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func moduleProviderConfig() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "module/provider-config", Severity: model.Warning,
+			Title:  "A provider block contains a credential",
+			Why:    "Credentials must come from the job's identity. A credential in the module is copied into every image and used for every cluster.",
+			Fix:    "Remove the argument. The provider finds the job's credentials automatically.",
+			Source: "tfcapi-lint module/provider-config",
+			Fails:  model.Example{Args: lint, Files: moduleProviderConfigFails},
+			Passes: model.Example{Args: lint, Files: moduleProviderConfigPasses},
+		},
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
+			for _, p := range m.Providers {
+				arguments(p.Block.Body, func(name string, expr hclsyntax.Expression) {
+					if credential(name) {
+						reportCredential(m, p, name, expr, out)
+					}
+				})
+			}
+		}),
+	}
+}
+
+// credentialNames are provider arguments that hold a secret.
+var credentialNames = []string{
+	"access_key", "secret_key", "secret_access_key", "session_token", "security_token", "token", "access_token", "auth_token",
+	"bearer_token", "api_token", "api_key", "apikey", "password", "passphrase", "client_secret", "client_certificate",
+	"client_certificate_password", "client_key", "private_key", "private_key_password", "ssh_private_key", "secret",
+	"application_credential_secret", "credentials",
+}
+
+func credential(name string) bool { return slices.Contains(credentialNames, strings.ToLower(name)) }
+
+// reportCredential tells about a literal, without ever showing it. One named
+// value or default in between does not hide it.
+func reportCredential(m *module.Module, p *module.Provider, name string, expr hclsyntax.Expression, out *model.Sink) {
+	source := literalSource(m, expr)
+	if source == nil {
+		return
+	}
+	f := found(expr.Range(), "provider."+p.Address(), "%s of provider %s is a literal: credentials come from the identity of the job, never from the module", name, p.Address())
+	if source != expr {
+		f.Related = []model.Related{related(source.Range(), "", "the literal is here")}
+	}
+	out.Report(cure(f, "remove the argument", nil))
+}
+
+// literalSource finds the text constant behind an argument, nil without one.
+func literalSource(m *module.Module, expr hclsyntax.Expression) hclsyntax.Expression {
+	if t, ok := expr.(*hclsyntax.ScopeTraversalExpr); ok && len(t.Traversal) == 2 {
+		switch name := shape.StepName(t.Traversal, 1); t.Traversal.RootName() {
+		case "local":
+			if l := m.Local(name); l != nil {
+				expr = l.Expr
+			}
+		case "var":
+			if v := m.Variable(name); v != nil && v.Default != nil {
+				expr = v.Default.Expr
+			}
+		}
+	}
+	v, diags := expr.Value(nil)
+	if diags.HasErrors() || !v.IsKnown() || v.IsNull() || v.Type() != cty.String || v.AsString() == "" {
+		return nil
+	}
+	return expr
+}
+
+const moduleProviderConfigFails = `-- module/main.tf --
+variable "key" {
+  type    = string
+  default = "an example"
+}
+provider "aws" {
+  region     = "eu-west-1"
+  secret_key = var.key
+}
+`
+
+const moduleProviderConfigPasses = `-- module/main.tf --
+variable "region" {
+  type    = string
+  default = "eu-west-1"
+}
+provider "aws" {
+  region = var.region
+}
+`

@@ -1,0 +1,45 @@
+package machinepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func outputReplicasMismatch() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "output/replicas-mismatch", Severity: model.Warning,
+			Title: "The replicas output differs from the desired capacity",
+			Why: "The controller writes this output back to the MachinePool, and refreshes every 30 seconds until it equals the number of provider " +
+				"IDs. It must be the value in the cloud: not clamped, not a count of instances, and 0 for an empty pool.",
+			Fix:    "Report the desired count of the group resource as it is.",
+			Source: "CAPTF MachinePool role, replicas (output)",
+			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
+		},
+		Check: firstBreach("report the desired count of the group resource as it is", replicasAsDesired),
+	}
+}
+
+func replicasAsDesired(in *Input, s *situation) *breach {
+	got, known := trial.Int(s.Output(contract.Replicas))
+	if !known {
+		return nil
+	}
+
+	if s.Platform() != nil {
+		if got != s.Cloud.Desired {
+			return in.outputBreach(contract.Replicas, "the replicas output is %d, but the desired capacity is %d", got, s.Cloud.Desired)
+		}
+		return nil
+	}
+
+	ids, known := trial.List(s.Output(contract.ProviderIDList))
+	if !known || s.topic == refreshed {
+		return nil
+	}
+	if got != len(ids) && len(ids) > 0 {
+		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, len(ids))
+	}
+	return nil
+}

@@ -1,0 +1,55 @@
+package machinepool
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func poolScalingPolicy() Rule {
+	return Rule{
+		Meta: model.Meta{
+			ID: "pool/scaling-policy", Severity: model.Info,
+			Title: "Nothing scales the group while autoscaling is on",
+			Why: "With autoscaling on, the module owns the desired count and its scaling policy. The Kubernetes Cluster Autoscaler does not " +
+				"act on these pools through Cluster API, so a group without a policy keeps its size.",
+			Fix:    "Add a scaling policy, a schedule or an autoscaler while var.autoscaling.enabled is true, unless something outside the module scales the group.",
+			Source: "CAPTF MachinePool role, autoscaling (input)",
+			Fails:  model.Example{Args: lint, Files: awsPool("= var.autoscaling.enabled ? 1 : 0", "= 0")},
+		},
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
+			group := in.scaledGroup(sink)
+			if group == nil {
+				return
+			}
+			if group.Row().Scaling == nil || in.mayBeScaled(group) {
+				return
+			}
+			by := group.Row().Scaling.By
+			f := found(group.Resource().Block.DefRange(), group.Address(), "while autoscaling is on, nothing in the module scales %s: it needs %s", group.Address(), by)
+			out.Report(cure(f, "add "+by, nil))
+		}),
+	}
+}
+
+// mayBeScaled reports whether something can change the size of a group while
+// autoscaling is on. That includes what lint cannot look into.
+func (in *Input) mayBeScaled(group *flow.Node) bool {
+	for _, need := range group.Row().Scaling.AnyOf {
+		if group.Meets(need) != flow.No {
+			return true
+		}
+	}
+	view := in.flows().In(scaledMode)
+	for _, n := range view.Nodes() {
+		if n.Targets(group) != flow.No {
+			return true
+		}
+		if n.Managed() && !n.Known() && slices.Contains(n.Behind(), group) {
+			return true
+		}
+	}
+	_, remote := view.Remote()
+	return len(remote) > 0
+}

@@ -1,0 +1,31 @@
+package hazards
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+)
+
+var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/baseline-removed", Severity: model.Warning,
+	Title:  "The rollout baseline of a settled pool is missing",
+	Why:    "The operator assumes that it was just upgraded and records the current configuration as the new baseline. A configuration change made in the meantime never rolls out.",
+	Fix:    "If the configuration changed after the annotation was removed, make another change or set a new release to roll it out.",
+	Source: "NodePool Rollout State Machine, isOutdated(), Migration behavior",
+	Fails:  example("", samplePool+sampleWorkload, "    hypershift.openshift.io/nodePoolCurrentRolloutConfig: 38c2a3cd\n", ""),
+	Passes: example("", samplePool+sampleWorkload),
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
+	h, v := p.Evidence.Hashes, p.Evidence.Versions
+	if p.Ended() || p.Operator.Value == nodepool.GenerationA || !h.RolloutBaseline.Absent() || !h.Completed.Set() {
+		return
+	}
+	switch {
+	case !h.WorkloadTarget.Known:
+		out.Skip(lackWorkload(p))
+	case h.WorkloadTarget.Set() && !v.Requested.Known:
+		out.Skip(lackVersion(p))
+	case h.WorkloadTarget.Set() && v.Requested.Known && v.Requested.Value == v.Completed.Value:
+		out.Report(finding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
+			" is missing although the pool has completed a rollout with it: a configuration change made in the meantime never rolls out"))
+	}
+}}

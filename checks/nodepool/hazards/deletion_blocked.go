@@ -1,0 +1,55 @@
+package hazards
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/deletion-blocked", Severity: model.Warning,
+	Title:  "The pool's deletion is blocked",
+	Why:    "The operator waits for the pool's last machine before it deletes secrets and drops the finalizer. Without a known blocker, the rule waits until nothing has been deleted for 30 minutes, or for an hour if only the HostedCluster is being deleted. Older operators also stop when the pull secret is gone, because they look it up before they clean up.",
+	Fix:    "Find out why the listed machines remain (drain, cloud errors). Restore the pull secret until the deletion finishes.",
+	Source: "HyperShift, reports 411 and 1216",
+	Fails: example("", samplePool+machineList+machineItem("workers-1", "user-data-workers-c3481e6f", ""),
+		"  generation: 4\n", "  generation: 4\n"+deletionLine),
+	Passes: example("", samplePool+machineList+machineItem("workers-1", "user-data-workers-c3481e6f", "")),
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
+	if !p.Deleting() {
+		return
+	}
+	var reasons []string
+	f := finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
+	if found, stuck := p.Health().DeletionFinding(); stuck {
+		f = found
+		reasons = append(reasons, f.Message)
+		if n := len(p.Machines); n > 0 {
+			names := lists.Map(p.Machines, func(m *nodepool.Machine) string { return m.Object.Name })
+			reasons = append(reasons, plural.Count(n, "machine")+" left ("+lists.Few(names, 10)+")")
+		}
+	}
+	if name, gone := pullSecretGone(p); gone && len(p.Secrets) > 0 {
+		reasons = append(reasons, "pull secret "+name+" is missing while "+plural.Count(len(p.Secrets), "secret")+" of the pool remain (whether that blocks depends on the operator's release)")
+	}
+	if len(reasons) > 0 {
+		f.Message = "the deletion is waiting: " + strings.Join(reasons, "; ")
+		out.Report(f)
+	} else if p.Automated && !p.Has.Machines {
+		out.Skip(lackMachines(p))
+	}
+}}
+
+// pullSecretGone reports whether the pull secret that the cluster names is
+// known not to exist.
+func pullSecretGone(p *nodepool.Pool) (name string, gone bool) {
+	if p.HostedCluster == nil {
+		return "", false
+	}
+	name = p.HostedCluster.Get("spec", "pullSecret", "name").Text()
+	_, there := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
+	return name, name != "" && !there && p.Snapshot.Complete(nodepool.SecretKind, p.Namespace)
+}

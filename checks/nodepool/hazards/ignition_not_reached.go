@@ -1,0 +1,23 @@
+package hazards
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+var ignitionNotReached = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/ignition-not-reached", Severity: model.Warning,
+	Title:  "No machine has reached the ignition server",
+	Why:    "A machine fetches its configuration from the ignition server when it first boots, and cannot become a node without it. Auto-repair stays off until one machine has done so.",
+	Fix:    "Check that the instances started, then check DNS, routes, firewalls and proxies between them and the ignition endpoint. An instance's console log shows the failing request.",
+	Source: "HyperShift NodePool condition ReachedIgnitionEndpoint",
+	Fails: example("", samplePool, "  clusterName: demo\n", "  clusterName: demo\n  replicas: 2\n", "  conditions:\n", "  conditions:\n"+
+		"  - {type: ReachedIgnitionEndpoint, status: \"False\", reason: ignitionNotReached, lastTransitionTime: \"2026-09-20T07:00:00Z\", observedGeneration: 4}\n"),
+	Passes: example("", samplePool),
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+	for _, problem := range p.Health().Ruled(health.FetchIgnition) {
+		out.Report(finding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+p.Timer().Age(problem.Since, span)+
+			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))
+	}
+})}

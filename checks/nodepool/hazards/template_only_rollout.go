@@ -1,0 +1,27 @@
+package hazards
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/template-only-rollout", Severity: model.Info,
+	Title:  "Only the machine template differs",
+	Why:    "Nodes roll because of the platform part of the pool (instance type, disks). Payload, secrets and version stay, so UpdatingConfig and UpdatingVersion remain False.",
+	Fix:    "Nothing.",
+	Source: "HyperShift condition UpdatingPlatformMachineTemplate",
+	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
+	Passes: example("", samplePool+sampleWorkload),
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
+	if p.Ended() || !p.Automated || p.Outdated != nodepool.No || p.State == nodepool.ManagementDrift || p.State == nodepool.Undetermined {
+		return
+	}
+	at, answer := templateChange(p)
+	switch answer {
+	case nodepool.Yes:
+		out.Report(resting(p, finding(p, p.Object, at, "only the machine template differs: nodes roll, no secret changes")))
+	case nodepool.Unknown:
+		out.Skip(lackTemplate(p))
+	}
+}}

@@ -1,0 +1,23 @@
+package pools
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/on-delete-old", Severity: model.Warning,
+	Title:  "Outdated machines must be deleted manually",
+	Why:    "With the OnDelete strategy, a machine is replaced only when you delete it. Forgotten machines keep their old version and configuration, and a cluster upgrade waits for them.",
+	Fix:    "Delete the old Machines one by one, or use the strategy RollingUpdate.",
+	Source: "Cluster API rollout strategy of MachineDeployments",
+	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
+	Passes: example(samplePool),
+}, Check: func(p *Pool, out *model.Sink) {
+	if p.Rollout.How != rollout.OnDelete || p.old() == 0 || p.is(Deleting) {
+		return
+	}
+	at := p.Object.Get("spec", "rollout", "strategy", "type")
+	out.Report(p.finding(place{p.Object, at}, plural.Are(p.old(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)"))
+}}

@@ -1,0 +1,29 @@
+package pools
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+var pausedChange = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/paused-change", Severity: model.Warning,
+	Title:  "A paused pool has a pending change",
+	Why:    "A paused pool is not reconciled. The rollout starts as soon as someone unpauses it, possibly much later and for an unrelated reason.",
+	Fix:    "Unpause the pool when a rollout is acceptable, or revert the change.",
+	Source: "Cluster API annotation cluster.x-k8s.io/paused and spec.paused of Clusters",
+	Fails:  example(samplePool, "{paused: false}", "{paused: true}"),
+	Passes: example(samplePool),
+}, Check: func(p *Pool, out *model.Sink) {
+	by, _ := p.paused()
+	if !p.is(Paused) || !p.changes() {
+		return
+	}
+	message := by.object.Kind + " " + by.object.Name + " is paused with a pending change"
+	if len(p.Why) > 0 {
+		message += ": " + p.Why[0].String()
+	}
+	if p.old() > 0 {
+		message += "; " + plural.Are(p.old(), "machine") + " replaced when the pause ends"
+	}
+	out.Report(p.finding(by, message))
+}}

@@ -1,0 +1,32 @@
+package gate
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var notAllowed = Rule{Meta: model.Meta{
+	ID: "rollout/not-allowed", Severity: model.Error,
+	Title:  "Machines would roll where no rollout is allowed",
+	Why:    "With --no-rollout or --require-approval, a change must not replace or delete machines without permission. Most edits are not meant to, and a rollout is easier to refuse than to stop.",
+	Fix:    "Revert the change, or record an approval with `kubectl rollout-pin approve`. --no-rollout also accepts the annotation " + AllowAnnotation + " with a reason, on the object, its Cluster, its ClusterClass or the pool's entry. --require-approval, which the job from `init` uses, does not.",
+	Source: source,
+	CEL:    celNotAllowed,
+	Fails:  example("--no-rollout", "v1.32.4", ""),
+	Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
+}, Check: func(in *Input, out *model.Sink) {
+	for r := range in.caused {
+		if !in.closed() || !r.Replaces() || in.Permits(r) {
+			continue
+		}
+
+		why := outcome(r) + ", and no rollout is allowed"
+		if in.RequireApproval {
+			why = outcome(r) + " without a valid approval"
+		}
+		if cause := r.Summary(); cause != "" {
+			why += ": " + cause
+		}
+
+		f := in.refuse(r, poolName(r)+why, "revert the change")
+		f.Cause = why
+		out.Report(f)
+	}
+}}

@@ -1,0 +1,56 @@
+package gate
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var notKnown = Rule{Meta: model.Meta{
+	ID: "rollout/not-known", Severity: model.Error,
+	Title:  "It is unknown whether machines would roll",
+	Why:    "A gate must not pass a change that it could not evaluate. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
+	Fix:    "Supply what the report lists as not evaluated, or review the change and record an approval with `kubectl rollout-pin approve`.",
+	Source: source,
+	Fails:  without(example("--no-rollout", "v1.32.4", "")),
+	Passes: without(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
+}, Check: func(in *Input, out *model.Sink) {
+	most, open := in.machines(true)
+	exceeds := in.MaxMachines != nil && (open || most > *in.MaxMachines)
+	for r := range in.caused {
+		switch {
+		case in.Permits(r):
+		case r.Rolls == rollout.Unknown && (in.closed() || exceeds):
+			remedy := supplyEvidence
+			if r.How == rollout.Deleted {
+				remedy = "restore the manifest, or keep the pool with two commits: first switch pruning off for it, then move or remove it"
+			}
+			out.Report(in.refuse(r, "it is unknown whether "+poolName(r)+outcome(r), remedy))
+		case r.Replaces() && r.Machines == nil && exceeds:
+			out.Report(in.refuse(r, fmt.Sprintf("%s rolls an unknown number of machines, and %d are allowed", poolName(r), *in.MaxMachines), "compare with the cluster (--base live)"))
+		}
+	}
+	for _, u := range in.Units {
+		if approval := in.UnitApproval(u); approval.Reason == "" {
+			out.Report(approval.explain(u.finding()))
+		}
+	}
+	for _, p := range in.Unseen {
+		out.Report(model.Finding{
+			Message: "it is unknown whether this change rolls machines: " + p.Message, Position: p.Position,
+			Fix: &model.Fix{Description: cmp.Or(p.How, "render it, and pipe the result to -f -")},
+		})
+	}
+}}
+
+const supplyEvidence = "supply the missing input"
+
+// without takes the object out of the base: there is nothing left to compare with.
+func without(e model.Example) model.Example {
+	desired, base, _ := strings.Cut(e.Files, "-- base.yaml --\n")
+	e.Files = desired + "-- base.yaml --\n" + strings.ReplaceAll(base, "prod", "other")
+	return e
+}

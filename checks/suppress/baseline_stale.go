@@ -1,0 +1,30 @@
+package suppress
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var baselineStale = model.Meta{
+	ID: "config/baseline-stale", Severity: model.Info,
+	Title:  "A baseline entry that no longer occurs",
+	Why:    "The accepted finding is gone, or its object or values changed. The stale entry would hide the finding if it returned.",
+	Fix:    "write the baseline again with --write-baseline",
+	Source: "convention of rollout-pin: a baseline only ever shrinks",
+	Fails: model.Example{
+		Args: "check -f cluster.yaml --base none --baseline baseline.yaml",
+		Files: model.ExampleCluster + `-- baseline.yaml --
+apiVersion: rollout-pin.dev/v1alpha1
+kind: Baseline
+entries:
+- rule: topology/version-syntax
+  object: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, namespace: default, name: c1}
+  fingerprint: 00000000000000000000000000000000
+`,
+	},
+	Passes: model.Example{
+		Args: "check -f cluster.yaml --base none --baseline baseline.yaml",
+		Files: model.ExampleCluster + `-- baseline.yaml --
+apiVersion: rollout-pin.dev/v1alpha1
+kind: Baseline
+entries: []
+`,
+	},
+}

@@ -1,0 +1,13 @@
+package suppress
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var suppressionExpired = model.Meta{
+	ID: "config/suppression-expired", Severity: model.Warning,
+	Title:  "An expired suppression",
+	Why:    "After its `until` date a suppression no longer applies, and the finding counts again.",
+	Fix:    "fix the finding and remove the entry, or set a later `until` date",
+	Source: suppressionSource,
+	Fails:  until("2026-09-19"),
+	Passes: until("2026-09-20"),
+}

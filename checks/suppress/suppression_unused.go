@@ -1,0 +1,13 @@
+package suppress
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var suppressionUnused = model.Meta{
+	ID: "config/suppression-unused", Severity: model.Warning,
+	Title:  "A suppression that matches no finding",
+	Why:    "It would hide a future finding that nobody has reviewed. This is reported only for the rules and objects that the run evaluates.",
+	Fix:    "remove the suppression",
+	Source: suppressionSource,
+	Fails:  annotated(`rollout-pin.dev/ignore.topology.version-ceiling: old`),
+	Passes: annotated(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
+}

@@ -1,0 +1,27 @@
+package topology
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var preflightBlocksScale = Rule{Meta: model.Meta{
+	ID: "pin/preflight-blocks-scale", Severity: model.Warning,
+	Title: "A preflight check stops new Machines of a pinned or deferred pool",
+	Why: "ControlPlaneVersionSkew compares a MachineSet with the control plane as text, so every pool that differs, even by a patch, gets no new Machine: no scaling up, no remediation. " +
+		"During an upgrade ControlPlaneIsStable stops it as well. The draft implementation skips the first check for pins.",
+	Fix:    "Skip the check for this pool with the annotation " + skipPreflight + ". A deferred pool gets no updates, so set it before the upgrade.",
+	Source: "webhooks and topology controller of Cluster API",
+	Fails:  update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+	Passes: update(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
+	if p.Lane != MachineDeployment || !c.behind(p) {
+		return
+	}
+	if c.skipsControlPlaneSkew(p) || c.skips(p, "ControlPlaneVersionSkew") {
+		return
+	}
+	what := "no scaling up, no remediation"
+	if p.raised() {
+		what = "the rollout to this pin stops as well, and so do scaling up and remediation"
+	}
+	f := c.findHeld(p, "with a control plane at %s the preflight check ControlPlaneVersionSkew stops new Machines of %s at %s: %s", c.To(), p, c.heldAt(p), what)
+	out.Report(fix(f, "before the pool scales, or rolls to any version below the control plane's, have Cluster API skip that check: %s", c.howToSkip(p, "ControlPlaneVersionSkew")))
+})}

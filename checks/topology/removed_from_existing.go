@@ -1,0 +1,17 @@
+package topology
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var topologyRemoved = Rule{Meta: model.Meta{
+	ID: "topology/removed-from-existing", Severity: model.Error,
+	Title:  "The topology is removed from a Cluster",
+	Why:    "The webhook refuses to turn a managed Cluster into an unmanaged one.",
+	Fix:    "Keep spec.topology.",
+	Source: "webhook of Cluster API main",
+	Fails:  example(sampleArgs, []string{unmanaged}, cluster("v1.31.4", "md-0").persisted()),
+	Passes: update(cluster("v1.31.4", "md-0"), cluster("v1.31.4", "md-0")),
+}, Check: func(c *Change, out *model.Sink) {
+	if c.dropped {
+		out.Report(fix(c.find(c.New.Get("spec"), "spec.topology cannot be removed from an existing Cluster"), "keep spec.topology"))
+	}
+}}

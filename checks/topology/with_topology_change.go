@@ -1,0 +1,32 @@
+package topology
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+var withTopologyChange = Rule{Meta: model.Meta{
+	ID: "pin/with-topology-change", Severity: model.Warning,
+	Title:  "A pin and the topology version change together",
+	Why:    "Both sides of the skew move at once: the pool starts to roll when the control plane does, and a mistake is hard to revert.",
+	Fix:    "Make two changes. Set a first pin before upgrading the topology; make other pin edits afterwards.",
+	Source: "Cluster API proposal 20260706 (worker version pinning)",
+	Fails:  update(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.33.0", "md-0@v1.32.0")),
+	Passes: update(cluster("v1.34.0", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
+	if !c.bumps() {
+		return
+	}
+	if p.kept() && p.pinEdited() {
+		f := c.findPin(p, "the pin of %s and the topology version change in one request", p)
+		switch {
+		case p.firstPin():
+			f = fix(f, "make two changes: set the pin first, then upgrade the topology to %s: otherwise the pool can roll before it is pinned", c.To())
+		case p.pinChanged() && version.Skew(c.To(), p.oldPin) > version.MaxSkew:
+			f = fix(f, "make two changes: raise the pin first, then upgrade the topology to %s", c.To())
+		default:
+			f = fix(f, "make two changes: upgrade the topology to %s first, then edit the pin", c.To())
+		}
+		out.Report(f)
+	}
+})}

@@ -1,0 +1,22 @@
+package delivery
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var onlyInBase = model.Meta{
+	ID: "rollout/only-in-base", Severity: model.Warning,
+	Title:  "A pool exists only in the base",
+	Why:    "With --base FILE the input may be a part of the desired state, so a missing pool is assumed to stay. If the input is complete and is applied with pruning, the pool's machines are deleted.",
+	Fix:    "Use --prune to treat such pools as deleted.",
+	Source: "our own: a gate says what it assumes",
+	Fails:  renamed("prod-md-1"),
+	Passes: renamed("prod-md-0"),
+}
+
+func renamed(name string) model.Example {
+	return model.Example{
+		Args:  "check -f new.yaml --base base.yaml --no-rollout",
+		Files: "-- new.yaml --\n" + pool(name, "prod") + "-- base.yaml --\n" + pool("prod-md-0", "prod"),
+	}
+}

@@ -1,0 +1,22 @@
+package delivery
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var unstable = model.Meta{
+	ID: "rollout/unstable-render", Severity: model.Warning,
+	Title:  "A pool changes on every render",
+	Why:    "A template name that depends on a random value, the clock or the commit is different on every sync, so the pool rolls although nobody edited it.",
+	Fix:    "Derive the value only from what describes the machines, for example from a hash of the template's spec.",
+	Source: "our own: the chart is rendered twice and the results are compared",
+	Fails:  chart("{{ randAlpha 5 | lower }}"),
+	Passes: chart("{{ toYaml .Values | sha256sum | trunc 5 }}"),
+}
+
+func chart(suffix string) model.Example {
+	return model.Example{
+		Args:  "check -f chart --base none",
+		Files: "-- chart/Chart.yaml --\napiVersion: v2\nname: pools\nversion: 1.0.0\n-- chart/templates/pool.yaml --\n" + pool("prod-md-0", "prod-"+suffix),
+	}
+}
