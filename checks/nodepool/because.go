@@ -9,13 +9,15 @@ import (
 // steps joins the routes: a question that only some of them ask is still asked,
 // and answered unknown when they disagree.
 func steps(p *Pool, possible []*possibility) []Step {
-	answers, asking := map[Question]Answer{}, map[Question]int{}
+	answers := map[Question]Answer{}
+	asking := map[Question]int{}
 	for _, r := range p.Routes {
 		for _, a := range r.Path {
 			answers[a.Question] = answers[a.Question].join(AnswerOf(a.Yes))
 			asking[a.Question]++
 		}
 	}
+
 	out := []Step{}
 	for _, q := range Questions() {
 		a := answers[q]
@@ -33,7 +35,8 @@ func steps(p *Pool, possible []*possibility) []Step {
 
 // because explains an answer with the values compared.
 func (p *Pool) because(q Question, a Answer, possible []*possibility) string {
-	h, v := p.Hashes, p.Versions
+	h := p.Hashes
+	v := p.Versions
 	switch q {
 	case AskOutdated:
 		return p.outdatedBecause(a, possible)
@@ -66,6 +69,7 @@ func (p *Pool) because(q Question, a Answer, possible []*possibility) string {
 	case AskDeployedAhead:
 		return compared("deployed", h.Deployed, "completed", h.Completed, a)
 	}
+
 	if p.Gates.PlatformTemplate == Yes {
 		return "the machine template is about to be switched"
 	}
@@ -107,7 +111,8 @@ func factText(f Fact) string {
 
 // request is the fact behind World.request.
 func (p *Pool) request() Fact {
-	target, marker := p.Hashes.WorkloadTarget, p.Hashes.InProgress
+	target := p.Hashes.WorkloadTarget
+	marker := p.Hashes.InProgress
 	if p.Operator.Value == GenerationB || target.Absent() {
 		return marker
 	}
@@ -133,6 +138,7 @@ func (p *Pool) outdatedBecause(a Answer, possible []*possibility) string {
 	if len(all) == 0 {
 		names = some
 	}
+
 	var texts []string
 	for _, n := range names {
 		differs := Unknown
@@ -141,6 +147,7 @@ func (p *Pool) outdatedBecause(a Answer, possible []*possibility) string {
 		}
 		texts = append(texts, p.causeText(n, differs))
 	}
+
 	if a == No {
 		return p.quietText()
 	}
@@ -161,6 +168,7 @@ func causesOf(possible []*possibility) (all, some []string) {
 			}
 		}
 	}
+
 	for _, name := range order {
 		switch {
 		case counts[name] == len(possible):
@@ -173,7 +181,8 @@ func causesOf(possible []*possibility) (all, some []string) {
 }
 
 func (p *Pool) causeText(name string, differs Answer) string {
-	h, v := p.Hashes, p.Versions
+	h := p.Hashes
+	v := p.Versions
 	switch name {
 	case causeHash:
 		return compared("current", h.Current, "completed", h.Completed, differs)

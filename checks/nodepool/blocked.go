@@ -24,6 +24,7 @@ func (p *Pool) Blocked() (Block, bool) {
 		at := p.Object.Get("spec", "release", "image")
 		return Block{Condition: Condition{Type: validRelease, Reason: "ValidationFailed", Message: text, Value: at}, Ahead: true}, true
 	}
+
 	list := p.Conditions.Blocking()
 	if len(list) == 0 {
 		return Block{}, false

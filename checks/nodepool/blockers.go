@@ -16,14 +16,17 @@ func blockedBy(r *health.Report) []string {
 			out = append(out, "the pool is paused (spec.pausedUntil)")
 		}
 	}
+
 	for _, stop := range r.Ruled(health.OperatorPass) {
 		if !stop.Advisory {
 			out = append(out, stop.Message)
 		}
 	}
+
 	for _, failure := range r.Ruled(health.UpdateMachines) {
 		out = append(out, "the in-place upgrade failed: "+failure.Message)
 	}
+
 	for _, b := range r.Blockers {
 		out = append(out, b.Subject()+" "+Describe(b))
 	}
@@ -33,7 +36,8 @@ func blockedBy(r *health.Report) []string {
 // InPlaceFailure finds the condition that reports a failed in-place upgrade.
 func (p *Pool) InPlaceFailure() (Condition, bool) {
 	for _, typ := range []string{UpdatingConfig, UpdatingVersion} {
-		if c, ok := p.Conditions.Get(typ); ok && c.False() && c.Reason == InPlaceFailed {
+		c, _ := p.Conditions.Get(typ)
+		if c.False() && c.Reason == InPlaceFailed {
 			return c, true
 		}
 	}

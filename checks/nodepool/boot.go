@@ -79,7 +79,11 @@ func tokensNeeded(p *Pool) []string {
 	}
 
 	for _, v := range p.Verdicts {
-		if v.Role == TokenSecret && v.Fate == Missing && v.Hash == p.EffectiveHash && !slices.Contains(out, v.Hash) {
+		missingToken := v.Role == TokenSecret && v.Fate == Missing
+		if !missingToken || v.Hash != p.EffectiveHash {
+			continue
+		}
+		if !slices.Contains(out, v.Hash) {
 			out = append(out, v.Hash)
 		}
 	}

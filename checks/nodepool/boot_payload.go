@@ -56,6 +56,7 @@ func ungeneratedPayload(p *Pool) (fault *payloadFault, unknown bool) {
 	if p.EffectiveHash == "" {
 		return invalidPayload(p), false
 	}
+
 	token, there := p.Secret(TokenSecret, p.EffectiveHash)
 	if there {
 		switch reason, _ := payload.Text(token.Object, "reason"); reason {
@@ -66,6 +67,7 @@ func ungeneratedPayload(p *Pool) (fault *payloadFault, unknown bool) {
 			return nil, false
 		}
 	}
+
 	// While the operator keeps an older payload than it would make now, the condition may speak of
 	// one that is never made; the same goes for a token secret that is still to come.
 	switch p.State {
@@ -74,10 +76,12 @@ func ungeneratedPayload(p *Pool) (fault *payloadFault, unknown bool) {
 	case ContinuedRollout, AdoptedRollout, Undetermined:
 		return invalidPayload(p), false
 	}
+
 	c, ok := p.Current(ValidPayload)
 	absent := c.Reason == "NotFound" || c.Reason == "FailedToGet"
 	// Older ignition servers record no status, so a ready pool proves more than the condition.
-	served := !c.False() && c.Reason == "" && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
+	unrecorded := !c.False() && c.Reason == ""
+	served := unrecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
 	switch {
 	case !ok:
 		_, old := p.Conditions.Get(ValidPayload)

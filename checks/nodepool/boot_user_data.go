@@ -64,6 +64,7 @@ func bootReferences(p *Pool) []bootReference {
 	if p.Workload != nil {
 		byName[p.Workload.Reference] = append(byName[p.Workload.Reference], workloadUser(p.Workload))
 	}
+
 	for _, r := range p.Revisions {
 		if n := poolspec.Text(poolspec.SizeOf(r.Object).Replicas); n != "0" {
 			u := workloadUser(r)
@@ -71,10 +72,12 @@ func bootReferences(p *Pool) []bootReference {
 			byName[r.Reference] = append(byName[r.Reference], u)
 		}
 	}
+
 	for _, m := range p.Machines {
 		u := bootUser{m.Object, m.Object.Get("spec", "bootstrap", "dataSecretName"), m.Node != ""}
 		byName[m.Reference] = append(byName[m.Reference], u)
 	}
+
 	delete(byName, "")
 	return lists.Map(slices.Sorted(maps.Keys(byName)), func(name string) bootReference { return bootReference{name, byName[name]} })
 }
@@ -83,7 +86,7 @@ func bootReferences(p *Pool) []bootReference {
 // it has.
 func satisfied(w *Workload) bool {
 	c := w.Counters
-	return c.Desired != nil && c.Total != nil && *c.Desired <= *c.Total
+	return bothCounted(c.Desired, c.Total) && *c.Desired <= *c.Total
 }
 
 func workloadUser(w *Workload) bootUser {

@@ -11,9 +11,11 @@ import (
 // linkWorkload finds the workload, its revisions and the machines.
 func (l *linker) linkWorkload(p *Pool) {
 	o, ok := l.snapshot.Get(p.workloadKind(), p.ControlPlaneNamespace, p.Name)
-	if ok && ours(o, p) && !isRevision(o) {
+	belongs := ok && ours(o, p)
+	if belongs && !isRevision(o) {
 		p.Workload = newWorkload(o, p.Object)
 	}
+
 	for _, ms := range l.revisions[[2]string{p.ControlPlaneNamespace, p.Name}] {
 		if ours(ms, p) && p.UpgradeType == "Replace" {
 			p.Revisions = append(p.Revisions, newWorkload(ms, p.Object))
@@ -30,13 +32,18 @@ func (l *linker) poolMachines(p *Pool) []*Machine {
 	if p.Workload != nil {
 		sets = append(slices.Clone(sets), p.Workload)
 	}
+
 	for _, set := range sets {
+		if set.Object.Kind != "MachineSet" {
+			continue
+		}
 		for _, m := range l.machines[[2]string{p.ControlPlaneNamespace, set.Object.Name}] {
-			if ours(m, p) && set.Object.Kind == "MachineSet" && !slices.Contains(list, m) {
+			if ours(m, p) && !slices.Contains(list, m) {
 				list = append(list, m)
 			}
 		}
 	}
+
 	out := lists.Map(lists.Filter(list, func(m *model.Object) bool { return m.Namespace == p.ControlPlaneNamespace }), newMachine)
 	slices.SortFunc(out, func(a, b *Machine) int { return cmp.Compare(a.Object.Name, b.Object.Name) })
 	return out
@@ -84,15 +91,22 @@ func (l *linker) leaveAlone(p *Pool) {
 		p.Unread = append(p.Unread, p.Object)
 	}
 	if p.HostedCluster != nil && unread(p.HostedCluster) {
-		p.Unread, p.HostedCluster, p.Has.HostedCluster = append(p.Unread, p.HostedCluster), nil, false
+		p.Unread = append(p.Unread, p.HostedCluster)
+		p.HostedCluster = nil
+		p.Has.HostedCluster = false
 	}
+
 	if p.Workload != nil && unread(p.Workload.Object) {
-		p.Unread, p.Workload, p.Has.Workload = append(p.Unread, p.Workload.Object), nil, false
+		p.Unread = append(p.Unread, p.Workload.Object)
+		p.Workload = nil
+		p.Has.Workload = false
 	}
+
 	p.Secrets = slices.DeleteFunc(p.Secrets, func(s *Secret) bool {
 		twice := unread(s.Object)
 		if twice {
-			p.Unread, p.Has.Secrets = append(p.Unread, s.Object), false
+			p.Unread = append(p.Unread, s.Object)
+			p.Has.Secrets = false
 		}
 		return twice
 	})

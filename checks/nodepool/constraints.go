@@ -38,7 +38,10 @@ func versionOfCompleted() constraint {
 func versionOfPayload(p *Pool) constraint {
 	made := map[string]string{}
 	for _, s := range p.Secrets {
-		if v, ok := s.Data("release-version"); ok && s.Hash != "" && versionPattern.Match(v) {
+		if s.Hash == "" {
+			continue
+		}
+		if v, ok := s.Data("release-version"); ok && versionPattern.Match(v) {
 			made[s.Hash] = string(v)
 		}
 	}
@@ -204,9 +207,11 @@ func driftConstraints(p *Pool) []constraint {
 			source: "condition ConfigUpdatePending is True", about: []string{"H", "V", "Rw"}, kind: stated, holds: driftReported,
 		}}
 	}
+
 	if !c.False() || !noUpdateRuns(p) {
 		return nil
 	}
+
 	return []constraint{{
 		source: "nothing is updating and condition ConfigUpdatePending is False",
 		about:  []string{"H"}, kind: stated, holds: noDriftReported,

@@ -32,6 +32,7 @@ func newestIsEffective(newest *Secret, retired bool) constraint {
 			if !w.dualHash() || !w.deployedAhead() {
 				return true
 			}
+
 			effective := outcome(w).Effective
 			if !retired && effective == w.deployedHash() {
 				return true
@@ -75,10 +76,12 @@ func (p *Pool) left(hash string, selected time.Time) bool {
 	if w == nil || w.Hash == hash {
 		return false
 	}
+
 	reached, _ := w.Object.Annotation(AnnotationCompleted)
 	if reached == hash && !p.Hashes.Completed.Is(hash) {
 		return true
 	}
+
 	return slices.ContainsFunc(p.Revisions, func(r *Workload) bool {
 		return r.Hash == hash && !r.Object.Get("metadata", "creationTimestamp").Time().Before(selected)
 	})

@@ -29,7 +29,8 @@ const (
 // openFacts lists the inputs that the evidence leaves open, those that are
 // easiest to get first.
 func openFacts(p *Pool) []open {
-	h, v := p.Hashes, p.Versions
+	h := p.Hashes
+	v := p.Versions
 	text := func(format string, args ...any) func() string {
 		return func() string { return fmt.Sprintf(format, args...) }
 	}
@@ -130,7 +131,11 @@ func evidenceOfHashes(p *Pool) *Decider {
 		return d
 	}
 
-	tokensTell := p.EffectiveHash == "" && (updateRuns(p) || !p.Operator.DualHash())
+	tokensTell := false
+	if p.EffectiveHash == "" {
+		tokensTell = updateRuns(p) || !p.Operator.DualHash()
+	}
+
 	switch {
 	case tokensTell && !p.hasAllTokens():
 		return &Decider{Fact: "all Secrets of namespace " + p.ControlPlaneNamespace, How: p.ListSecrets()}

@@ -12,9 +12,12 @@ func explainDeleting(p *Pool) {
 // settle fills in the answer of a pool to which the state machine does not
 // apply.
 func (p *Pool) settle(s State) {
-	p.State, p.Candidates, p.Outdated = s, []State{s}, Unknown
+	p.State = s
+	p.Candidates = []State{s}
+	p.Outdated = Unknown
 	p.Gates = noGates(Unknown)
-	p.Verdicts, p.Decision = []Verdict{}, []Step{}
+	p.Verdicts = []Verdict{}
+	p.Decision = []Step{}
 }
 
 // deletingVerdict: a pool that is deleted takes its secrets along after its

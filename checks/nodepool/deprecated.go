@@ -64,26 +64,38 @@ func (f *Fleet) Select(s Selection) (pools []*Pool, missing []string) {
 	seen := map[string]bool{}
 	for _, p := range f.Pools() {
 		if s.selects(p) {
-			pools, seen[p.Name], seen[p.ID()] = append(pools, p), true, true
+			pools = append(pools, p)
+			seen[p.Name] = true
+			seen[p.ID()] = true
 		}
 	}
+
 	for _, name := range s.Names {
 		if !seen[name] {
-			missing, seen[name] = append(missing, name), true
+			missing = append(missing, name)
+			seen[name] = true
 		}
 	}
 	return pools, missing
 }
 
 func (s Selection) selects(p *Pool) bool {
+	inNamespace := s.Namespace == "" || s.Namespace == p.Namespace
+	inCluster := slices.Contains([]string{"", p.ClusterName, p.Namespace + "/" + p.ClusterName}, s.HostedCluster)
+	if !inNamespace || !inCluster {
+		return false
+	}
+
+	named := slices.Contains(s.Names, p.Name) || slices.Contains(s.Names, p.ID())
+	if len(s.Names) > 0 && !named {
+		return false
+	}
+
 	labels := map[string]string{}
 	for key, value := range p.Object.Get("metadata", "labels").Fields() {
 		labels[key] = value.Text()
 	}
-	return (s.Namespace == "" || s.Namespace == p.Namespace) &&
-		slices.Contains([]string{"", p.ClusterName, p.Namespace + "/" + p.ClusterName}, s.HostedCluster) &&
-		(len(s.Names) == 0 || slices.Contains(s.Names, p.Name) || slices.Contains(s.Names, p.ID())) &&
-		(s.Matches == nil || s.Matches(labels))
+	return s.Matches == nil || s.Matches(labels)
 }
 
 // Failed reports whether the message tells of a failure.

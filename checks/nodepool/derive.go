@@ -48,6 +48,7 @@ func sources(used []constraint, about string) []string {
 		}
 		rest = append(rest, c.source)
 	}
+
 	if len(out) == 0 {
 		return rest
 	}

@@ -26,12 +26,14 @@ func assign(w *World, extra []string, inputs ...input) []variable {
 	if slices.ContainsFunc(inputs, func(in input) bool { return !in.fact.Known }) {
 		constants = constantsOf(extra, inputs)
 	}
+
 	var out []variable
 	for _, in := range inputs {
 		if in.fact.Known {
 			in.set(w, in.fact.Value)
 			continue
 		}
+
 		symbols = append(symbols, fresh(in.name))
 		values := slices.Concat(constants, symbols)
 		if in.optional {
@@ -82,12 +84,18 @@ func (a Answer) bools() []bool {
 // variables gives a world of some generation, with a workload or without, what is known.
 // Inputs that the generation does not read are left out, so that they cost nothing.
 func (e *Evidence) variables(w *World, tokens []string) []variable {
-	h, v := e.Hashes, e.Versions
-	deployed, deployedVersion, target := h.Deployed, v.Deployed, h.WorkloadTarget
+	h := e.Hashes
+	v := e.Versions
+	deployed := h.Deployed
+	deployedVersion := v.Deployed
+	target := h.WorkloadTarget
 	if !w.Workload {
 		gone := known("", "no workload")
-		deployed, deployedVersion, target = gone, gone, gone
+		deployed = gone
+		deployedVersion = gone
+		target = gone
 	}
+
 	vars := assign(w, tokens,
 		input{"H", h.Current, false, func(w *World, s string) { w.H = s }},
 		input{"D", deployed, false, func(w *World, s string) { w.D = s }},
@@ -122,9 +130,20 @@ func (e *Evidence) product(w *World, vars []variable, visit func(*World)) {
 		}
 		return
 	}
-	if !e.Hashes.Completed.Known && !e.Versions.Completed.Known && (w.C == "") != (w.S == "") {
+
+	bothUnknown := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
+	onlyOneThere := (w.C == "") != (w.S == "")
+	if bothUnknown && onlyOneThere {
 		return
 	}
-	w.CompletedKey = e.CompletedKey == Yes || (e.CompletedKey != No && w.C != "")
+
+	switch e.CompletedKey {
+	case Yes:
+		w.CompletedKey = true
+	case No:
+		w.CompletedKey = false
+	default:
+		w.CompletedKey = w.C != ""
+	}
 	visit(w)
 }

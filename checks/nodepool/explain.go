@@ -28,12 +28,14 @@ func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
 	default:
 		p.explainState()
 	}
+
 	examinePayload(p)
 	if !unread(p.Object) {
 		in := p.healthInput()
 		complete(p, &in)
 		p.health = health.Assess(in, p.plan(in.Counts))
 	}
+
 	p.Rollout.BlockedBy = blockedBy(p.Health())
 	if !p.Brief {
 		p.Next = append(nextActions(p), payloadActions(p)...)
@@ -61,6 +63,7 @@ func (p *Pool) explainState() {
 	for _, w := range n.possible {
 		p.Outdated = p.Outdated.join(AnswerOf(w.Decision.Outdated))
 	}
+
 	p.Gates = joinGates(p, n.possible)
 	p.Verdicts = verdicts(p, n.possible)
 	p.rollsByConditions()
@@ -94,13 +97,15 @@ func (p *Pool) narrow(e Evidence) narrowing {
 // withMachines adds what is seen of machines, which only generation A's states
 // depend on.
 func (p *Pool) withMachines(visit func(*World)) func(*World) {
-	rewrites, moving := p.rewrites(), p.Rollout.Active.bools()
+	rewrites := p.rewrites()
+	moving := p.Rollout.Active.bools()
 	return func(w *World) {
 		if w.Generation != GenerationA {
 			visit(w)
 			return
 		}
-		w.None, w.Rewrite = !p.Automated, rewrites
+		w.None = !p.Automated
+		w.Rewrite = rewrites
 		for _, w.Moving = range moving {
 			visit(w)
 		}

@@ -31,15 +31,20 @@ type ForecastPass struct {
 // the evidence about an explained pool admits. Passes are told as far as all worlds
 // agree; nil when nothing can be said or nothing is asked.
 func (p *Pool) Forecast(e Edit) *Forecast {
-	if p.Ended() || !p.Automated || p.Object.Rendered() || e == (Edit{}) {
+	if p.Ended() || !p.Automated {
 		return nil
 	}
+	if p.Object.Rendered() || e == (Edit{}) {
+		return nil
+	}
+
 	var all []*Forecast
 	for _, w := range p.narrow(p.Evidence).possible {
 		for _, edited := range w.World.edited(e) {
 			all = append(all, p.play(edited, e))
 		}
 	}
+
 	if len(all) == 0 {
 		return nil
 	}
@@ -77,6 +82,7 @@ func (w World) edited(e Edit) []World {
 	if e.Config && w.Baseline != "" {
 		reverted.Rw = w.Baseline
 	}
+
 	revertedWithoutDrift := reverted
 	revertedWithoutDrift.H = w.completedHash()
 	return []World{w, reverted, revertedWithoutDrift}
@@ -87,7 +93,8 @@ func (w World) edited(e Edit) []World {
 func agreed(all []*Forecast) *Forecast {
 	out := &Forecast{From: all[0].From, NextEdit: all[0].NextEdit}
 	for i := range all[0].Passes {
-		common, states := all[0].Passes[i], []State{}
+		common := all[0].Passes[i]
+		states := []State{}
 		for _, f := range all {
 			if i >= len(f.Passes) {
 				continue
@@ -97,15 +104,18 @@ func agreed(all []*Forecast) *Forecast {
 			}
 			common.Does = slices.DeleteFunc(slices.Clone(common.Does), func(text string) bool { return !slices.Contains(f.Passes[i].Does, text) })
 		}
+
 		if len(states) > 1 || len(common.Does) == 0 {
 			slices.Sort(states)
 			common = ForecastPass{State: Undetermined, Does: []string{"the outcome depends on information that the base lacks: " + JoinStates(states)}}
 			out.NextEdit = ""
 		}
+
 		if out.Passes = append(out.Passes, common); common.State == Undetermined {
 			break
 		}
 	}
+
 	if out.Passes[0].State == Undetermined {
 		return nil
 	}

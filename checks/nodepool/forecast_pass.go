@@ -2,6 +2,7 @@ package nodepool
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -29,6 +30,7 @@ func (p *Pool) play(w World, e Edit) *Forecast {
 			break
 		}
 	}
+
 	out.NextEdit = pl.nextEdit()
 	return out
 }
@@ -50,6 +52,7 @@ func (pl *player) pass() (out ForecastPass, rests bool) {
 		out.Does = append(out.Does, restText(d.State))
 		rests = true
 	}
+
 	out.Does = append(out.Does, old...)
 	if pl.migrating() {
 		pl.Baseline = pl.Rw
@@ -64,7 +67,7 @@ func (pl *player) writes(d Decision) bool {
 		reference = SecretName(UserDataSecret, pl.Name, pl.D)
 	}
 	g := (&possibility{pl.World, d}).gates(reference, pl.Name)
-	return g.Version == Yes || g.Config == Yes || g.Revert == Yes
+	return slices.Contains([]Answer{g.Version, g.Config, g.Revert}, Yes)
 }
 
 // unfinished reports whether the pool has not recorded what is deployed.
@@ -80,7 +83,8 @@ func (pl *player) unfinished() bool {
 
 // create tells of the secrets of a payload that is new.
 func (pl *player) create(d Decision) []string {
-	if concrete(d.Effective) || d.Effective != pl.H || pl.made {
+	isNew := !concrete(d.Effective) && d.Effective == pl.H
+	if !isNew || pl.made {
 		return nil
 	}
 	pl.made = true
@@ -93,15 +97,20 @@ func (pl *player) retire(d Decision) []string {
 	if !retires || pl.retired {
 		return nil
 	}
+
 	pl.retired = true
 	old := "the completed payload"
 	if concrete(pl.C) {
 		old = pl.C
 	}
+
 	when := "two hours after that reconcile"
-	if s, ok := pl.Secret(TokenSecret, pl.C); ok && s.Marked && !s.Expires.IsZero() {
+	s, ok := pl.Secret(TokenSecret, pl.C)
+	marked := ok && s.Marked
+	if marked && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
+
 	text := "the old token, of " + old + ", expires " + when
 	if pl.retainsUserData() {
 		return []string{text}
@@ -116,7 +125,8 @@ func (pl *player) propagate(d Decision, writes bool) string {
 	given := ""
 	if writes {
 		abandoned := pl.deployedAhead() && pl.deployedHash() != d.Effective
-		if abandoned && pl.Janitor && concrete(pl.deployedHash()) {
+		cleanedUp := abandoned && pl.Janitor
+		if cleanedUp && concrete(pl.deployedHash()) {
 			given = "; secret cleanup expires the secrets of " + pl.D + ", which no node gets any more"
 		}
 
@@ -127,11 +137,14 @@ func (pl *player) propagate(d Decision, writes bool) string {
 			pl.Target = pl.R
 		}
 	}
+
 	pl.template = false
 	if only && pl.UpgradeType == "InPlace" {
 		return "the machine template changes: new nodes use it, and existing nodes do not roll"
 	}
-	pl.Moving, pl.rolled = true, true
+
+	pl.Moving = true
+	pl.rolled = true
 	text := pl.nodes("roll") + pl.how() + given
 	if only {
 		return "the machine template changes: " + text + ", keeping their payload"
@@ -170,6 +183,7 @@ func (pl *player) nodes(verb string) string {
 	if pl.Pool.Workload == nil || pl.Pool.Workload.Counters.Desired == nil {
 		return "all nodes " + verb
 	}
+
 	switch n := *pl.Pool.Workload.Counters.Desired; {
 	case n == 1 && verb == "roll":
 		return "1 node rolls"

@@ -11,6 +11,7 @@ func (w *possibility) gates(reference, pool string) Gates {
 	if hasPayload && !w.versionChanged() {
 		return Gates{Version: No, Config: No, Revert: No}
 	}
+
 	return Gates{
 		Version: AnswerOf(w.versionChanged()),
 		Config:  AnswerOf(w.rolloutConfigChanged()),
@@ -71,6 +72,7 @@ func templateGate(p *Pool) Answer {
 		}
 		return Unknown
 	}
+
 	if !c.True() {
 		return No
 	}
@@ -82,7 +84,8 @@ func templateGate(p *Pool) Answer {
 
 // Rolls tells whether machines are being replaced, or will be by the next pass.
 func (p *Pool) Rolls() Answer {
-	active, write := p.Rollout.Active, p.WillWrite()
+	active := p.Rollout.Active
+	write := p.WillWrite()
 	switch {
 	case p.State == Deleting:
 		return No

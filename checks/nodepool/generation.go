@@ -83,11 +83,14 @@ func judgeByPool(p *Pool) Operator {
 			return Operator{GenerationBC, "annotation " + key + " is set, and no target was found on the workload"}
 		}
 	}
+
 	if _, ok := p.Conditions.Get(configUpdatePending); ok {
 		return Operator{GenerationBC, "condition ConfigUpdatePending is set, and no target was found on the workload"}
 	}
+
 	_, updating := p.Conditions.Get(UpdatingConfig)
-	if updating && p.reconciled() && p.lastStop().ReportsUpdates() {
+	reconciled := updating && p.reconciled()
+	if reconciled && p.lastStop().ReportsUpdates() {
 		return Operator{GenerationA, "the pool is reconciled, but has no rollout baseline or ConfigUpdatePending condition"}
 	}
 	return Operator{GenerationUnknown, "no annotation or condition identifies the operator"}
@@ -96,16 +99,22 @@ func judgeByPool(p *Pool) Operator {
 // reconciled reports whether the operator has worked on the pool: it recorded
 // a completion or made a workload.
 func (p *Pool) reconciled() bool {
+	if p.Workload != nil {
+		return true
+	}
 	completed, _ := p.Object.Annotation(AnnotationCompleted)
-	return p.Workload != nil || (completed != "" && p.Object.Get("status", "version").Text() != "")
+	return completed != "" && p.Object.Get("status", "version").Text() != ""
 }
 
 // pendingIsStale recognises a downgrade: a dual-hash operator writes both
 // conditions in the same pass.
 func pendingIsStale(p *Pool) bool {
-	pending, ok := p.Conditions.Get(configUpdatePending)
-	updating, both := p.Conditions.Get(UpdatingConfig)
-	return ok && both && pending.ObservedGeneration < updating.ObservedGeneration
+	pending, hasPending := p.Conditions.Get(configUpdatePending)
+	updating, hasUpdating := p.Conditions.Get(UpdatingConfig)
+	if !hasPending || !hasUpdating {
+		return false
+	}
+	return pending.ObservedGeneration < updating.ObservedGeneration
 }
 
 // payloadObject finds an object of the architecture that has no token secrets

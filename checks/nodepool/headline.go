@@ -16,6 +16,7 @@ func (p *Pool) Headline() string {
 	} else if ok {
 		text = "T" + b.String()[1:] + "; the pool has been edited since, so the next reconcile may succeed. " + text
 	}
+
 	text = strings.TrimSpace(text + " " + health.Headline(p.Health().Assessment))
 
 	switch {
@@ -25,6 +26,7 @@ func (p *Pool) Headline() string {
 	default:
 		text += " None of this happens until it is unpaused."
 	}
+
 	switch {
 	case p.Ended():
 	case p.Pass.edited() != "":
@@ -80,6 +82,7 @@ func (p *Pool) undeterminedSentence() string {
 	} else if p.Rollout.Active == Yes {
 		text = p.upgradeText() + text
 	}
+
 	if p.EffectiveHash != "" {
 		text += " In each of them the operator maintains the secrets of " + p.EffectiveHash + "."
 	}
@@ -88,8 +91,12 @@ func (p *Pool) undeterminedSentence() string {
 
 // upgradeText names the release that the pool goes to, "" when it is not known or no other.
 func (p *Pool) upgradeText() string {
-	from, to := p.Versions.Completed, p.Versions.Requested
-	if !from.Known || !to.Known || from.Value == "" || from.Value == to.Value {
+	from := p.Versions.Completed
+	to := p.Versions.Requested
+	if !from.Set() || !to.Known {
+		return ""
+	}
+	if from.Value == to.Value {
 		return ""
 	}
 	return fmt.Sprintf("Release %s was requested to replace %s. ", to.Value, from.Value)
@@ -97,6 +104,8 @@ func (p *Pool) upgradeText() string {
 
 func (p *Pool) rolloutSentence() string {
 	target := hashText(p.EffectiveHash)
+	workloadLost := p.Hashes.Completed.Set() && p.WorkloadExists == No
+	backToCompleted := p.State == WillRoll && p.Outdated == No
 	switch {
 	case !p.Automated:
 		return "A change was requested; the platform has no machines, so the next reconcile only records it."
@@ -104,9 +113,9 @@ func (p *Pool) rolloutSentence() string {
 		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, target)
 	case p.WillWrite() == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
 		return fmt.Sprintf("The rollout to %s continues with its payload; the next reconcile only writes the version on the workload.", target)
-	case p.State == WillRoll && p.Hashes.Completed.Set() && p.WorkloadExists == No:
+	case p.State == WillRoll && workloadLost:
 		return fmt.Sprintf("The workload is missing: the next reconcile recreates it with payload %s.", target)
-	case p.State == WillRoll && p.Outdated == No && p.WillWrite() == Yes:
+	case backToCompleted && p.WillWrite() == Yes:
 		return fmt.Sprintf("A change was reverted: the workload references payload %s, and the next reconcile rolls the nodes back to the completed one, %s.", hashText(p.Hashes.Deployed.Value), target)
 	case p.Gates.PlatformTemplate == Yes && p.WillWrite() != Yes:
 		return "The machine template changes: the next reconcile switches it and the nodes roll; their payload stays " + target + "."
@@ -121,23 +130,29 @@ func (p *Pool) rolloutSentence() string {
 	case p.State == ContinuedRollout:
 		return fmt.Sprintf("The rollout to %s continues; newer management-side content waits for the next change.", target)
 	}
+
 	if p.Outdated == No {
 		return fmt.Sprintf("The desired payload is still the completed one, %s: a change was reverted, or the machine template changed.", target)
 	}
-	if v, s := p.Versions.Requested, p.Versions.Completed; v.Set() && s.Set() && !s.Is(v.Value) {
-		target += " of release " + v.Value
+
+	requested := p.Versions.Requested
+	completed := p.Versions.Completed
+	bothSet := requested.Set() && completed.Set()
+	if bothSet && requested.Value != completed.Value {
+		target += " of release " + requested.Value
 	}
 	return fmt.Sprintf("The nodes are rolling to payload %s.", target)
 }
 
 // changeText says what kind of change it is, where only one kind is.
 func (p *Pool) changeText() string {
+	nothingElse := p.Gates.Version == No && p.Gates.Config == No
 	switch {
 	case p.Gates.Version == Yes && p.Versions.Requested.Known:
 		return " (release " + p.Versions.Requested.Value + ")"
 	case p.Gates.Version == No && p.Gates.Config == Yes:
 		return " (configuration)"
-	case p.Gates.Version == No && p.Gates.Config == No && p.Gates.Revert == Yes:
+	case nothingElse && p.Gates.Revert == Yes:
 		return " (an earlier change was reverted)"
 	}
 	return ""

@@ -55,6 +55,7 @@ func (p *Pool) healthInput() health.Input {
 			in.Strategy = health.OnDelete
 		}
 	}
+
 	if p.UpgradeType == "InPlace" {
 		in.Strategy = health.InPlace
 	}
@@ -64,7 +65,8 @@ func (p *Pool) healthInput() health.Input {
 
 // addMachines lists the MachineSets and Machines, and marks those that match the workload.
 func (p *Pool) addMachines(in *health.Input) {
-	w, sets := p.Workload, p.Revisions
+	w := p.Workload
+	sets := p.Revisions
 	if w != nil && p.UpgradeType == "InPlace" {
 		sets = []*Workload{w}
 	}
@@ -78,6 +80,7 @@ func (p *Pool) addMachines(in *health.Input) {
 		}
 		in.Current[set.Object] = w == nil || set.matches(w)
 	}
+
 	for _, m := range p.Machines {
 		in.Machines = append(in.Machines, m.Object)
 		name, _ := owner(m.Object, "MachineSet")
@@ -85,7 +88,8 @@ func (p *Pool) addMachines(in *health.Input) {
 			in.Sets[i].Machines = append(in.Sets[i].Machines, m.Object)
 			in.Current[m.Object] = in.Current[sets[i].Object]
 		} else {
-			in.Current[m.Object] = w == nil || p.UpgradeType == "InPlace" || m.Reference == w.Reference
+			allAreCurrent := w == nil || p.UpgradeType == "InPlace"
+			in.Current[m.Object] = allAreCurrent || m.Reference == w.Reference
 		}
 	}
 }
@@ -108,14 +112,22 @@ func (p *Pool) hasAllMachines() bool {
 // payloads. Rules of package hazards report them.
 func (p *Pool) judgedConditions() []string {
 	out := append(slices.Clone(conditions.StopsPass), ReachedIgnition)
+	if p.judgesPayloadCondition() {
+		out = append(out, ValidPayload)
+	}
+	return out
+}
+
+// judgesPayloadCondition reports whether ValidGeneratedPayload is among the judgedConditions.
+func (p *Pool) judgesPayloadCondition() bool {
 	c, _ := p.Conditions.Get(ValidPayload)
 	// Operators that defer a payload look for its token secret all the same.
 	mayBeDeferred := c.Reason == "NotFound" && p.Operator.Value != GenerationA
 	_, invalid := p.InvalidPayload()
-	if invalid || mayBeDeferred || p.Paused() || p.knowsItsPayload() {
-		out = append(out, ValidPayload)
+	if invalid || mayBeDeferred {
+		return true
 	}
-	return out
+	return p.Paused() || p.knowsItsPayload()
 }
 
 // knowsItsPayload reports whether it is certain which payload ValidGeneratedPayload is about.
@@ -129,7 +141,8 @@ func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && updateRuns(p
 // payload. The token secret of that payload exists, so the operator wants it in any state.
 func (p *Pool) InvalidPayload() (Condition, bool) {
 	c, ok := p.Current(ValidPayload)
-	return c, ok && !c.True() && c.Reason == "InvalidConfig"
+	invalid := !c.True() && c.Reason == "InvalidConfig"
+	return c, ok && invalid
 }
 
 // onlyScales is true where Rolls takes a workload for rolling that only lacks an available machine.
@@ -149,9 +162,9 @@ func (p *Pool) work() health.Work {
 		return health.Rollout
 	case r.Complete == No:
 		return health.Scaling
-	case r.Desired != nil && r.Available != nil && *r.Available < *r.Desired:
+	case bothCounted(r.Available, r.Desired) && *r.Available < *r.Desired:
 		return health.Scaling // an in-place pool is complete whatever its counters say
-	case r.Desired != nil && r.Total != nil && *r.Total != *r.Desired:
+	case bothCounted(r.Total, r.Desired) && *r.Total != *r.Desired:
 		return health.Scaling
 	}
 	return health.NoWork
@@ -227,6 +240,7 @@ func (p *Pool) inPlaceProgress() (total, updated int, found bool) {
 		message, _ := p.Workload.Object.Annotation(AnnotationInPlaceProgress)
 		messages = append(messages, message)
 	}
+
 	for _, typ := range []string{UpdatingVersion, UpdatingConfig} {
 		if c, _ := p.Conditions.Get(typ); c.True() {
 			messages = append(messages, c.Message)
@@ -253,10 +267,13 @@ func (p *Pool) holds() []health.Hold {
 			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil",
 		})
 	}
+
 	r := p.Rollout
-	outdated := r.Updated != nil && r.Total != nil && *r.Updated < *r.Total
+	onDelete := p.Workload != nil && p.Workload.OnDelete
+	outdated := bothCounted(r.Updated, r.Total) && *r.Updated < *r.Total
 	leaving := slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Deleting })
-	if p.Workload != nil && p.Workload.OnDelete && outdated && !leaving {
+	untouched := outdated && !leaving
+	if onDelete && untouched {
 		out = append(out, health.OnDeleteHold(p.Object, p.ControlPlaneNamespace))
 	}
 	return out
@@ -273,6 +290,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 			Quoted:    &health.Problem{Object: p.Object, At: p.Object.Get("spec", "clusterName"), Message: "HostedCluster " + p.Namespace + "/" + missing + ", so every reconcile fails"},
 		})
 	}
+
 	if b, ok := p.Blocked(); ok {
 		out = append(out, b.fault(p.Object))
 	}
@@ -307,6 +325,7 @@ func (p *Pool) inPlaceFault() (health.Fault, bool) {
 			f.Quoted = &health.Problem{Object: w.Object, At: v, Message: v.Text()}
 		}
 	}
+
 	if c, failed := p.InPlaceFailure(); failed {
 		f.Condition = health.Condition(c)
 		f.Quoted = cmp.Or(f.Quoted, &health.Problem{Object: p.Object, At: c.Value, Message: cmp.Or(c.Message, c.Reason)})

@@ -29,6 +29,7 @@ func awsJanitor(p *Pool) Answer {
 	if m == nil {
 		return Unknown
 	}
+
 	major, _ := strconv.Atoi(m[1])
 	minor, _ := strconv.Atoi(m[2])
 	patch, _ := strconv.Atoi(m[3])

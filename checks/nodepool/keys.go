@@ -1,6 +1,8 @@
 package nodepool
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -84,7 +86,7 @@ func Relevant(gk model.GroupKind) bool {
 	case hyperShiftGroup, capiGroup, infraGroup, kinds.AgentProvider:
 		return true
 	case "":
-		return gk.Kind == "Secret" || gk.Kind == "ConfigMap" || gk.Kind == "Namespace"
+		return slices.Contains([]string{"Secret", "ConfigMap", "Namespace"}, gk.Kind)
 	}
 	return false
 }

@@ -45,6 +45,7 @@ func newLinker(s *model.Snapshot, params Parameters) linker {
 	for _, kind := range []model.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
 		l.owned[kind] = byPool(s.List(kind, ""))
 	}
+
 	index(l.revisions, s.List(MachineSetKind, ""), "MachineDeployment")
 	index(l.machines, s.List(machineKind, ""), "MachineSet")
 	for _, hc := range s.List(HostedClusterKind, "") {
@@ -123,7 +124,8 @@ func (l *linker) linkNamespace(p *Pool) {
 		o, ok := l.snapshot.Get(kind, p.ControlPlaneNamespace, p.Name)
 		return ok && ours(o, p)
 	}
-	if found := l.childNamespaces(p); len(found) == 1 && !inNamespace(MachineDeploymentKind) && !inNamespace(MachineSetKind) {
+	hasWorkload := inNamespace(MachineDeploymentKind) || inNamespace(MachineSetKind)
+	if found := l.childNamespaces(p); len(found) == 1 && !hasWorkload {
 		p.ControlPlaneNamespace = found[0]
 	}
 	if cp, ok := l.snapshot.Get(hostedControlKind, p.ControlPlaneNamespace, p.ClusterName); ok && !unread(cp) {
@@ -132,6 +134,7 @@ func (l *linker) linkNamespace(p *Pool) {
 			p.ClusterPlatform = cmp.Or(cp.Find("spec", "platform", "type").Text(), p.Platform)
 		}
 	}
+
 	for _, id := range l.clusters[p.ControlPlaneNamespace] {
 		if id != p.Namespace+"/"+p.ClusterName {
 			p.SharedNamespace = append(p.SharedNamespace, id)

@@ -52,11 +52,8 @@ type walk func(visit func(*World))
 // of them is believed.
 func narrow(all walk, constraints []constraint) narrowing {
 	n := apply(all, constraints)
-	var quarrel bool
-	for _, c := range n.conflicts {
-		quarrel = quarrel || (c.kind == stated && satisfiable(all, c))
-	}
-	if !quarrel {
+	statedConflict := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == stated && satisfiable(all, c) })
+	if !statedConflict {
 		return n
 	}
 	rest := slices.DeleteFunc(slices.Clone(constraints), func(c constraint) bool { return c.kind == stated })
@@ -79,6 +76,7 @@ func apply(all walk, constraints []constraint) narrowing {
 			}
 			return n
 		}
+
 		if c := constraints[conflict]; c.kind != circumstantial {
 			n.conflicts = append(n.conflicts, c)
 		}
@@ -105,6 +103,7 @@ func sieve(all walk, constraints []constraint) (possible []*possibility, exclude
 	if len(possible) > 0 {
 		return possible, excluded, -1
 	}
+
 	for i := 0; left > 0; i++ {
 		if left -= excluded[i]; left == 0 {
 			return nil, excluded, i

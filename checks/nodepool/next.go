@@ -48,17 +48,20 @@ func undeterminedActions(p *Pool) []string {
 	if p.EffectiveHash != "" {
 		out = append(out, "Every reconcile maintains the secrets of "+p.EffectiveHash+", in every possible state.")
 	}
+
 	switch p.WillWrite() {
 	case Yes:
 		out = append(out, "The next reconcile updates the workload, in every possible state.")
 	case No:
 		out = append(out, "The next reconcile leaves the workload as it is, in every possible state.")
 	}
+
 	if len(p.Candidates) <= manyCandidates {
 		for _, c := range p.Candidates {
 			out = append(out, "If it is "+string(c)+": "+p.meaning(c))
 		}
 	}
+
 	if p.Decider == nil {
 		return append(out, "Further steps depend on information that is not in the input.")
 	}
@@ -103,6 +106,7 @@ func steadyActions(p *Pool) []string {
 			"When the workload is complete, the operator clears the in-progress marker.",
 		}
 	}
+
 	if p.WorkloadExists == No && p.Automated {
 		return []string{"The next reconcile recreates the workload with payload " + hashText(p.EffectiveHash) + "."}
 	}
@@ -128,6 +132,7 @@ func driftActions(p *Pool) []string {
 		}
 		return append(out, "The next completion step records "+p.Hashes.Deployed.Value+" as completed; it is maintained from then on.")
 	}
+
 	out := []string{"No node is replaced: only management-side content changed. New machines still get the payload " + hashText(p.EffectiveHash) + "."}
 	if p.WorkloadExists == No && p.Automated {
 		out = append(out, "The next reconcile recreates the workload with that payload.")
@@ -140,15 +145,18 @@ func rolloutActions(p *Pool) []string {
 	if !p.Automated {
 		return []string{"The platform has no machines: the next reconcile records the new version and hashes at once."}
 	}
+
 	switch p.WillWrite() {
 	case Yes:
 		return propagation(p)
 	case Unknown:
 		return []string{"Whether the next reconcile points the workload to another payload depends on evidence that the input does not contain."}
 	}
+
 	if p.Rollout.Complete == Yes {
 		return []string{"The workload is complete: the next reconcile records version and hashes and ends the rollout."}
 	}
+
 	out := []string{"The workload already has its target " + hashText(p.EffectiveHash) + "; machines are " + verb(p) + " until every replica has it."}
 	if p.State == ContinuedRollout || p.State == AdoptedRollout {
 		out = append(out, "The rollout keeps its payload; the newer management-side content waits for the next change.")
@@ -175,6 +183,7 @@ func propagation(p *Pool) []string {
 	if p.Hashes.Deployed.Is(p.EffectiveHash) && p.EffectiveHash != "" {
 		return append(out, "The next reconcile writes the version on the workload and leaves its payload "+target+" as it is.")
 	}
+
 	makes := "The next reconcile creates the secrets of "
 	if _, there := p.Secret(TokenSecret, p.EffectiveHash); there {
 		makes = "The next reconcile keeps the secrets of "

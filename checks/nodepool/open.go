@@ -13,11 +13,13 @@ func openEvidence(p *Pool, facts func() []open, possible []*possibility) []model
 	if p.certain() {
 		return nil
 	}
+
 	var out []model.NotEvaluated
 	for _, f := range facts() {
 		if !splits(f, possible) {
 			continue
 		}
+
 		how := f.how()
 		i := slices.IndexFunc(out, func(n model.NotEvaluated) bool { return n.ID == f.id && n.How == how })
 		if i < 0 {
@@ -26,6 +28,7 @@ func openEvidence(p *Pool, facts func() []open, possible []*possibility) []model
 		}
 		out[i].Because += ", " + f.name
 	}
+
 	for i := range out {
 		out[i].Because = "the result depends on unknown values: " + out[i].Because
 	}
@@ -35,8 +38,10 @@ func openEvidence(p *Pool, facts func() []open, possible []*possibility) []model
 // certain reports whether nothing in the answer is unknown.
 func (p *Pool) certain() bool {
 	gates := []Answer{p.Outdated, p.Gates.Version, p.Gates.Config, p.Gates.Revert}
-	return p.State != Undetermined && !slices.Contains(gates, Unknown) &&
-		!slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })
+	if p.State == Undetermined || slices.Contains(gates, Unknown) {
+		return false
+	}
+	return !slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })
 }
 
 // splits reports whether the worlds have different values of the fact.

@@ -56,13 +56,22 @@ const kubeletComparison = "Cluster API v1.14 compares each kubelet's version wit
 
 // unrecorded lists what the pool records that is not what the workload runs.
 func unrecorded(p *Pool) []string {
-	h, v := p.Evidence.Hashes, p.Evidence.Versions
+	h := p.Evidence.Hashes
+	v := p.Evidence.Versions
 	var out []string
-	if h.Deployed.Set() && h.Completed.Known && h.Completed.Value != h.Deployed.Value {
+	if recordsAnother(h.Completed, h.Deployed) {
 		out = append(out, fmt.Sprintf("annotation %s says %q, not %q", AnnotationCompleted, h.Completed.Value, h.Deployed.Value))
 	}
-	if v.Deployed.Set() && v.Completed.Known && v.Completed.Value != v.Deployed.Value {
+	if recordsAnother(v.Completed, v.Deployed) {
 		out = append(out, fmt.Sprintf("status.version says %q, not %q", v.Completed.Value, v.Deployed.Value))
 	}
 	return out
+}
+
+// recordsAnother reports whether what is recorded as completed is known to differ from what is deployed.
+func recordsAnother(completed, deployed Fact) bool {
+	if !deployed.Set() || !completed.Known {
+		return false
+	}
+	return completed.Value != deployed.Value
 }

@@ -62,14 +62,18 @@ func ParseAssumption(text string) (Assumption, error) {
 	if !ok {
 		return Assumption{}, fmt.Errorf("%q is not of the form [POOL:]KEY=VALUE", text)
 	}
+
 	var a Assumption
-	a.Key, a.Value = Key(left), value
+	a.Key = Key(left)
+	a.Value = value
 	if i := strings.LastIndexByte(left, ':'); i >= 0 {
-		a.Pool, a.Key = left[:i], Key(left[i+1:])
+		a.Pool = left[:i]
+		a.Key = Key(left[i+1:])
 		if a.Pool == "" || strings.Contains(a.Pool, ":") {
 			return Assumption{}, fmt.Errorf("%q has no pool name before the colon", text)
 		}
 	}
+
 	if !slices.Contains(Keys(), a.Key) {
 		return Assumption{}, fmt.Errorf("unknown key %q: use one of hash, rolloutHash, rolloutHashWithoutVersion, version", a.Key)
 	}
@@ -83,6 +87,7 @@ func (a Assumption) validate() error {
 		}
 		return nil
 	}
+
 	if !hashPattern.MatchString(a.Value) {
 		return fmt.Errorf("%s %q is not a hash of 8 lower-case hexadecimal digits", a.Key, a.Value)
 	}
@@ -91,7 +96,7 @@ func (a Assumption) validate() error {
 
 // about reports whether the assumption is about the pool.
 func (a Assumption) about(namespace, name string) bool {
-	return a.Pool == "" || a.Pool == name || a.Pool == namespace+"/"+name
+	return slices.Contains([]string{"", name, namespace + "/" + name}, a.Pool)
 }
 
 // Strangers lists the names in assumptions that none of the NodePools has.

@@ -109,9 +109,11 @@ func editedInput(p *Pool) (what string, at time.Time) {
 			}
 		}
 	}
+
 	if t := conditions.Edited(p.Object, "metadata", "annotations", AnnotationProxyImage); p.mayBeUnseen(t) {
 		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339)), t
 	}
+
 	for _, field := range []string{"config", "tuningConfig"} {
 		for _, ref := range p.Object.Get("spec", field).Items() {
 			o, ok := p.Snapshot.Get(ConfigMapKind, p.Namespace, ref.Get("name").Text())

@@ -36,6 +36,7 @@ func examinePayload(p *Pool) {
 			texts[hash] = text
 		}
 	}
+
 	p.verifyPayload()
 	p.comparePayloads(texts)
 	p.Payload.Notes = append(hashNotes(p), userDataNotes(p)...)
@@ -58,10 +59,12 @@ func (p *Pool) verifyPayload() {
 	e := &p.Payload
 	for _, x := range e.Examined {
 		if x.State == payload.Readable && p.InUse(x.Secret) {
-			e.Verified, e.Basis = x.Verified, x.Why
+			e.Verified = x.Verified
+			e.Basis = x.Why
 			return
 		}
 	}
+
 	for _, x := range e.Examined {
 		if x.State != payload.Absent && x.State != payload.Readable {
 			e.Basis = fmt.Sprintf("the payload of %s is %s", x.Secret.Name, x.State)
@@ -77,6 +80,7 @@ func (p *Pool) examine(s *Secret) (Examined, *payload.Payload) {
 	if state != payload.Readable {
 		return x, nil
 	}
+
 	name, ok := payload.ParseHash(s.Hash)
 	in, why := p.suffixInputs(s, text.Runc())
 	switch {
@@ -84,14 +88,17 @@ func (p *Pool) examine(s *Secret) (Examined, *payload.Payload) {
 		x.Why = s.Name + " has no hash"
 		return x, text
 	case why != "":
-		x.Why, x.ClusterMissing = why, p.HostedCluster == nil
+		x.Why = why
+		x.ClusterMissing = p.HostedCluster == nil
 		return x, text
 	}
+
 	variants, err := payload.Variants(in)
 	if err != nil {
 		x.Why = fmt.Sprintf("HostedCluster %s: %s", p.ClusterName, err)
 		return x, text
 	}
+
 	x.judge(name, text.Hash(), variants)
 	return x, text
 }
@@ -122,10 +129,12 @@ func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, why string
 	if ContentCounts(p.Object) {
 		return in, "the NodePool's hash version is not v1, and its formula is unknown"
 	}
+
 	versions := p.payloadVersions(s)
 	if len(versions) == 0 {
 		return in, "the release of the payload is unknown"
 	}
+
 	return payload.Inputs{
 		Cluster: payload.NewCluster(p.HostedCluster), Version: versions[0], OtherVersions: versions[1:],
 		Stream: p.Object.Get("spec", "osImageStream", "name").Text(), Runc: runc,
@@ -142,6 +151,7 @@ func (p *Pool) payloadVersions(s *Secret) []string {
 			own = text
 		}
 	}
+
 	v := p.Versions
 	list := []string{own, v.Requested.Value, v.Deployed.Value, v.Completed.Value}
 	if s != nil && s.Hash == p.Hashes.Deployed.Value {
@@ -172,14 +182,19 @@ func (p *Pool) others(gk model.GroupKind, present func(payload.Cluster) string, 
 // comparePayloads compares what nodes run with what they get: the deployed with
 // the effective payload or, once that is deployed, the completed with it.
 func (p *Pool) comparePayloads(texts map[string]*payload.Payload) {
-	from, to := p.Hashes.Deployed.Value, p.EffectiveHash
+	from := p.Hashes.Deployed.Value
+	to := p.EffectiveHash
 	if from == to {
 		from = p.Hashes.Completed.Value
 	}
-	if from == to || texts[from] == nil || texts[to] == nil {
+
+	hasBoth := texts[from] != nil && texts[to] != nil
+	if from == to || !hasBoth {
 		return
 	}
-	p.Payload.From, p.Payload.To = from, to
+
+	p.Payload.From = from
+	p.Payload.To = to
 	if list := payload.Difference(texts[from], texts[to]); list != nil {
 		p.Payload.Difference = list
 	}
@@ -187,5 +202,6 @@ func (p *Pool) comparePayloads(texts map[string]*payload.Payload) {
 
 // InUse reports whether a secret is of the deployed or the effective payload.
 func (p *Pool) InUse(s *Secret) bool {
-	return p.Hashes.Deployed.Is(s.Hash) || (p.EffectiveHash != "" && s.Hash == p.EffectiveHash)
+	effective := p.EffectiveHash != "" && s.Hash == p.EffectiveHash
+	return effective || p.Hashes.Deployed.Is(s.Hash)
 }

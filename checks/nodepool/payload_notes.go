@@ -17,14 +17,17 @@ func hashNotes(p *Pool) []string {
 	if p.HostedCluster == nil || p.Ended() {
 		return nil
 	}
+
 	completed, ok := payload.ParseHash(p.Hashes.Completed.Value)
 	if !ok || !p.Versions.Completed.Set() {
 		return nil
 	}
+
 	variants := p.Formulas(p.Versions.Completed.Value)
 	if len(variants) == 0 {
 		return nil
 	}
+
 	var out []string
 	known := p.completionFits(completed, variants)
 	if known {
@@ -58,6 +61,7 @@ func (p *Pool) Formulas(version string) []payload.Variant {
 	if ContentCounts(p.Object) {
 		return nil
 	}
+
 	type question struct {
 		cluster         *model.Object
 		version, stream string
@@ -66,6 +70,7 @@ func (p *Pool) Formulas(version string) []payload.Variant {
 	if known, ok := p.formulas.Load(q); ok {
 		return known.([]payload.Variant)
 	}
+
 	variants, err := payload.FormulaVariants(payload.Inputs{Cluster: payload.NewCluster(q.cluster), Version: q.version, Stream: q.stream})
 	if err != nil {
 		variants = nil
@@ -89,9 +94,11 @@ func (p *Pool) completionFits(full payload.Hash, variants []payload.Variant) boo
 // not counts only where the formula is known to be the operator's.
 func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, known bool) []string {
 	deployed, ok := payload.ParseHash(p.Hashes.Deployed.Value)
-	if !ok || deployed == completed || !p.Versions.Deployed.Set() {
+	differs := ok && deployed != completed
+	if !differs || !p.Versions.Deployed.Set() {
 		return nil
 	}
+
 	later := p.Formulas(p.Versions.Deployed.Value)
 	for i := range min(len(variants), len(later)) {
 		if payload.SameConfig(completed, variants[i].Suffix, deployed, later[i].Suffix) {
@@ -99,6 +106,7 @@ func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, 
 				p.Versions.Deployed.Value, p.Versions.Completed.Value)}
 		}
 	}
+
 	if !known {
 		return nil
 	}
@@ -117,9 +125,13 @@ func (p *Pool) ownerNotes(completed payload.Hash, from payload.Suffix) []string 
 			owners[payload.Predict(completed, from, to[0].Suffix).String()] = version
 		}
 	}
+
 	var out []string
 	for _, s := range p.Secrets {
-		if version, ok := owners[s.Hash]; ok && s.Role == TokenSecret && s.Hash != p.Hashes.Deployed.Value {
+		if s.Role != TokenSecret || s.Hash == p.Hashes.Deployed.Value {
+			continue
+		}
+		if version, ok := owners[s.Hash]; ok {
 			out = append(out, fmt.Sprintf("%s fits the completed machine configuration in release %s", s.Name, version))
 		}
 	}
@@ -163,13 +175,18 @@ func (p *Pool) UserData() []Inspected {
 	var out []Inspected
 	for _, h := range []string{p.Hashes.Deployed.Value, p.EffectiveHash} {
 		s, ok := p.Secret(UserDataSecret, h)
-		if h == "" || !ok || slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == s }) {
+		if h == "" || !ok {
 			continue
 		}
+		if slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == s }) {
+			continue
+		}
+
 		var token *model.Object
 		if t, ok := p.Secret(TokenSecret, h); ok {
 			token = t.Object
 		}
+
 		u, state := payload.InspectUserData(s.Object, token, p.ID())
 		out = append(out, Inspected{s, state, u})
 	}

@@ -13,23 +13,30 @@ import (
 // so the completed payload calibrates it: a formula counts only when it gives the
 // recorded baseline.
 func recomputeRollout(p *Pool) {
-	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() || p.HostedCluster == nil || ContentCounts(p.Object) {
+	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() {
 		return
 	}
+	if p.HostedCluster == nil || ContentCounts(p.Object) {
+		return
+	}
+
 	baseline, ok := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
 	completed, text, found := p.readPayload(p.Hashes.Completed.Value)
 	if !ok || !found {
 		return
 	}
+
 	in, err := p.rolloutInputs(p.Versions.Completed.Value, text)
 	if err != nil {
 		return
 	}
+
 	calibration := payload.Calibrate(text.HashWithoutProxy(), in, baseline, nil)
 	source, target := p.wantedPayload(calibration, in, completed, text)
 	if target == nil {
 		return
 	}
+
 	in, err = p.rolloutInputs(p.Versions.Requested.Value, target)
 	if err != nil {
 		return
@@ -68,6 +75,7 @@ func (p *Pool) wantedPayload(c payload.Calibration, in payload.RolloutInputs, co
 		}
 		return completed, text
 	}
+
 	for _, s := range p.Secrets {
 		candidate, state := payload.Read(s.Object)
 		if s.Role != TokenSecret || state != payload.Readable {
@@ -85,7 +93,8 @@ func (p *Pool) wantedPayload(c payload.Calibration, in payload.RolloutInputs, co
 func (p *Pool) AppendedEndpoint() (string, bool) {
 	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
 	wanted, hasWanted := payload.ParseHash(p.Hashes.RolloutWithoutVersion.Value)
-	if !hasBaseline || !hasWanted || baseline == wanted {
+	hasBoth := hasBaseline && hasWanted
+	if !hasBoth || baseline == wanted {
 		return "", false
 	}
 
@@ -93,6 +102,7 @@ func (p *Pool) AppendedEndpoint() (string, bool) {
 	if p.HostedCluster != nil {
 		cluster = p.HostedCluster.Value
 	}
+
 	for _, endpoint := range hosted.HashedEndpoints(hosted.EndpointOf(cluster)) {
 		if baseline.Append(endpoint) == wanted {
 			return endpoint, true

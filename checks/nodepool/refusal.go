@@ -39,20 +39,29 @@ func (r Releases) Refusal() string {
 			r.Oldest = version.Version{}
 		}
 	}
-	lower := func(a, b version.Version) bool { return !a.IsZero() && !b.IsZero() && Minor(a) < Minor(b) }
+
+	usesSDN := r.HostedCluster != nil && r.HostedCluster.Find("spec", "networking", "networkType").Text() == "OpenShiftSDN"
 	switch w := r.Wanted; {
-	case lower(w, r.Completed):
+	case olderMinor(w, r.Completed):
 		return fmt.Sprintf("release %s is an older minor than %s, which the pool has completed", w, r.Completed)
-	case lower(r.Cluster, w):
+	case olderMinor(r.Cluster, w):
 		return fmt.Sprintf("release %s is a newer minor than the HostedCluster's %s", w, r.Cluster)
-	case lower(r.Completed, w) && r.HostedCluster != nil && r.HostedCluster.Find("spec", "networking", "networkType").Text() == "OpenShiftSDN":
+	case olderMinor(r.Completed, w) && usesSDN:
 		return fmt.Sprintf("release %s is a newer minor than the pool's %s, which OpenShiftSDN does not allow", w, r.Completed)
-	case lower(w, oldestEver), lower(w, r.Oldest):
+	case olderMinor(w, oldestEver), olderMinor(w, r.Oldest):
 		return fmt.Sprintf("release %s is older than the operator supports", w)
-	case lower(r.Newest, w):
+	case olderMinor(r.Newest, w):
 		return fmt.Sprintf("release %s is newer than the operator supports (up to %s)", w, r.Newest)
 	}
 	return ""
+}
+
+// olderMinor reports whether a is known to be of an older minor than b.
+func olderMinor(a, b version.Version) bool {
+	if a.IsZero() || b.IsZero() {
+		return false
+	}
+	return Minor(a) < Minor(b)
 }
 
 // Version reads a release version, zero when it is none.
@@ -79,6 +88,7 @@ func ClusterVersion(hc *model.Object) version.Version {
 			return Version(e.Find("version").Text())
 		}
 	}
+
 	if len(history) > 0 {
 		return Version(history[0].Find("version").Text())
 	}
@@ -91,11 +101,13 @@ func Supported(s *model.Snapshot) (oldest, newest version.Version) {
 	if s == nil {
 		return oldest, newest
 	}
+
 	for _, o := range s.List(ConfigMapKind, "") {
 		var list struct{ Versions []string }
 		if o.Name != "supported-versions" || json.Unmarshal([]byte(o.Find("data", "supported-versions").Text()), &list) != nil {
 			continue
 		}
+
 		for _, text := range list.Versions {
 			v := Version(text + ".0")
 			if oldest.IsZero() || Minor(v) < Minor(oldest) {
@@ -113,15 +125,19 @@ func Supported(s *model.Snapshot) (oldest, newest version.Version) {
 // present generation know better.
 func (p *Pool) refusal() string {
 	seen := len(p.Conditions) > 0 && p.Pass.PoolEdited == ""
-	if seen || p.HostedCluster == nil || p.Object.Rendered() {
+	predictable := p.HostedCluster != nil && !p.Object.Rendered()
+	if seen || !predictable {
 		return ""
 	}
+
 	wanted := p.Versions.Requested
 	if !wanted.Known {
 		wanted = requestedVersion(p)
 	}
+
 	r := *p.releases
-	r.Wanted, r.Completed = Version(wanted.Value), Version(p.Object.Find("status", "version").Text())
+	r.Wanted = Version(wanted.Value)
+	r.Completed = Version(p.Object.Find("status", "version").Text())
 	return r.Refusal()
 }
 

@@ -35,7 +35,8 @@ func versionFromCondition(p *Pool) (Fact, bool) {
 func versionFromToken(p *Pool) (Fact, bool) {
 	for _, s := range p.Secrets {
 		image, ok := s.Data("release")
-		if s.Role != TokenSecret || !ok || string(image) != p.ReleaseImage() {
+		sameImage := ok && string(image) == p.ReleaseImage()
+		if s.Role != TokenSecret || !sameImage {
 			continue
 		}
 		if v, ok := s.Data("release-version"); ok && versionPattern.Match(v) {
@@ -50,6 +51,7 @@ func versionFromHistory(p *Pool) (Fact, bool) {
 		if o == nil {
 			continue
 		}
+
 		for _, status := range []model.Value{o.Get("status", "version"), o.Get("status", "versionStatus")} {
 			entries := append(status.Get("history").Items(), status.Get("desired"))
 			for _, e := range entries {
@@ -100,8 +102,12 @@ func (p *Pool) RequestedVersion() Fact {
 	if f.Known {
 		return f
 	}
+
 	c, current := p.Current(UpdatingVersion)
-	if done := p.completedVersion(); current && c.False() && c.Reason != InPlaceFailed && done.Set() {
+	if !current || c.Reason == InPlaceFailed {
+		return f
+	}
+	if done := p.completedVersion(); c.False() && done.Set() {
 		return known(done.Value, "status.version, because condition UpdatingVersion is False")
 	}
 	return f

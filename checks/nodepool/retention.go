@@ -44,8 +44,13 @@ func accepted(s slot, w *possibility) bool {
 // names the secret; a token counts for machines that have not joined yet.
 func (j judge) inUse(s slot) bool {
 	name := SecretName(UserDataSecret, j.Name, s.hash)
-	return slices.ContainsFunc(j.Machines, func(m *Machine) bool { return m.Reference == name && (s.role == UserDataSecret || m.Node == "") }) ||
-		slices.ContainsFunc(j.Revisions, func(r *Workload) bool { return r.Reference == name && r.inUse() })
+	for _, m := range j.Machines {
+		needsIt := s.role == UserDataSecret || m.Node == ""
+		if m.Reference == name && needsIt {
+			return true
+		}
+	}
+	return slices.ContainsFunc(j.Revisions, func(r *Workload) bool { return r.Reference == name && r.inUse() })
 }
 
 // inUse reports whether a revision has or wants replicas.

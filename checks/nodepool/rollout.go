@@ -13,12 +13,17 @@ func readRollout(p *Pool) Rollout {
 	if p.Workload == nil {
 		return withoutWorkload(p, r)
 	}
+
 	c := p.Workload.Counters
 	if conditions.KubeletsDiffer(p.Workload.Object) {
 		c.Updated = p.updatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}
-	r.Desired, r.Total, r.Updated, r.Available = c.Desired, c.Total, c.Updated, c.Available
+
+	r.Desired = c.Desired
+	r.Total = c.Total
+	r.Updated = c.Updated
+	r.Available = c.Available
 	if c.HasNative && c.NativeUpdated != nil {
 		r.Updated = c.NativeUpdated
 	}
@@ -28,6 +33,7 @@ func readRollout(p *Pool) Rollout {
 	} else {
 		r.Complete, r.Because = replaceComplete(c)
 	}
+
 	r.Active = active(p, r)
 	return r
 }
@@ -36,7 +42,8 @@ func readRollout(p *Pool) Rollout {
 // own counter stays 0 from v1.14, which compares their kubelets with the version of OpenShift.
 func (p *Pool) updatedByTemplate() *int {
 	w := p.Workload
-	all, current := 0, 0
+	all := 0
+	current := 0
 	for _, set := range p.Revisions {
 		if n := set.Counters.Total; n != nil {
 			all += *n
@@ -45,9 +52,11 @@ func (p *Pool) updatedByTemplate() *int {
 			}
 		}
 	}
+
 	if w.Counters.Total != nil && all >= *w.Counters.Total {
 		return &current
 	}
+
 	// The older counter goes by the template too.
 	status := w.Object.Get("status")
 	return cmp.Or(status.Get("deprecated", "v1beta1", "updatedReplicas").Count(), status.Get("updatedReplicas").Count())
@@ -56,9 +65,13 @@ func (p *Pool) updatedByTemplate() *int {
 func withoutWorkload(p *Pool, r Rollout) Rollout {
 	switch {
 	case !p.Automated:
-		r.Active, r.Complete, r.Because = No, Yes, "platform "+p.Platform+" has no machines to replace"
+		r.Active = No
+		r.Complete = Yes
+		r.Because = "platform " + p.Platform + " has no machines to replace"
 	case p.Has.Workload:
-		r.Active, r.Complete, r.Because = No, No, p.WorkloadName()+" does not exist"
+		r.Active = No
+		r.Complete = No
+		r.Because = p.WorkloadName() + " does not exist"
 	default:
 		r.Because = p.WorkloadName() + " is not in the input"
 	}
@@ -75,6 +88,7 @@ func active(p *Pool, r Rollout) Answer {
 	case Unknown:
 		return Unknown
 	}
+
 	h := p.Hashes
 	settled := h.deployedCompleted() && h.InProgress.Absent()
 	if p.UpgradeType == "InPlace" || !settled {
@@ -95,7 +109,10 @@ func (r Rollout) allUpdated() bool {
 // input, but the operator reports an update. It runs after the state is decided, because the
 // conditions do not say whether the workload has been written yet.
 func (p *Pool) rollsByConditions() {
-	if p.Rollout.Active != Unknown || p.held() || !p.Hashes.Completed.Set() {
+	if p.Rollout.Active != Unknown || p.held() {
+		return
+	}
+	if !p.Hashes.Completed.Set() {
 		return
 	}
 	if c, _ := p.Current(UpdatingTemplate); c.True() || updateRuns(p) {
@@ -131,6 +148,7 @@ func compareCounters(desired *int, counters []counter) (Answer, string) {
 	if desired == nil {
 		return Unknown, "spec.replicas is not set"
 	}
+
 	missing := ""
 	for _, c := range counters {
 		switch {
@@ -140,6 +158,7 @@ func compareCounters(desired *int, counters []counter) (Answer, string) {
 			return No, fmt.Sprintf("%d desired, %s %d", *desired, c.name, *c.value)
 		}
 	}
+
 	if missing != "" {
 		return Unknown, "the " + missing + " counter is not reported"
 	}

@@ -52,6 +52,7 @@ func likelihood(p *Pool) []State {
 			CompletedDrift, Steady, Settled,
 		}
 	}
+
 	return []State{
 		Steady, Settled, ManagementDrift, NewRollout, WillRoll, Rolling, CompletedDrift, ContinuedRollout,
 		SupersededRollout, AdoptedRollout,

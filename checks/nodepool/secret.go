@@ -69,12 +69,14 @@ func newSecret(o *model.Object, pool string) (*Secret, bool) {
 	default:
 		return nil, false
 	}
+
 	if rest, ok := strings.CutPrefix(o.Name, SecretName(s.Role, pool, "")); ok && hashPattern.MatchString(rest) {
 		s.Hash = rest
 	}
 	s.Rotated = o.Get("metadata", "annotations", AnnotationRotated).Time()
 	if v := o.Get("metadata", "annotations", AnnotationExpiry); v.Exists() && s.Role == TokenSecret {
-		s.Marked, s.Expires = true, v.Time()
+		s.Marked = true
+		s.Expires = v.Time()
 	}
 	return s, true
 }

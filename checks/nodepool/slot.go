@@ -31,6 +31,7 @@ func slots(p *Pool, possible []*possibility) []slot {
 			}
 		}
 	}
+
 	for _, h := range hashes {
 		for _, role := range []SecretRole{TokenSecret, UserDataSecret} {
 			name := SecretName(role, p.Name, h)
@@ -42,6 +43,7 @@ func slots(p *Pool, possible []*possibility) []slot {
 			out[i].hash = h
 		}
 	}
+
 	slices.SortFunc(out, func(a, b slot) int { return cmp.Compare(a.name, b.name) })
 	return out
 }

@@ -39,10 +39,13 @@ func (j judge) join(s slot, possible []*possibility) Verdict {
 			fates = append(fates, f)
 		}
 	}
+
 	same := !slices.ContainsFunc(fates, func(f fate) bool { return f.Fate != fates[0].Fate })
 	if v.Fate = UnknownFate; same {
-		v.Fate, v.At = fates[0].Fate, fates[0].at
+		v.Fate = fates[0].Fate
+		v.At = fates[0].at
 	}
+
 	for _, f := range fates {
 		text := f.because
 		if !same {
@@ -52,6 +55,7 @@ func (j judge) join(s slot, possible []*possibility) Verdict {
 			v.Because = append(v.Because, text)
 		}
 	}
+
 	v.Because = append(v.Because, j.remarks(s)...)
 	return v
 }
@@ -84,6 +88,7 @@ func (j judge) fate(s slot, w *possibility) fate {
 			return f
 		}
 	}
+
 	if s.observed.Marked {
 		return j.marked(s)
 	}
@@ -188,8 +193,9 @@ func (j judge) cleansUp(s slot, w *possibility) bool {
 // cleanup is what a pass does to the secrets of the completed hash; done is
 // false for user-data that the platform keeps.
 func (j judge) cleanup(s slot) (f fate, done bool) {
+	marked := s.observed != nil && s.observed.Marked
 	switch {
-	case s.role == TokenSecret && s.observed != nil && s.observed.Marked:
+	case s.role == TokenSecret && marked:
 		return j.marked(s), true
 	case s.role == TokenSecret:
 		return fate{Expiring, "", "a change was requested and this is the completed hash: the next reconcile sets it to expire in 2 h"}, true
@@ -206,6 +212,7 @@ func (j judge) marked(s slot) fate {
 	if !expires.IsZero() {
 		at = expires.Format(time.RFC3339)
 	}
+
 	switch {
 	case !s.observed.Expired(j.Timer().NowFor(expires)):
 		return fate{Expiring, at, "it has an expiry annotation: the ignition server deletes it after that time"}

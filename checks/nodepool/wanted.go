@@ -19,10 +19,13 @@ func wantedHash(p *Pool) []constraint {
 	if hash := p.missedToken(); hash != "" {
 		return wantedAmong("condition ValidGeneratedPayload, which reports the missing token secret "+SecretName(TokenSecret, p.Name, hash), hash)
 	}
-	wanted, tokens := p.calculatedHash(), p.wantedTokens()
+
+	wanted := p.calculatedHash()
+	tokens := p.wantedTokens()
 	if len(wanted)+len(tokens) == 0 && p.restsWithoutSecrets() {
 		return wantedAmong("current conditions that report no update: every reconcile writes the current hash to "+p.WorkloadName(), p.Hashes.Deployed.Value)
 	}
+
 	var from []string
 	if len(wanted) > 0 {
 		from = append(from, "condition UpdatingConfig with the release and the HostedCluster's configuration")
@@ -48,6 +51,7 @@ func (p *Pool) restsWithoutSecrets() bool {
 	if c, ok := p.Current(ValidPayload); ok && !c.True() {
 		return false
 	}
+
 	// A partial list can still contradict: the deployed token expires, or another one is live.
 	another := func(s *Secret) bool { return s.Role == TokenSecret && s.Marked == (s.Hash == p.Hashes.Deployed.Value) }
 	return !slices.ContainsFunc(p.Secrets, another)
@@ -99,6 +103,7 @@ func (p *Pool) wantedTokens() []string {
 	if c := p.Hashes.Completed.Value; slices.Contains(live, c) {
 		return []string{c}
 	}
+
 	newest, ok := p.newestToken()
 	if d := p.Hashes.Deployed.Value; ok && slices.Contains(live, d) {
 		return slices.Compact([]string{d, newest.Hash})
@@ -114,9 +119,11 @@ func (p *Pool) wantedTokens() []string {
 func (p *Pool) calculatedHash() []string {
 	short, ok := payload.ParseHash(p.wantedWithoutVersion())
 	version := p.RequestedVersion()
-	if !ok || !version.Known || p.HostedCluster == nil {
+	hasInputs := version.Known && p.HostedCluster != nil
+	if !ok || !hasInputs {
 		return nil
 	}
+
 	named := append(lists.Map(p.Secrets, func(s *Secret) string { return s.Hash }), p.Hashes.Deployed.Value, p.Hashes.Completed.Value)
 	for _, v := range p.Formulas(version.Value) {
 		if h := v.Suffix.Full(v.Suffix.ConfigOfWithoutVersion(short)).String(); slices.Contains(named, h) {

@@ -38,6 +38,9 @@ type Counters struct {
 	Generation, Observed int
 }
 
+// bothCounted reports whether two counters are present, so that they can be compared.
+func bothCounted(a, b *int) bool { return a != nil && b != nil }
+
 func newWorkload(o, pool *model.Object) *Workload {
 	spec := o.Get("spec", "template", "spec")
 	w := &Workload{
@@ -62,14 +65,18 @@ func readCounters(o *model.Object) Counters {
 	c.Generation, _ = o.Find("metadata", "generation").Int()
 	c.Observed, _ = status.Find("observedGeneration").Int()
 	if o.Version() == "v1beta2" {
-		c.Total, c.Available = status.Get("replicas").Count(), status.Get("availableReplicas").Count()
+		c.Total = status.Get("replicas").Count()
+		c.Available = status.Get("availableReplicas").Count()
 		c.Updated = status.Get("upToDateReplicas").Count()
 		return c
 	}
+
 	if !status.Exists() {
 		return c
 	}
-	c.Total, c.Available = legacyCount(status.Get("replicas")), legacyCount(status.Get("availableReplicas"))
+
+	c.Total = legacyCount(status.Get("replicas"))
+	c.Available = legacyCount(status.Get("availableReplicas"))
 	c.Updated = legacyCount(status.Get("updatedReplicas"))
 	if native := status.Get("v1beta2"); native.Exists() {
 		c.HasNative = true

@@ -97,6 +97,7 @@ func (w *World) causes() [5]cause {
 	if !w.dualHash() {
 		return [5]cause{{causeHash, !w.currentCompleted()}}
 	}
+
 	version := cause{causeVersion, w.versionPending()}
 	request := cause{causeRequest, w.requestChanged()}
 	newPool := cause{causeNew, w.migrating() && !w.CompletedKey}
@@ -107,6 +108,7 @@ func (w *World) causes() [5]cause {
 	case w.Generation == GenerationB:
 		return [5]cause{version, baseline, request}
 	}
+
 	deployed := cause{causeDeployed, w.Workload && w.deployedVersionDiffers()}
 	return [5]cause{deployed, request, newPool, version, baseline}
 }

@@ -24,6 +24,7 @@ var blocked = model.Rule[*Pool]{Meta: model.Meta{
 	if !p.is(Blocked) && !stuckInPause {
 		return
 	}
+
 	blockers := p.health.Blockers
 	if len(blockers) == 0 {
 		return
@@ -33,6 +34,7 @@ var blocked = model.Rule[*Pool]{Meta: model.Meta{
 	for _, group := range lists.Groups(blockers, func(b health.Blocker) string { return b.Reason }) {
 		reasons = append(reasons, fmt.Sprintf("%s (%d)", group[0].Reason, len(group)))
 	}
+
 	slices.Sort(reasons)
 	what := "the rollout"
 	if !p.changes() {

@@ -68,6 +68,7 @@ func (f *fleet) controllers(gk model.GroupKind) *Controllers {
 	if f.Controllers != "" {
 		return runs(f.Controllers, "as given")
 	}
+
 	for _, o := range f.List(managerKind, "") {
 		if label, _ := o.Label(providerLabel); label != p.label && o.Reference() != Managers()[gk] {
 			continue
@@ -76,15 +77,18 @@ func (f *fleet) controllers(gk model.GroupKind) *Controllers {
 			return c
 		}
 	}
+
 	for _, o := range f.List(inventoryKind, "") {
 		if c := runs(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == p.label {
 			return c
 		}
 	}
+
 	crd, ok := f.Get(crdKind, "", p.crd)
 	if !ok {
 		return nil
 	}
+
 	label, _ := crd.Label(releaseLabel)
 	if c := runs(label, "CustomResourceDefinition "+crd.Name); c != nil {
 		return c
@@ -126,10 +130,12 @@ func (c *Controllers) is(age string) bool { return c != nil && c.Age == age }
 // upgrade tells what the engine's release would do to the pool without any change.
 // Releases differ in how they compare KubeadmConfigs, and in nothing else.
 func (p *Pool) upgrade() {
-	c, plane := p.Controllers, p.Object.GroupKind() == KubeadmPlaneKind
+	c := p.Controllers
+	plane := p.Object.GroupKind() == KubeadmPlaneKind
 	if c == nil {
 		return
 	}
+
 	switch {
 	case c.Age == Newer:
 		c.UpgradeRolls = nodepool.Unknown

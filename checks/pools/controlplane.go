@@ -28,6 +28,7 @@ func (p *Pool) readPlane() {
 		p.readManaged()
 		return
 	}
+
 	have := deref(counter(p.Object, "replicas"))
 	switch complete := p.fleet.Complete(machineKind, p.Namespace); {
 	case complete:
@@ -38,11 +39,13 @@ func (p *Pool) readPlane() {
 		p.lackMachines(fmt.Sprintf("the control plane reports %d machines, but the input has %d", have, len(p.machines)))
 		return
 	}
+
 	p.machinesOf(len(p.machines))
 	members := p.members()
 	p.rule(members)
 	p.total = len(members)
-	fresh, old := 0, 0
+	fresh := 0
+	old := 0
 	running := map[string]int{}
 	var newest *member
 	for i, m := range members {
@@ -57,12 +60,15 @@ func (p *Pool) readPlane() {
 			p.need(m.object)
 		case nodepool.No:
 			old++
-			p.started = p.started || dying(m.object) || updating(m.object)
+			if !p.started {
+				p.started = dying(m.object) || updating(m.object)
+			}
 			if newest == nil || made(m.object).After(made(newest.object)) {
 				newest = &members[i]
 			}
 		}
 	}
+
 	sortHistory(p.History)
 	p.Versions.Running = versions(running)
 	p.Rollout.Available = availableOf(p.Object, p.machines, p.total)
@@ -72,14 +78,18 @@ func (p *Pool) readPlane() {
 			p.outdatedNewest = newest.object
 		}
 	}
+
 	if fresh+old < p.total {
 		config := cmp.Or(p.machines[0].Get("spec", "bootstrap", "configRef", "kind").Text(), "bootstrap config")
 		p.lack("pool-machines", "the input lacks the objects that the Machines were created from, and the control plane's status does not say which are up to date",
 			"add the "+config+"s and infrastructure machines of namespace "+p.Namespace+" to the input")
 		return
 	}
-	p.counted, p.started = true, p.started || fresh > 0
-	p.Rollout.UpToDate, p.Rollout.Old = &fresh, &old
+
+	p.counted = true
+	p.started = p.started || fresh > 0
+	p.Rollout.UpToDate = &fresh
+	p.Rollout.Old = &old
 }
 
 // members asks the engine about each Machine. The Machine's own condition has the
@@ -96,6 +106,7 @@ func (p *Pool) members() []member {
 			m.differ, whole = p.compareOther(o)
 			there = whole
 		}
+
 		told := conditions.Of(o).Get("UpToDate")
 		switch {
 		case told.True():
@@ -103,17 +114,31 @@ func (p *Pool) members() []member {
 		case told.False():
 			m.told = nodepool.No
 		}
+
 		switch {
 		case len(m.differ) > 0, updating(o): // in place, into what is wanted
 			m.fresh = nodepool.No
-		case m.told == nodepool.No && (!whole || there && current(p.Object) && !p.Controllers.is(Same)):
-			m.fresh, m.differ = nodepool.No, reported(told)
+		case m.told == nodepool.No && p.conditionDecides(whole, there):
+			m.fresh = nodepool.No
+			m.differ = reported(told)
 		case whole, m.told == nodepool.Yes:
 			m.fresh = nodepool.Yes
 		}
 		out[i] = m
 	}
 	return out
+}
+
+// conditionDecides reports whether a Machine's own condition counts for more than a comparison
+// that found no difference. whole and there are the results of compare.
+func (p *Pool) conditionDecides(whole, there bool) bool {
+	if !whole {
+		return true
+	}
+	if !there {
+		return false
+	}
+	return current(p.Object) && !p.Controllers.is(Same)
 }
 
 // reported is the difference that a Machine's condition UpToDate names, if there is one.
@@ -139,9 +164,12 @@ func (p *Pool) compare(o *model.Object) (differ []engine.Difference, whole, ther
 	if err != nil {
 		return nil, false, false
 	}
+
 	differ, err = engine.MatchMember(plane, engine.Member{Machine: all(o), Config: all(config), Infra: all(infra)}, p.comparisonTime(o))
 	known := func(o *model.Object, gk model.GroupKind) bool { return o != nil || p.fleet.Complete(gk, p.Namespace) }
-	whole = err == nil && known(config, configKind) && known(infra, model.RefKind(ref))
+	if err == nil {
+		whole = known(config, configKind) && known(infra, model.RefKind(ref))
+	}
 	return differ, whole, config != nil && infra != nil
 }
 
@@ -162,11 +190,15 @@ func (p *Pool) rule(members []member) {
 	if !current(p.Object) {
 		return
 	}
+
 	counted := -1 // when they counted other machines than there are now
 	if n := counter(p.Object, "upToDateReplicas"); n != nil && deref(counter(p.Object, "replicas")) == len(members) {
 		counted = *n
 	}
-	fresh, open, config := 0, 0, 0
+
+	fresh := 0
+	open := 0
+	config := 0
 	for _, m := range members {
 		switch {
 		case m.fresh == nodepool.Yes:
@@ -177,18 +209,28 @@ func (p *Pool) rule(members []member) {
 			config++
 		}
 	}
+
+	otherRelease := !p.Controllers.is(Same)
+	allCounted := counted >= fresh+open+config
 	for i := range members {
 		m := &members[i]
 		switch {
 		case m.fresh == "" && counted == fresh+open:
 			m.fresh = nodepool.Yes
 		case m.fresh == "" && counted == fresh:
-			m.fresh, m.differ = nodepool.No, reported(conditions.Condition{})
-		case onlyConfig(m.differ) && !p.Controllers.is(Same) && (m.told == nodepool.Yes || m.told == "" && counted >= fresh+open+config):
+			m.fresh = nodepool.No
+			m.differ = reported(conditions.Condition{})
+		case !otherRelease || !onlyConfig(m.differ):
+		case m.told == nodepool.Yes, m.told == "" && allCounted:
 			p.spare(m)
 		}
 	}
-	if counted >= 0 && counted < fresh+open && fresh+open == len(members) && !p.Controllers.is(Same) {
+
+	noneDiffers := fresh+open == len(members)
+	if !otherRelease || !noneDiffers {
+		return
+	}
+	if counted >= 0 && counted < len(members) {
 		trustCounter(members, counted)
 	}
 }
@@ -197,12 +239,17 @@ func (p *Pool) rule(members []member) {
 // finds none, and that is too old to say so on each Machine. The oldest Machines are
 // taken to be the outdated ones.
 func trustCounter(members []member, upToDate int) {
-	if slices.ContainsFunc(members, func(m member) bool { return m.told != "" || m.object.Version() == "v1beta2" || dying(m.object) }) {
-		return
+	for _, m := range members {
+		canTell := m.told != "" || m.object.Version() == "v1beta2"
+		if canTell || dying(m.object) {
+			return
+		}
 	}
+
 	slices.SortStableFunc(members, func(a, b member) int { return made(b.object).Compare(made(a.object)) })
 	for i := range members {
-		if members[i].fresh = nodepool.AnswerOf(i < upToDate); i >= upToDate {
+		members[i].fresh = nodepool.AnswerOf(i < upToDate)
+		if i >= upToDate {
 			members[i].differ = reported(conditions.Condition{})
 		}
 	}
@@ -214,7 +261,8 @@ func (p *Pool) spare(m *member) {
 	for _, d := range m.differ {
 		p.unasked = append(p.unasked, d.Path)
 	}
-	m.fresh, m.differ = nodepool.Yes, nil
+	m.fresh = nodepool.Yes
+	m.differ = nil
 }
 
 func onlyConfig(list []engine.Difference) bool {

@@ -20,24 +20,30 @@ func (p *Pool) readDeployment() {
 		p.lackSets("the input has no MachineSets of this MachineDeployment, so its machines cannot be compared with its template")
 		return
 	}
+
 	sets, err := match(p.Object, p.sets, p.now.NowFor(follow(p.Object, "spec.rollout.after").Time()))
 	if err != nil {
 		p.lackSets("the MachineSets cannot be compared: " + err.Error())
 		return
 	}
+
 	p.history()
 	if old := p.newestOld(sets); old != nil {
 		p.explain(sets.Old[old.Name])
 	}
+
 	total := 0
 	for _, set := range p.sets {
 		total += p.sizeOf(set)
 	}
+
 	if have := deref(counter(p.Object, "replicas")); !complete && total < have {
 		p.lackSets(fmt.Sprintf("the MachineDeployment reports %d machines, but the MachineSets in the input have %d", have, total))
 		return
 	}
-	p.counted, p.total = true, total
+
+	p.counted = true
+	p.total = total
 	p.count(sets)
 	p.machinesOf(total)
 	if sets.Current == "" {
@@ -59,6 +65,7 @@ func match(md *model.Object, sets []*model.Object, now time.Time) (engine.Sets, 
 	if err != nil {
 		return engine.Sets{}, err
 	}
+
 	list := make([]engine.Object, len(sets))
 	for i, set := range sets {
 		if list[i], err = data(set); err != nil {
@@ -75,6 +82,7 @@ func data(o *model.Object) (engine.Object, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	out := engine.Object{"apiVersion": o.APIVersion, "kind": o.Kind}
 	metadata := engine.Object{"name": o.Name, "namespace": o.Namespace}
 	for _, field := range []string{"creationTimestamp", "annotations", "labels"} {
@@ -86,6 +94,7 @@ func data(o *model.Object) (engine.Object, error) {
 			metadata[field] = value
 		}
 	}
+
 	out["metadata"] = metadata
 	if spec != nil {
 		out["spec"] = spec
@@ -104,24 +113,29 @@ func size(set *model.Object) int {
 }
 
 func (p *Pool) count(sets engine.Sets) {
-	fresh, available := 0, 0
+	fresh := 0
+	available := 0
 	running := map[string]int{}
 	known := true
 	for _, set := range p.sets {
-		n, machines := p.sizeOf(set), p.fleet.children(machineKind, set)
+		n := p.sizeOf(set)
+		machines := p.fleet.children(machineKind, set)
 		if set.Name == sets.Current {
 			p.need(set)
 			fresh = n - min(n, howMany(machines, updating))
 			p.need(machines...)
 		}
+
 		running[set.Get("spec", "template", "spec", "version").Text()] += n
 		ready := availableOf(set, machines, n)
 		known = known && ready != nil
 		available += deref(ready)
 	}
+
 	old := p.total - fresh
 	p.started = sets.Current != ""
-	p.Rollout.UpToDate, p.Rollout.Old = &fresh, &old
+	p.Rollout.UpToDate = &fresh
+	p.Rollout.Old = &old
 	if known {
 		p.Rollout.Available = &available
 	}
@@ -163,5 +177,6 @@ func sortHistory(list []Revision) {
 // machinesOf notes whether all machines were observed themselves.
 func (p *Pool) machinesOf(total int) {
 	p.seen = p.fleet.Complete(machineKind, p.Namespace) || len(p.machines) >= total
-	p.leaving, p.updated = howMany(p.machines, dying), howMany(p.machines, updating)
+	p.leaving = howMany(p.machines, dying)
+	p.updated = howMany(p.machines, updating)
 }

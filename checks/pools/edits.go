@@ -13,7 +13,8 @@ import (
 // Machines are the names of the pool's Machines, and whether these are all.
 func (p *Pool) Machines() (names []string, all bool) {
 	names = lists.Map(p.machines, func(m *model.Object) string { return m.Name })
-	return names, p.fleet.Complete(machineKind, p.Namespace) || p.seen && len(p.machines) >= p.total
+	allSeen := p.seen && len(p.machines) >= p.total
+	return names, p.fleet.Complete(machineKind, p.Namespace) || allSeen
 }
 
 // Edits lists what a pool asks for otherwise than it did, by field, and the
@@ -23,16 +24,20 @@ func Edits(old, now *model.Object, before, after *model.Snapshot) []Cause {
 	out := []Cause{}
 	for _, d := range engine.Differences("spec", from["spec"], to["spec"]) {
 		if !plainly(now, d.Path) {
-			d.From, d.To = hidden(d.From), hidden(d.To)
+			d.From = hidden(d.From)
+			d.To = hidden(d.To)
 		}
 		out = append(out, Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To, Position: now.At(follow(now, d.Path))}, By: editor(now, d.Path)})
 	}
+
 	for _, path := range templatePaths {
 		ref := now.Get("spec").Get(path...)
-		gk, name := model.RefKind(ref), ref.Get("name").Text()
+		gk := model.RefKind(ref)
+		name := ref.Get("name").Text()
 		x, had := before.Get(gk, old.Namespace, name)
 		y, has := after.Get(gk, now.Namespace, name)
-		if !had || !has || name == "" {
+		onBothSides := had && has
+		if !onBothSides || name == "" {
 			continue
 		}
 		if via := contentDifferences(x, y); len(via) > 0 {
@@ -52,10 +57,12 @@ var templatePaths = [][]string{
 
 // inOneVersion reads both objects, in the newer API version where they differ.
 func inOneVersion(old, now *model.Object) (from, to engine.Object) {
-	from, to = all(old), all(now)
+	from = all(old)
+	to = all(now)
 	if old.APIVersion == now.APIVersion {
 		return from, to
 	}
+
 	a, errOld := engine.ToHub(from)
 	b, errNow := engine.ToHub(to)
 	if errOld != nil || errNow != nil {
@@ -102,6 +109,7 @@ func (p *Pool) Origins() []model.Reference {
 			}
 		}
 	}
+
 	for _, c := range p.Why {
 		if ref, ok := templateOf(c.Path); ok {
 			add(follow(p.Object, ref), c.From)

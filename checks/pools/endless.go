@@ -32,9 +32,16 @@ const endlessFix = "Pause the pool. Then make the spec match what new machines g
 func (p *Pool) endlessFaults() []health.Fault {
 	o := p.outdatedNewest
 	i := slices.IndexFunc(p.Why, func(c Cause) bool { return !scheduled(c.Path) && !strings.HasPrefix(c.Path, "spec.topology") })
-	if o == nil || i < 0 || !p.createdByThisRollout(o) || updating(o) || p.deleting() || !current(p.Object) {
+	if o == nil || i < 0 {
 		return nil
 	}
+	if !p.createdByThisRollout(o) || updating(o) {
+		return nil
+	}
+	if p.deleting() || !current(p.Object) {
+		return nil
+	}
+
 	var format string
 	generation, _ := p.Object.Get("metadata", "generation").Int()
 	// The margin covers a controller that acted on a cached copy of the previous spec.
@@ -46,6 +53,7 @@ func (p *Pool) endlessFaults() []health.Fault {
 	default:
 		return nil
 	}
+
 	path := p.Why[i].Path
 	c := health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, o.Kind+"/"+o.Name, path), Value: follow(p.Object, path)}
 	return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
@@ -69,14 +77,20 @@ func scheduled(path string) bool {
 // machines, none of which is up to date.
 func (p *Pool) replacedTwice() bool {
 	began := p.rolloutBegan()
+	if began.IsZero() || p.old() != p.total {
+		return false
+	}
+
 	created := howMany(p.machines, func(m *model.Object) bool { return made(m).After(began) })
-	return !began.IsZero() && p.old() == p.total && created >= max(1, deref(p.Rollout.Desired))
+	return created >= max(1, deref(p.Rollout.Desired))
 }
 
 // rolloutBegan is when the controller first found outdated machines, zero if not recorded.
 func (p *Pool) rolloutBegan() time.Time {
 	for _, c := range conditions.Of(p.Object) {
-		if c.Type == "RollingOut" && c.True() || c.Type == "MachinesSpecUpToDate" && c.False() {
+		rollingOut := c.Type == "RollingOut" && c.True()
+		outdated := c.Type == "MachinesSpecUpToDate" && c.False()
+		if rollingOut || outdated {
 			return c.Changed
 		}
 	}

@@ -20,14 +20,19 @@ var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(samplePlane, ", featureGates: {ControlPlaneKubeletLocalMode: true}", ""),
 	Passes: example(samplePlane),
 }, Check: func(p *Pool, out *model.Sink) {
-	if len(p.unasked) == 0 || p.is(Deleting) || p.Controllers.is(Newer) {
+	if len(p.unasked) == 0 {
 		return
 	}
+	if p.is(Deleting) || p.Controllers.is(Newer) {
+		return
+	}
+
 	fields := lists.Set(p.unasked)
 	from := ""
 	if p.Controllers != nil && p.Controllers.Version != "" {
 		from = " from " + p.Controllers.Version
 	}
+
 	machines := plural.Count(p.spared, "control plane machine")
 	out.Report(p.finding(place{p.Object, p.Object.Follow(fields[0])}, fmt.Sprintf(
 		"an upgrade of Cluster API%s to %s would roll %s of %s that the running controllers consider up to date: KubeadmConfig differs in %s",

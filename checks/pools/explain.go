@@ -25,12 +25,14 @@ func (p *Pool) Explain() {
 		p.compareMachines()
 		p.assess()
 	}
+
 	p.Candidates = p.candidates()
 	p.State = p.Candidates[0]
 	if len(p.Candidates) > 1 {
 		p.State = Undetermined
 	}
-	p.Rollout.Active, p.Rollout.Complete = p.active(), p.complete()
+	p.Rollout.Active = p.active()
+	p.Rollout.Complete = p.complete()
 	p.upgrade()
 	p.Next = p.next()
 	p.Merge(model.Run(rules, p))
@@ -61,11 +63,15 @@ func (p *Pool) Headline() string {
 
 // describe fills in what the pool's own object says.
 func (p *Pool) describe() {
-	p.Engine, p.Controllers = "cluster-api "+engine.Version, p.fleet.controllers(p.Object.GroupKind())
+	p.Engine = "cluster-api " + engine.Version
+	p.Controllers = p.fleet.controllers(p.Object.GroupKind())
 	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
 	p.Rollout = Progress{How: p.how(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
 	p.Applied = p.appliedFrom()
-	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
+	p.Why = []Cause{}
+	p.WaitingFor = []string{}
+	p.BlockedBy = []Block{}
+	p.History = []Revision{}
 }
 
 // compareMachines finds the outdated machines, and what their replacement waits for.
@@ -79,6 +85,7 @@ func (p *Pool) compareMachines() {
 	default:
 		p.readPlane()
 	}
+
 	p.readTopology()
 	p.waits()
 	p.waitsForTopology()
@@ -91,10 +98,20 @@ func (p *Pool) assess() {
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}
-	if p.owner == nil && p.Cluster != "" && conditions.Of(p.Object).Get("Paused").Type == "" && !p.fleet.Complete(ClusterKind, p.Namespace) {
+
+	if p.lacksCluster() {
 		p.lack("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
 	}
+}
+
+// lacksCluster reports whether the pool has a Cluster of which the input tells nothing.
+func (p *Pool) lacksCluster() bool {
+	if p.owner != nil || p.Cluster == "" {
+		return false
+	}
+	reportsPause := conditions.Of(p.Object).Get("Paused").Type != ""
+	return !reportsPause && !p.fleet.Complete(ClusterKind, p.Namespace)
 }
 
 func (p *Pool) wantedVersion() string {
@@ -110,8 +127,13 @@ func (p *Pool) how() string {
 	return rollout.Replace
 }
 
-// Deleting reports whether the pool or its Cluster is being deleted.
-func (p *Pool) deleting() bool { return dying(p.Object) || p.owner != nil && dying(p.owner) }
+// deleting reports whether the pool or its Cluster is being deleted.
+func (p *Pool) deleting() bool {
+	if dying(p.Object) {
+		return true
+	}
+	return p.owner != nil && dying(p.owner)
+}
 
 // paused finds what pauses the pool.
 func (p *Pool) paused() (by place, ok bool) {
@@ -129,6 +151,7 @@ func (p *Pool) old() int { return deref(p.Rollout.Old) }
 // candidates are the states that the evidence admits, in the order of the table.
 func (p *Pool) candidates() []State {
 	_, paused := p.paused()
+	availabilityUnknown := p.Rollout.Available == nil && p.managed == ""
 	switch {
 	case p.deleting():
 		return []State{Deleting}
@@ -138,14 +161,16 @@ func (p *Pool) candidates() []State {
 		return []State{Blocked}
 	case !p.counted:
 		return p.open()
-	case !p.health.Moves() && p.Rollout.Available == nil && p.managed == "":
+	case !p.health.Moves() && availabilityUnknown:
 		p.lackMachines("neither the status nor the Machines in the input say how many machines are available")
 		return []State{Settled, Scaling}
 	case !p.health.Moves():
 		return []State{Settled}
 	}
+
 	s := p.moving()
-	if !p.seen && (s == RollingOut || s == Scaling) {
+	mayBeBlocked := s == RollingOut || s == Scaling
+	if !p.seen && mayBeBlocked {
 		p.lackMachines("some Machines of the pool are not in the input, so a blocker may be missed")
 		return []State{s, Blocked}
 	}
@@ -154,8 +179,9 @@ func (p *Pool) candidates() []State {
 
 // moving is the state of a pool that nothing blocks.
 func (p *Pool) moving() State {
+	idle := p.old() == 0 || p.Rollout.How == rollout.OnDelete
 	switch {
-	case len(p.WaitingFor) > 0 && (p.old() == 0 || p.Rollout.How == rollout.OnDelete):
+	case len(p.WaitingFor) > 0 && idle:
 		return Waiting
 	case p.old() > 0 && p.started, p.behind:
 		return RollingOut
@@ -173,6 +199,7 @@ func (p *Pool) open() []State {
 	if len(p.WaitingFor) > 0 || p.Rollout.How == rollout.OnDelete {
 		moving = []State{Waiting, Blocked}
 	}
+
 	switch {
 	case p.changes():
 		return moving
@@ -183,12 +210,13 @@ func (p *Pool) open() []State {
 }
 
 func (p *Pool) active() nodepool.Answer {
+	underWay := p.old() > 0 && p.started
 	switch {
 	case p.is(Undetermined, Blocked) && !p.counted:
 		return nodepool.Unknown
 	case p.behind && p.is(RollingOut):
 		return nodepool.Yes
-	case p.old() > 0 && p.started && slices.Contains([]State{RollingOut, Blocked, Undetermined}, p.State):
+	case underWay && slices.Contains([]State{RollingOut, Blocked, Undetermined}, p.State):
 		return nodepool.Yes
 	}
 	return nodepool.No
@@ -203,7 +231,9 @@ func (p *Pool) complete() nodepool.Answer {
 			return nodepool.No
 		}
 		return nodepool.Yes
-	case !p.counted || p.Rollout.Desired == nil || p.Rollout.Available == nil && p.old() == 0:
+	case !p.counted, p.Rollout.Desired == nil:
+		return nodepool.Unknown
+	case p.Rollout.Available == nil && p.old() == 0:
 		return nodepool.Unknown
 	case p.health.Moves():
 		return nodepool.No

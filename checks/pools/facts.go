@@ -73,6 +73,7 @@ func reportedCounter(o *model.Object, name string) *int {
 			unreadable = unreadable || v.Exists()
 		}
 	}
+
 	if !unreadable && omitsZero(o, name) {
 		return new(int)
 	}
@@ -88,11 +89,16 @@ func omitsZero(o *model.Object, name string) bool {
 	if o.Version() != "v1beta1" && !strings.HasPrefix(o.Version(), "v1alpha") {
 		return false
 	}
+
 	has := func(field string) bool { return o.Get("status", field).Exists() }
 	if name == "upToDateReplicas" {
-		return slices.Contains(countsUpdated, o.Kind) && (has("readyReplicas") || has("unavailableReplicas"))
+		hasStatus := has("readyReplicas") || has("unavailableReplicas")
+		return hasStatus && slices.Contains(countsUpdated, o.Kind)
 	}
-	return has("replicas") || has("unavailableReplicas") || o.Group() == clusterGroup && has("observedGeneration")
+	if has("replicas") || has("unavailableReplicas") {
+		return true
+	}
+	return o.Group() == clusterGroup && has("observedGeneration")
 }
 
 // availableOf counts the available ones among an owner's n machines, from its status
@@ -101,6 +107,7 @@ func availableOf(owner *model.Object, machines []*model.Object, n int) *int {
 	if count := counter(owner, "availableReplicas"); count != nil || len(machines) < n {
 		return count
 	}
+
 	count := 0
 	for _, m := range machines {
 		c := conditions.Of(m).Get("Available", "NodeHealthy")
@@ -141,7 +148,8 @@ func dying(o *model.Object) bool { return conditions.Deleting(o) }
 // Cluster API.
 func updating(m *model.Object) bool {
 	c := conditions.Of(m).Get("UpToDate")
-	return c.False() && c.Reason == "Updating" && !dying(m)
+	inPlace := c.False() && c.Reason == "Updating"
+	return inPlace && !dying(m)
 }
 
 func howMany[E any](list []E, which func(E) bool) int { return len(lists.Filter(list, which)) }

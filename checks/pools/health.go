@@ -54,9 +54,11 @@ func (p *Pool) healthInput() health.Input {
 	if p.Rollout.How == rollout.OnDelete {
 		in.Strategy = health.OnDelete
 	}
+
 	for _, set := range p.sets {
 		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.fleet.children(machineKind, set), Counted: size(set)})
 	}
+
 	if after := follow(p.Object, "spec.rollout.after").Time(); p.now.Passed(after) {
 		in.Requested = after
 	}
@@ -85,7 +87,10 @@ func (f *fleet) reportOf(o *model.Object) *health.Report {
 }
 
 // onlyInCluster reports whether the Cluster asks for a version that has not reached the pool.
-func (p *Pool) onlyInCluster() bool { return p.pending != nil && p.old() == 0 && !p.behind }
+func (p *Pool) onlyInCluster() bool {
+	outdated := p.old() != 0 || p.behind
+	return p.pending != nil && !outdated
+}
 
 // current are the Machines and MachineSets that match the spec.
 func (p *Pool) current() map[*model.Object]bool {

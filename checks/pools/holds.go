@@ -24,13 +24,16 @@ func (p *Pool) holds() []health.Hold {
 			Advice: "to continue, remove " + by.value.Path() + " from " + by.object.Kind + " " + by.object.Name,
 		})
 	}
+
 	waitingFor := p.WaitingFor
-	if len(waitingFor) == 0 && p.Rollout.How == ForDeletion && p.changes() {
+	onDeleteUnnoticed := len(waitingFor) == 0 && p.Rollout.How == ForDeletion
+	if onDeleteUnnoticed && p.changes() {
 		waitingFor = []string{ForDeletion} // only the counters show the outdated machines
 	}
 	if p.busy() {
 		return out
 	}
+
 	for _, reason := range waitingFor {
 		out = append(out, p.hold(reason))
 	}

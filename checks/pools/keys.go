@@ -42,5 +42,9 @@ var entryLabels = map[model.GroupKind]string{
 // Relevant reports whether objects of the kind can matter to an explanation;
 // readers drop the others early.
 func Relevant(gk model.GroupKind) bool {
-	return gk == nodeKind || gk == managerKind || gk == crdKind || rollout.Reads(gk)
+	switch gk {
+	case nodeKind, managerKind, crdKind:
+		return true
+	}
+	return rollout.Reads(gk)
 }

@@ -58,15 +58,21 @@ func Find(in Input) []*Pool {
 	ownersHidden := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == nodepool.NodePoolKind })
 	var out []*Pool
 	for _, gk := range in.Kinds() {
-		if gk != MachineDeploymentKind && gk != MachinePoolKind && !f.isPlane(gk) {
+		isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
+		if !isWorker && !f.isPlane(gk) {
 			continue
 		}
+
 		for _, o := range in.List(gk, "") {
-			if _, hosted := nodepool.Owner(o); (!hosted || ownersHidden) && !in.Claimed(o) {
+			if _, hosted := nodepool.Owner(o); hosted && !ownersHidden {
+				continue
+			}
+			if !in.Claimed(o) {
 				out = append(out, f.pool(o))
 			}
 		}
 	}
+
 	slices.SortFunc(out, func(a, b *Pool) int { return a.Compare(b) })
 	return out
 }
@@ -102,13 +108,16 @@ func newFleet(in Input) *fleet {
 			if deployment, ok := o.Label(deploymentLabel); ok && kind == machineSetKind.Kind {
 				// A Machine shows its blocker even when its MachineSet is not in the input.
 				if _, found := in.Get(machineSetKind, o.Namespace, name); !found {
-					kind, name = MachineDeploymentKind.Kind, deployment
+					kind = MachineDeploymentKind.Kind
+					name = deployment
 				}
 			}
+
 			key := owned{gk.Kind, o.Namespace, kind, name}
 			f.owned[key] = append(f.owned[key], o)
 		}
 	}
+
 	for _, o := range in.List(MachineDeploymentKind, "") {
 		key := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: f.clusters.Of(o)}
 		f.members[key] = append(f.members[key], o)
@@ -131,6 +140,7 @@ func ownerOf(o *model.Object) (kind, name string) {
 			return ref.Get("kind").Text(), ref.Get("name").Text()
 		}
 	}
+
 	for _, l := range ownerLabels {
 		if name, ok := o.Label(l.label); ok && l.kind != o.Kind {
 			return l.kind, name
@@ -145,7 +155,8 @@ func (f *fleet) isPlane(gk model.GroupKind) bool {
 	if gk.Group == hyperShiftGroup || gk.Kind == "" {
 		return false
 	}
-	return gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane") || f.clusters.Controls(gk)
+	namedAsPlane := gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return namedAsPlane || f.clusters.Controls(gk)
 }
 
 func (f *fleet) children(child model.GroupKind, o *model.Object) []*model.Object {
@@ -154,7 +165,10 @@ func (f *fleet) children(child model.GroupKind, o *model.Object) []*model.Object
 
 func (f *fleet) pool(o *model.Object) *Pool {
 	p := &Pool{Object: o, now: clock.New(f.Now), fleet: f}
-	p.Kind, p.Namespace, p.Name, p.Context = o.Kind, o.Namespace, o.Name, o.Origin.Context
+	p.Kind = o.Kind
+	p.Namespace = o.Namespace
+	p.Name = o.Name
+	p.Context = o.Origin.Context
 	p.Cluster = f.clusters.Of(o)
 	p.Entry, _ = o.Label(entryLabels[o.GroupKind()])
 	p.owner, _ = f.Get(ClusterKind, o.Namespace, p.Cluster)

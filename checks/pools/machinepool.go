@@ -18,6 +18,7 @@ func (p *Pool) readMachinePool() {
 	for _, n := range running {
 		total += n
 	}
+
 	if counted := counter(p.Object, "replicas"); counted == nil || total < *counted {
 		const because = "the input does not show which version the MachinePool's machines run"
 		if len(p.machines) > 0 || len(p.Object.Get("status", "nodeRefs").Items()) == 0 {
@@ -27,6 +28,7 @@ func (p *Pool) readMachinePool() {
 		p.lack("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
 		return
 	}
+
 	p.machinesOf(total)
 	p.need(p.machines...)
 	p.seen = true // most providers have no Machines, and replace instances on their own
@@ -36,11 +38,19 @@ func (p *Pool) readMachinePool() {
 			fresh += n
 		}
 	}
+
 	old := total - fresh
-	p.counted, p.total, p.started = true, total, fresh > 0
-	p.Rollout.UpToDate, p.Rollout.Old, p.Rollout.Available = &fresh, &old, availableOf(p.Object, p.machines, total)
-	if m := latest(p.machines); m != nil && hasNode(m) && !sameCore(versionOf(m), p.Versions.Wanted) {
-		p.outdatedNewest = m
+	p.counted = true
+	p.total = total
+	p.started = fresh > 0
+	p.Rollout.UpToDate = &fresh
+	p.Rollout.Old = &old
+	p.Rollout.Available = availableOf(p.Object, p.machines, total)
+
+	last := latest(p.machines)
+	joined := last != nil && hasNode(last)
+	if joined && !sameCore(versionOf(last), p.Versions.Wanted) {
+		p.outdatedNewest = last
 	}
 	p.Versions.Running = versions(running)
 	for _, v := range p.Versions.Running {
@@ -88,16 +98,20 @@ func (p *Pool) poolVersions() map[string]int {
 		}
 		out[v]++
 	}
+
 	if len(out) > 0 {
 		return out
 	}
+
 	for _, v := range p.Object.Get("status", "versions").Items() {
 		n, _ := v.Get("replicas").Int()
 		out[v.Get("version").Text()] += n
 	}
+
 	if len(out) > 0 {
 		return out
 	}
+
 	for _, ref := range p.Object.Get("status", "nodeRefs").Items() {
 		if node, ok := p.fleet.Get(nodeKind, "", ref.Get("name").Text()); ok {
 			out[node.Get("status", "nodeInfo", "kubeletVersion").Text()]++
@@ -108,9 +122,16 @@ func (p *Pool) poolVersions() map[string]int {
 
 // sameCore compares what kubelets report, which may have a suffix of the provider.
 func sameCore(a, b string) bool {
+	if a == b {
+		return true
+	}
+
 	x, errX := version.ParseTolerant(a)
 	y, errY := version.ParseTolerant(b)
-	return a == b || errX == nil && errY == nil && version.Compare(x, y, version.CoreOnly) == version.Equal
+	if errX != nil || errY != nil {
+		return false
+	}
+	return version.Compare(x, y, version.CoreOnly) == version.Equal
 }
 
 // versionOf is what a Machine of a pool runs: its spec may lack the version, or
@@ -128,9 +149,14 @@ func (p *Pool) readManaged() {
 		p.lackMachines("the control plane has no Machines, and its status does not say which version it runs")
 		return
 	}
-	p.counted, p.started, p.seen = true, true, true
-	runs, wanted := version.Read(p.managed), version.Read(p.Versions.Wanted)
-	if runs.IsZero() || wanted.IsZero() || p.runsWantedVersion() {
+
+	p.counted = true
+	p.started = true
+	p.seen = true
+	runs := version.Read(p.managed)
+	wanted := version.Read(p.Versions.Wanted)
+	unreadable := runs.IsZero() || wanted.IsZero()
+	if unreadable || p.runsWantedVersion() {
 		return
 	}
 	// A cloud upgrades beyond the spec by itself. Pods are newer only if the spec was lowered.

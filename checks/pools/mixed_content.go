@@ -23,10 +23,12 @@ var mixedContent = model.Rule[*Pool]{Meta: model.Meta{
 			if template == nil {
 				continue
 			}
+
 			e := editor(template, "spec")
 			if generation, _ := template.Get("metadata", "generation").Int(); e == nil || generation < 2 {
 				continue // edits of labels leave the first generation
 			}
+
 			machines := p.fleet.children(machineKind, set)
 			before := howMany(machines, func(m *model.Object) bool { return made(m).Before(parseTime(e.At)) })
 			if after := len(machines) - before; before > 0 && after > 0 {

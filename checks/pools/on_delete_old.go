@@ -15,7 +15,8 @@ var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *model.Sink) {
-	if p.Rollout.How != rollout.OnDelete || p.old() == 0 || p.is(Deleting) {
+	waits := p.Rollout.How == rollout.OnDelete && p.old() != 0
+	if !waits || p.is(Deleting) {
 		return
 	}
 	at := p.Object.Get("spec", "rollout", "strategy", "type")

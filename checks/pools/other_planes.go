@@ -19,7 +19,10 @@ func (p *Pool) isManaged() bool {
 		return false
 	}
 	kind := p.description()
-	return !kind.HasMachines() || !kind.Described() && p.Rollout.Desired == nil
+	if !kind.HasMachines() {
+		return true
+	}
+	return !kind.Described() && p.Rollout.Desired == nil
 }
 
 // comparisonTime is the time for the comparison of a control plane's Machine. The provider's
@@ -46,6 +49,7 @@ func (p *Pool) compareOther(m *model.Object) (differ []engine.Difference, comple
 		// Defaults of bootstrap configs vary between provider releases: the one that runs decides.
 		changes = slices.DeleteFunc(changes, func(c provider.Change) bool { return c.Topic == provider.Bootstrap })
 	}
+
 	replaced := false
 	for _, c := range changes {
 		replaced = replaced || c.Effect == provider.Replace
@@ -57,7 +61,9 @@ func (p *Pool) compareOther(m *model.Object) (differ []engine.Difference, comple
 		to, _ := c.To.(string)
 		differ = append(differ, engine.Difference{Path: c.Path, From: from, To: to})
 	}
-	if len(changes) > 0 && !replaced && !updating(m) {
+
+	withoutReplacement := len(changes) > 0 && !replaced
+	if withoutReplacement && !updating(m) {
 		p.updated++
 		p.started = p.started || current(p.Object)
 	}

@@ -63,8 +63,14 @@ func (p *Pool) Past() Past {
 	default:
 		out = pastOf(p.Object, p.batches())
 	}
-	if n := len(out.Rollouts); n > 0 && out.Rollouts[n-1].Until == "" && p.old() > 0 && p.leadsTo(out.Rollouts[n-1]) {
-		out.Rollouts[n-1].Running = true // releases without the condition
+
+	if len(out.Rollouts) == 0 || p.old() == 0 {
+		return out
+	}
+
+	last := &out.Rollouts[len(out.Rollouts)-1]
+	if last.Until == "" && p.leadsTo(*last) {
+		last.Running = true // releases without the condition
 	}
 	return out
 }
@@ -82,6 +88,7 @@ func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 	if len(sets) == 0 {
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no MachineSets"}}
 	}
+
 	var list []generation
 	for _, set := range sets {
 		g := generation{object: set, revision: revisionOf(set), count: size(set)}
@@ -103,6 +110,7 @@ func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 		}
 		list = append(list, g)
 	}
+
 	slices.SortStableFunc(list, func(a, b generation) int {
 		return cmp.Or(cmp.Compare(a.revision, b.revision), made(a.object).Compare(made(b.object)))
 	})
@@ -132,9 +140,11 @@ func pastOf(owner *model.Object, list []generation) Past {
 				out.Gaps = append(out.Gaps, "whether "+e.Object+" or "+last.object.Kind+"/"+last.object.Name+" was created first")
 			}
 		}
+
 		e.At = stamp(began)
 		out.Rollouts = append(out.Rollouts, e)
 	}
+
 	if len(out.Rollouts) > 0 {
 		out.Rollouts[len(out.Rollouts)-1].end(owner)
 	}
@@ -167,13 +177,17 @@ func causes(owner *model.Object, last, g generation) []Cause {
 	if err != nil {
 		return []Cause{}
 	}
-	if after := follow(owner, "spec.rollout.after").Time(); len(differences) == 0 && after.After(made(last.object)) && !after.After(made(g.object)) {
+
+	after := follow(owner, "spec.rollout.after").Time()
+	scheduledBetween := after.After(made(last.object)) && !after.After(made(g.object))
+	if len(differences) == 0 && scheduledBetween {
 		differences = []engine.Difference{{Path: "spec.rollout.after", To: stamp(after)}}
 	}
+
 	out := []Cause{}
 	for _, d := range differences {
 		c := Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To}, By: editor(owner, d.Path)}
-		if at := c.By; at != nil && (parseTime(at.At).After(made(g.object).Add(time.Minute)) || parseTime(at.At).Before(made(last.object))) {
+		if c.By != nil && !editedBetween(c.By, last, g) {
 			c.By = nil
 		}
 		out = append(out, c)
@@ -181,13 +195,20 @@ func causes(owner *model.Object, last, g generation) []Cause {
 	return out
 }
 
+// editedBetween reports whether an edit can have led from one generation to the next.
+func editedBetween(by *Editor, last, next generation) bool {
+	at := parseTime(by.At)
+	return !at.Before(made(last.object)) && !at.After(made(next.object).Add(time.Minute))
+}
+
 // end tells whether the newest rollout goes on, as the controller's condition has it.
 func (e *Event) end(owner *model.Object) {
 	c := conditions.Of(owner).Get("RollingOut")
+	changedSinceStart := e.At != "" && c.Changed.After(parseTime(e.At))
 	switch {
 	case c.True():
 		e.Running = true
-	case c.False() && e.At != "" && c.Changed.After(parseTime(e.At)):
+	case c.False() && changedSinceStart:
 		e.Until = stamp(c.Changed)
 	}
 }
@@ -202,8 +223,9 @@ func (p *Pool) batches() []generation {
 	slices.SortStableFunc(machines, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
 	var out []generation
 	for _, m := range machines {
-		if n := len(out) - 1; n >= 0 && len(p.originDifferences(out[n].machines[0], m)) == 0 && made(m).Sub(newest(out[n].machines)) < sameRollout {
-			out[n].machines, out[n].count = append(out[n].machines, m), out[n].count+1
+		if n := len(out) - 1; n >= 0 && p.belongsToBatch(m, out[n]) {
+			out[n].machines = append(out[n].machines, m)
+			out[n].count++
 			continue
 		}
 		out = append(out, generation{object: m, machines: []*model.Object{m}, count: 1, differ: func(before generation) ([]engine.Difference, error) {
@@ -213,10 +235,17 @@ func (p *Pool) batches() []generation {
 	return out
 }
 
+// belongsToBatch reports whether a Machine was made from the same spec, in the same rollout.
+func (p *Pool) belongsToBatch(m *model.Object, batch generation) bool {
+	sameOrigin := len(p.originDifferences(batch.machines[0], m)) == 0
+	return sameOrigin && made(m).Sub(newest(batch.machines)) < sameRollout
+}
+
 // originDifferences compares what two Machines of a control plane were made from.
 func (p *Pool) originDifferences(from, to *model.Object) []engine.Difference {
 	out := engine.Differences("spec.version", from.Get("spec", "version").Text(), to.Get("spec", "version").Text())
-	old, wanted := p.clonedFrom(from), p.clonedFrom(to)
+	old := p.clonedFrom(from)
+	wanted := p.clonedFrom(to)
 	if old != "" && wanted != "" {
 		out = append(out, engine.Differences("spec.machineTemplate.spec.infrastructureRef.name", old, wanted)...)
 	}
@@ -258,9 +287,11 @@ func PastOfNodePool(p *nodepool.Pool) Past {
 	case p.Workload == nil:
 		gap = "the pool's rollouts, because the input has no " + p.WorkloadName()
 	}
+
 	if gap != "" {
 		return Past{Rollouts: []Event{}, Gaps: []string{gap}}
 	}
+
 	sets := lists.Map(p.Revisions, func(r *nodepool.Workload) *model.Object { return r.Object })
 	machines := lists.Map(p.Machines, func(m *nodepool.Machine) *model.Object { return m.Object })
 	out := PastOf(p.Workload.Object, sets, machines)

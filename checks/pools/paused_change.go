@@ -18,6 +18,7 @@ var pausedChange = model.Rule[*Pool]{Meta: model.Meta{
 	if !p.is(Paused) || !p.changes() {
 		return
 	}
+
 	message := by.object.Kind + " " + by.object.Name + " is paused with a pending change"
 	if len(p.Why) > 0 {
 		message += ": " + p.Why[0].String()

@@ -1,26 +1,38 @@
 package pools
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Rolls tells whether machines are being replaced, or have to be: also where
 // something holds it.
 func (p *Pool) Rolls() nodepool.Answer {
-	rolls := func(s State) bool {
-		return s == WillRoll || s == RollingOut || s == Waiting || (s == Blocked || s == Paused) && len(p.Why) > 0
-	}
 	states := p.Candidates
 	if len(states) == 0 {
 		states = []State{p.State}
 	}
+
+	rolling := len(lists.Filter(states, p.rollsIn))
+
 	switch {
-	case p.Rollout.Active == nodepool.Yes || !slices.ContainsFunc(states, func(s State) bool { return !rolls(s) }):
+	case p.Rollout.Active == nodepool.Yes, rolling == len(states):
 		return nodepool.Yes
-	case p.State == Undetermined && slices.ContainsFunc(states, rolls), p.State != Deleting && p.Rollout.Active == nodepool.Unknown:
+	case p.State == Undetermined && rolling > 0:
+		return nodepool.Unknown
+	case p.State != Deleting && p.Rollout.Active == nodepool.Unknown:
 		return nodepool.Unknown
 	}
 	return nodepool.No
+}
+
+// rollsIn reports whether the pool has machines to replace if it is in this state.
+func (p *Pool) rollsIn(s State) bool {
+	switch s {
+	case WillRoll, RollingOut, Waiting:
+		return true
+	case Blocked, Paused:
+		return len(p.Why) > 0
+	}
+	return false
 }

@@ -25,10 +25,19 @@ func (p *Pool) finding(at place, message string) model.Finding {
 // changes reports whether machines, or a managed control plane, wait to be replaced.
 func (p *Pool) changes() bool {
 	if p.counted {
-		return p.old() > 0 || p.pending != nil || p.behind
+		outdated := p.old() > 0 || p.behind
+		return outdated || p.pending != nil
 	}
-	fresh, all := counter(p.Object, "upToDateReplicas"), counter(p.Object, "replicas")
-	return len(p.Why) > 0 || fresh != nil && all != nil && current(p.Object) && *fresh < *all
+	if len(p.Why) > 0 {
+		return true
+	}
+
+	fresh := counter(p.Object, "upToDateReplicas")
+	all := counter(p.Object, "replicas")
+	if fresh == nil || all == nil {
+		return false
+	}
+	return current(p.Object) && *fresh < *all
 }
 
 func (p *Pool) is(states ...State) bool { return slices.Contains(states, p.State) }

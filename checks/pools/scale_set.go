@@ -23,28 +23,38 @@ func (p *Pool) infrastructureRef() model.Value {
 // readModel adds what the provider reports about instances that have the right
 // Kubernetes version but an old model, such as another image or size.
 func (p *Pool) readModel() {
-	ref, infra := p.infrastructureRef(), p.infrastructurePool()
-	stale, outdated := howMany(p.machines, p.oldModel), false
+	ref := p.infrastructureRef()
+	infra := p.infrastructurePool()
+	stale := howMany(p.machines, p.oldModel)
+	outdated := false
 	if infra != nil {
 		c := conditions.Of(infra).Get("ScaleSetModelUpdated")
-		stale, outdated = max(stale, oldInstances(infra)), c.False()
+		stale = max(stale, oldInstances(infra))
+		outdated = c.False()
 	} else if ref.Get("kind").Text() == "AzureMachinePool" {
 		p.lack("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
 			"add it to the input: kubectl get azuremachinepools,azuremachinepoolmachines -n "+p.Namespace+" -o yaml")
 	}
-	if stale <= p.old() && (!outdated || p.old() > 0) {
+
+	onlyConditionTells := outdated && p.old() == 0
+	if stale <= p.old() && !onlyConditionTells {
 		return
 	}
+
 	p.started = true
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
 	if stale == 0 || !p.counted {
-		p.behind, p.Rollout.UpToDate, p.Rollout.Old = true, nil, nil
+		p.behind = true
+		p.Rollout.UpToDate = nil
+		p.Rollout.Old = nil
 		return
 	}
+
 	fresh := max(0, p.total-stale)
-	p.Rollout.UpToDate, p.Rollout.Old = &fresh, &stale
+	p.Rollout.UpToDate = &fresh
+	p.Rollout.Old = &stale
 }
 
 // oldModel reports whether a Machine's instance lacks the latest model. Azure omits the
@@ -55,7 +65,10 @@ func (p *Pool) oldModel(m *model.Object) bool {
 		return false
 	}
 	applied, reported := poolspec.Bool(instance.Get("status", "latestModelApplied"))
-	return !applied && (reported || instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready")))
+	if applied || reported {
+		return !applied
+	}
+	return instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready"))
 }
 
 func oldInstances(infra *model.Object) int {

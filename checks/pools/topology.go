@@ -19,14 +19,18 @@ func (p *Pool) readTopology() {
 	if !p.inTopology() {
 		return
 	}
+
 	wanted := p.owner.Get("spec", "topology", "version")
 	if pin := p.pin(); pin.Exists() {
 		wanted = pin
 	}
-	from, to := version.Read(p.Versions.Wanted), version.Read(wanted.Text())
+
+	from := version.Read(p.Versions.Wanted)
+	to := version.Read(wanted.Text())
 	if !version.Older(from, to, version.BuildTags) || from.IsZero() {
 		return
 	}
+
 	p.pending = &Cause{
 		Cause: rollout.Cause{Path: wanted.Path(), From: p.Versions.Wanted, To: withV(wanted.Text()), Position: p.owner.At(wanted)},
 		By:    editor(p.owner, wanted.Path()),
@@ -41,6 +45,7 @@ func (p *Pool) pin() model.Value {
 	if !pin.Exists() {
 		return pin
 	}
+
 	release := install.Release{Version: version.Read(p.fleet.Controllers)}
 	if release.Version.IsZero() {
 		release, _ = install.CoreReleases(p.fleet.Snapshot)
@@ -54,8 +59,15 @@ func (p *Pool) pin() model.Value {
 // inTopology reports whether the topology controller manages the pool. A Cluster with
 // a topology can have other workers too.
 func (p *Pool) inTopology() bool {
+	if p.owner == nil || !p.owner.Get("spec", "topology").Exists() {
+		return false
+	}
+	if p.list() == "" {
+		return true
+	}
+
 	_, owned := p.Object.Label(topologyOwnedLabel)
-	return p.owner != nil && p.owner.Get("spec", "topology").Exists() && (p.list() == "" || p.Entry != "" || owned)
+	return p.Entry != "" || owned
 }
 
 func withV(text string) string { return "v" + strings.TrimPrefix(text, "v") }
@@ -95,6 +107,7 @@ func (p *Pool) waits() {
 		}
 		return
 	}
+
 	kept := p.kept()
 	p.WaitingFor = append(p.WaitingFor, kept...)
 	p.WaitingFor = append(p.WaitingFor, p.behindPlane()...)
@@ -113,6 +126,7 @@ func (p *Pool) kept() []string {
 		if e.Get("name").Text() != p.Entry {
 			continue
 		}
+
 		own := marks[len(marks)-1]
 		marks[len(marks)-1].Defer = false
 		var out []string
@@ -134,8 +148,10 @@ func (p *Pool) behindPlane() []string {
 	if plane == nil {
 		return nil
 	}
+
 	wanted := version.Read(p.pending.To)
-	at, runs := version.Read(plane.Get("spec", "version").Text()), version.Read(plane.Get("status", "version").Text())
+	at := version.Read(plane.Get("spec", "version").Text())
+	runs := version.Read(plane.Get("status", "version").Text())
 	switch {
 	case version.Older(at, wanted, version.Plain):
 		out := []string{ForControlPlane}

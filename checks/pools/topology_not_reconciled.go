@@ -41,12 +41,13 @@ func (p *Pool) topologyFaults() []health.Fault {
 	c, status := p.topologyCondition()
 	fault := health.Fault{Step: health.ApplyClass, Object: p.owner, Condition: c}
 	itsTurn := p.onlyInCluster() && len(p.WaitingFor) == 0
+	heldByPause := status == conditions.TopologyPaused && itsTurn
 	switch {
 	case status == conditions.TopologyFails && p.onlyInCluster():
 		fault.Blocks = ByTopology
 	case status == conditions.TopologyFails:
 		fault.Limit = health.TopologyLimit
-	case status == conditions.TopologyPaused && itsTurn && current(p.owner):
+	case heldByPause && current(p.owner):
 		fault.Step = health.Unpause
 		fault.Blocks = ByPause
 	case status == conditions.TopologyHookBlocks && itsTurn:
@@ -72,7 +73,8 @@ var topologyNotReconciled = model.Rule[*Pool]{Meta: model.Meta{
 	Passes: example(samplePlane),
 }, Check: func(p *Pool, out *model.Sink) {
 	hasOwnFinding := slices.ContainsFunc(p.health.Blockers, func(b health.Blocker) bool { return b.Object == p.owner })
-	if p.is(Deleting) || p.is(Blocked) && hasOwnFinding {
+	reportedAsBlocker := p.is(Blocked) && hasOwnFinding
+	if p.is(Deleting) || reportedAsBlocker {
 		return
 	}
 	for _, problem := range p.health.Ruled(health.ApplyClass, health.LifecycleHooks) {

@@ -31,14 +31,17 @@ func templateOf(path string) (ref string, ok bool) {
 
 func (p *Pool) cause(d engine.Difference) Cause {
 	c := causeAt(p.Object, d.Path)
-	c.From, c.To, c.AskedBy = d.From, d.To, p.askedBy(d.Path)
+	c.From = d.From
+	c.To = d.To
+	c.AskedBy = p.askedBy(d.Path)
 	return c
 }
 
 // askedBy is who wrote a version to the Cluster whose topology the pool is part of; nil
 // when that is not recorded. Other fields come from classes and variables together.
 func (p *Pool) askedBy(path string) *Editor {
-	if p.owner == nil || !p.owner.Get("spec", "topology").Exists() || !strings.HasSuffix(path, "spec.version") {
+	hasTopology := p.owner != nil && p.owner.Get("spec", "topology").Exists()
+	if !hasTopology || !strings.HasSuffix(path, "spec.version") {
 		return nil
 	}
 	if pin := p.pin(); pin.Exists() {
@@ -86,10 +89,15 @@ func contentDifferences(old, wanted *model.Object) []string {
 func editor(o *model.Object, path string) *Editor {
 	var out *Editor
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
-		fields := entry.Get("fieldsV1")
-		if entry.Get("subresource").Text() != "" || !manages(fields, path) && !manages(fields, olderNames.Replace(path)) {
+		if entry.Get("subresource").Text() != "" {
 			continue
 		}
+
+		fields := entry.Get("fieldsV1")
+		if !manages(fields, path) && !manages(fields, olderNames.Replace(path)) {
+			continue
+		}
+
 		e := &Editor{Manager: entry.Get("manager").Text(), At: entry.Get("time").Text()}
 		if out == nil || e.At > out.At {
 			out = e
@@ -123,8 +131,10 @@ func versions(count map[string]int) []Running {
 			out = append(out, Running{text, count[text]})
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b Running) int {
-		x, y := version.Read(a.Version), version.Read(b.Version)
+		x := version.Read(a.Version)
+		y := version.Read(b.Version)
 		switch {
 		case version.Older(x, y, version.Plain):
 			return -1

@@ -28,6 +28,7 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 		c.To = p.Versions.Requested.Value
 		out = append(out, c)
 	}
+
 	out = append(out, templateCauses(p)...)
 
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
@@ -41,7 +42,8 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 }
 
 func changesRelease(p *nodepool.Pool) bool {
-	from, to := p.Versions.Completed, p.Versions.Requested
+	from := p.Versions.Completed
+	to := p.Versions.Requested
 	if !from.Set() || !to.Set() {
 		return false
 	}
@@ -76,6 +78,7 @@ func templateCauses(p *nodepool.Pool) []Cause {
 		c.To = wanted
 		c.Via = templateDifferences(p, completed, wanted)
 	}
+
 	if setsTemplateField(p, c.Via) {
 		return []Cause{c}
 	}
@@ -129,7 +132,9 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 	}
 
 	// A release changes the configuration by itself, through the image of the nodes' proxy.
-	explained := len(fields) > 0 || changesRelease(p) && !p.Operator.DualHash()
+	byRelease := changesRelease(p) && !p.Operator.DualHash()
+	explained := len(fields) > 0 || byRelease
+
 	edits := configEdits(p, updating, fields)
 	starts := rolloutStarts(p, config, updating)
 	if atStart := editsNear(edits, starts, operatorReaction); explained || len(atStart) > 0 {
@@ -150,9 +155,13 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 // unattributedPayload is the cause of a new payload for which no edit is recorded.
 func unattributedPayload(p *nodepool.Pool, config nodepool.Condition) []Cause {
 	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(config.Value)}}
-	if deployed, completed := p.Hashes.Deployed, p.Hashes.Completed; deployed.Set() && deployed.Value != completed.Value {
-		c.From, c.To = completed.Value, deployed.Value
+	deployed := p.Hashes.Deployed
+	completed := p.Hashes.Completed
+	if deployed.Set() && deployed.Value != completed.Value {
+		c.From = completed.Value
+		c.To = deployed.Value
 	}
+
 	for _, link := range p.Health().Assessment.Chain {
 		if link.Reason == "ControllerUpgraded" {
 			return []Cause{{Cause: rollout.Cause{Path: wording.OperatorUpgrade, Position: link.Object.At(link.Object.Get("spec"))}}, c}
@@ -175,6 +184,7 @@ func rolloutStarts(p *nodepool.Pool, config nodepool.Condition, updating bool) [
 			}
 		}
 	}
+
 	if s, ok := p.Secret(nodepool.UserDataSecret, p.EffectiveHash); ok && !p.Hashes.Completed.Is(p.EffectiveHash) {
 		out = append(out, s.Created)
 	}

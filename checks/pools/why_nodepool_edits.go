@@ -36,6 +36,7 @@ func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause
 	if p.HostedCluster == nil || len(clusterFields) > 0 {
 		return out
 	}
+
 	paths := nodepool.PayloadFields()
 	if !p.Operator.DualHash() {
 		paths = append(paths, "spec.release.image") // it holds the image of the nodes' API server proxy
@@ -75,10 +76,12 @@ func hashedFields(p *nodepool.Pool) []Cause {
 	if p.HostedCluster == nil || !p.Versions.Completed.Set() {
 		return nil
 	}
+
 	present := p.Formulas(p.Versions.Completed.Value)
 	if len(present) == 0 {
 		return nil
 	}
+
 	completed, found := completedInputs(p)
 	if !found {
 		return nil

@@ -15,16 +15,21 @@ var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "    hypershift.openshift.io/nodePoolCurrentRolloutConfig: 38c2a3cd\n", ""),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	h, v := p.Evidence.Hashes, p.Evidence.Versions
-	if p.Ended() || p.Operator.Value == nodepool.GenerationA || !h.RolloutBaseline.Absent() || !h.Completed.Set() {
+	h := p.Evidence.Hashes
+	v := p.Evidence.Versions
+	if p.Ended() || p.Operator.Value == nodepool.GenerationA {
 		return
 	}
+	if !h.RolloutBaseline.Absent() || !h.Completed.Set() {
+		return
+	}
+
 	switch {
 	case !h.WorkloadTarget.Known:
 		out.Skip(lackWorkload(p))
 	case h.WorkloadTarget.Set() && !v.Requested.Known:
 		out.Skip(lackVersion(p))
-	case h.WorkloadTarget.Set() && v.Requested.Known && v.Requested.Value == v.Completed.Value:
+	case h.WorkloadTarget.Set() && v.Requested.Is(v.Completed.Value):
 		out.Report(finding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
 			" is missing although the pool has completed a rollout with it: a configuration change made in the meantime never rolls out"))
 	}

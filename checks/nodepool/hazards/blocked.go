@@ -29,6 +29,7 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		default:
 			f.Message += ": later conditions are stale"
 		}
+
 		for _, later := range p.Conditions.Blocking() {
 			if later.Type != f.Subject {
 				f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))

@@ -27,19 +27,23 @@ func checkContent(p *nodepool.Pool, out *model.Sink, c content) {
 		}
 		return
 	}
+
 	name := c.name(payload.NewCluster(p.HostedCluster))
 	if name == "" {
 		return
 	}
+
 	s, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if !ok {
 		skipPayloads(p, out)
 		return
 	}
+
 	recorded, readable := payload.Text(s.Object, c.key)
+	hasRecord := readable && isHash(recorded)
 	present, o, known := c.hash(name)
 	switch {
-	case !readable || !isHash(recorded) || !known:
+	case !hasRecord || !known:
 		skipPayloads(p, out)
 	case recorded != present:
 		follows := "only its name is hashed, so nothing rolls; use a new name to roll it out"

@@ -18,16 +18,20 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Ended() || p.Outdated != nodepool.Yes || !controlPlaneImageOnly(p) {
+	if p.Ended() || p.Outdated != nodepool.Yes {
 		return
 	}
+	if !controlPlaneImageOnly(p) {
+		return
+	}
+
 	v := p.Versions
+	keepsRelease := v.Requested.Set() && v.Requested.Value == v.Completed.Value
 	cluster := nodepool.ClusterRelease(p)
 	switch {
 	case p.HostedCluster == nil:
 		out.Skip(lackCluster(p))
-	case !v.Requested.Set() || v.Requested.Value != v.Completed.Value || !clusterUpdated(p, cluster):
-	default:
+	case keepsRelease && clusterUpdated(p, cluster):
 		out.Report(resting(p, finding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
 			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s: %s",
 			p.ClusterName, cluster, v.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
@@ -38,7 +42,8 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // since it was made, or runs another one than the pool.
 func clusterUpdated(p *nodepool.Pool, version string) bool {
 	history := p.HostedCluster.Get("status", "version", "history").Items()
-	return len(history) > 1 || (version != "" && version != p.Versions.Requested.Value)
+	runsOtherRelease := version != "" && version != p.Versions.Requested.Value
+	return len(history) > 1 || runsOtherRelease
 }
 
 // controlPlaneImageOnly reports whether the image of the control plane
@@ -47,6 +52,7 @@ func controlPlaneImageOnly(p *nodepool.Pool) bool {
 	if !managementOnly(p) {
 		return false
 	}
+
 	for _, c := range p.Payload.Difference {
 		for _, f := range c.Files {
 			if f.Container != "kubernetes-default-proxy" {

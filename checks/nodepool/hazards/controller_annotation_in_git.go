@@ -47,6 +47,7 @@ func reportOwned(p *nodepool.Pool, out *model.Sink, o *model.Object, subject str
 	if !o.Rendered() {
 		return
 	}
+
 	var found []string
 	var list []model.Related
 	first := model.Value{}
@@ -61,11 +62,14 @@ func reportOwned(p *nodepool.Pool, out *model.Sink, o *model.Object, subject str
 		found = append(found, key)
 		list = append(list, related(o, v, key, "remove it"))
 	}
+
 	if len(found) == 0 {
 		return
 	}
+
 	f := finding(p, o, first, "the manifest has "+strings.Join(found, ", ")+", which the operator owns: applying it would overwrite the recorded rollout state")
-	f.Subject, f.Related = subject, list
+	f.Subject = subject
+	f.Related = list
 	f.Fix = &model.Fix{Description: "remove the annotation from the manifest"}
 	out.Report(f)
 }

@@ -1,8 +1,6 @@
 package hazards
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -19,7 +17,8 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool+sampleWorkload, "cluster.x-k8s.io/v1beta2", "cluster.x-k8s.io/v1beta1",
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 2, availableReplicas: 2}}"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if !p.Automated || p.Ended() || p.UpgradeType == "InPlace" {
+	replacesMachines := p.Automated && p.UpgradeType != "InPlace"
+	if !replacesMachines || p.Ended() {
 		return
 	}
 	if p.Workload == nil {
@@ -28,10 +27,13 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		}
 		return
 	}
+
 	old, native, both := bothCounts(p.Workload)
-	if !both || old == native || conditions.KubeletsDiffer(p.Workload.Object) {
+	disagree := both && old != native
+	if !disagree || conditions.KubeletsDiffer(p.Workload.Object) {
 		return
 	}
+
 	message := "the v1beta1 counters say complete, the v1beta2 counters (upToDateReplicas) do not; the operator needs both"
 	if native {
 		message = "the v1beta2 counters (upToDateReplicas) say complete, the v1beta1 ones do not; the operator needs both"
@@ -39,6 +41,7 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Workload.Object.Version() == "v1beta2" {
 		message = message[:len(message)-len("the operator needs both")] + "the operator looks at the v1beta2 counters"
 	}
+
 	f := finding(p, p.Workload.Object, p.Workload.Object.Get("status"), message)
 	f.Subject = p.WorkloadName()
 	out.Report(f)
@@ -47,12 +50,15 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // bothCounts judges completion by the old and by the native counters; both is
 // false where the object carries only one kind.
 func bothCounts(w *nodepool.Workload) (old, native, both bool) {
-	status, c := w.Object.Get("status"), w.Counters
+	status := w.Object.Get("status")
+	c := w.Counters
 	if w.Object.Version() != "v1beta2" {
 		return equal(c, c.Updated, c.Total, c.Available), equal(c, c.NativeUpdated, c.NativeAvailable), c.HasNative
 	}
+
 	legacy := status.Get("deprecated", "v1beta1")
-	updated, available := legacy.Get("updatedReplicas").Count(), legacy.Get("availableReplicas").Count()
+	updated := legacy.Get("updatedReplicas").Count()
+	available := legacy.Get("availableReplicas").Count()
 	if updated == nil && available == nil {
 		return false, false, false
 	}
@@ -61,5 +67,11 @@ func bothCounts(w *nodepool.Workload) (old, native, both bool) {
 
 // equal reports whether all counts are there and what the spec asks for.
 func equal(c nodepool.Counters, counts ...*int) bool {
-	return !slices.ContainsFunc(counts, func(n *int) bool { return n == nil || c.Desired == nil || *n != *c.Desired })
+	for _, n := range counts {
+		counted := n != nil && c.Desired != nil
+		if !counted || *n != *c.Desired {
+			return false
+		}
+	}
+	return true
 }

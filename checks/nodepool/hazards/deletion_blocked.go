@@ -22,6 +22,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !p.Deleting() {
 		return
 	}
+
 	var reasons []string
 	f := finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
 	if found, stuck := p.Health().DeletionFinding(); stuck {
@@ -32,6 +33,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 			reasons = append(reasons, plural.Count(n, "machine")+" left ("+lists.Few(names, 10)+")")
 		}
 	}
+
 	if name, gone := pullSecretGone(p); gone && len(p.Secrets) > 0 {
 		reasons = append(reasons, "pull secret "+name+" is missing while "+plural.Count(len(p.Secrets), "secret")+" of the pool remain (whether that blocks depends on the operator's release)")
 	}
@@ -51,5 +53,8 @@ func pullSecretGone(p *nodepool.Pool) (name string, gone bool) {
 	}
 	name = p.HostedCluster.Get("spec", "pullSecret", "name").Text()
 	_, there := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
-	return name, name != "" && !there && p.Snapshot.Complete(nodepool.SecretKind, p.Namespace)
+	if name == "" || there {
+		return name, false
+	}
+	return name, p.Snapshot.Complete(nodepool.SecretKind, p.Namespace)
 }

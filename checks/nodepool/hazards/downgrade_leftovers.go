@@ -20,6 +20,7 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Ended() || p.Operator.Value != nodepool.GenerationA {
 		return
 	}
+
 	h := p.Evidence.Hashes
 	keys := hosted.RolloutKeysOf(p.Object)
 	var left []string
@@ -33,9 +34,11 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 			left = append(left, l.what)
 		}
 	}
+
 	if len(left) == 0 {
 		return
 	}
+
 	f := finding(p, p.Object, p.Object.Get("metadata", "annotations"), "the operator rolls nodes on any payload change ("+p.Operator.Basis+
 		"), but a newer one left "+strings.Join(left, ", ")+": the changes that it deferred roll now")
 	f.Assumed = p.Params.Generation != ""

@@ -34,6 +34,7 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Report(f)
 		return
 	}
+
 	if !p.Has.Machines {
 		out.Skip(lackMachines(p))
 	}

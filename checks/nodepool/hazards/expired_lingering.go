@@ -36,6 +36,7 @@ func lingering(p *nodepool.Pool, s *nodepool.Secret) model.Finding {
 	if s.Expires.IsZero() {
 		return about(p, s, expiryOf(s), "the token still exists, and its unreadable expiry counts as expired")
 	}
+
 	over := p.Timer().Age(s.Expires, span)
 	f := about(p, s, expiryOf(s), fmt.Sprintf("the token expired %s ago and still exists; this is normal for up to one rotation period", over))
 	if p.Timer().Passed(s.Expires.Add(lingeringTime)) {

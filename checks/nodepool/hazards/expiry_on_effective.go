@@ -19,6 +19,7 @@ var expiryOnEffective = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !ok || !s.Marked {
 		return
 	}
+
 	message := "the token of the effective payload is marked to expire; the next reconcile removes the expiry annotation"
 	switch blocking := p.Conditions.Blocking(); {
 	case p.Paused():

@@ -26,6 +26,7 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		skipSecrets(p, out)
 		return
 	}
+
 	f := finding(p, pushed[0].Object, expiryOf(pushed[0]), fmt.Sprintf(
 		"%d old token secrets still expire two hours from now: every reconcile rewrites the annotation, so they are never deleted", len(pushed)))
 	for _, s := range pushed {
@@ -39,11 +40,17 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 func pushedTokens(p *nodepool.Pool) []*nodepool.Secret {
 	var out []*nodepool.Secret
 	for _, s := range p.Secrets {
-		if !s.Marked || s.Expires.IsZero() || s.Created.IsZero() || effective(p, s) {
+		if !s.Marked || effective(p, s) {
 			continue
 		}
-		now, marked := p.Timer(), s.Expires.Add(-retirementTime)
-		if now.Reached(marked.Add(-time.Minute)) && !now.Passed(marked.Add(time.Minute)) && now.Passed(s.Created.Add(cacheLifetime)) {
+		if s.Expires.IsZero() || s.Created.IsZero() {
+			continue
+		}
+
+		now := p.Timer()
+		marked := s.Expires.Add(-retirementTime)
+		justMarked := now.Reached(marked.Add(-time.Minute)) && !now.Passed(marked.Add(time.Minute))
+		if justMarked && now.Passed(s.Created.Add(cacheLifetime)) {
 			out = append(out, s)
 		}
 	}

@@ -36,6 +36,7 @@ func resting(p *nodepool.Pool, f model.Finding) model.Finding {
 			keys = append(keys, string(key))
 		}
 	}
+
 	if len(keys) > 0 {
 		f.Assumed = true
 		f.Message += " (assuming the given " + strings.Join(keys, ", ") + ")"

@@ -23,10 +23,12 @@ var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !changed {
 		return
 	}
+
 	edited := "the pool"
 	if p.Versions.Requested.Set() && !p.Versions.Completed.Is(p.Versions.Requested.Value) {
 		edited = "the pool's configuration" // these hashes leave the release out
 	}
+
 	message := fmt.Sprintf("the operator's hash formula changed, and nobody edited %s: the rollout hash %s is the baseline %s with the endpoint %q appended",
 		edited, p.Hashes.RolloutWithoutVersion.Value, p.Hashes.RolloutBaseline.Value, endpoint)
 	f := finding(p, p.Object, p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline), message)

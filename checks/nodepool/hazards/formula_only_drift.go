@@ -19,21 +19,32 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	h, v := p.Hashes, p.Versions
-	if p.State == nodepool.ManagementDrift && !h.Current.Known && p.Params.Payloads {
+	h := p.Hashes
+	v := p.Versions
+	driftsToUnknownHash := p.State == nodepool.ManagementDrift && !h.Current.Known
+	if driftsToUnknownHash && p.Params.Payloads {
 		out.Skip(lackHash(p))
 		return
 	}
-	if p.Ended() || !h.Current.Set() || !h.Deployed.Set() || h.Current.Value == h.Deployed.Value {
+
+	bothSet := h.Current.Set() && h.Deployed.Set()
+	differ := bothSet && h.Current.Value != h.Deployed.Value
+	if p.Ended() || !differ {
 		return
 	}
 	if p.HostedCluster == nil {
 		out.Skip(lackCluster(p))
 		return
 	}
+
 	older, okOld := payload.ParseHash(h.Deployed.Value)
 	newer, okNew := payload.ParseHash(h.Current.Value)
-	if !okOld || !okNew || !v.Requested.Set() || v.Requested.Value != v.Deployed.Value || len(p.Payload.Difference) > 0 {
+	if !okOld || !okNew {
+		return
+	}
+
+	sameRelease := v.Requested.Set() && v.Requested.Value == v.Deployed.Value
+	if !sameRelease || len(p.Payload.Difference) > 0 {
 		return
 	}
 	if fit, ok := payload.FormulaOnly(older, newer, p.Formulas(v.Requested.Value)); ok {

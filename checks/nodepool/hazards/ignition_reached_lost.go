@@ -21,21 +21,29 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleCluster+samplePool, "  conditions:\n", "  conditions:\n"+
 		condition("ReachedIgnitionEndpoint", "True", "AsExpected", "")),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	c, ok := p.Conditions.Get(nodepool.ReachedIgnition)
-	if p.Ended() || !ok || !c.False() || c.Reason != "ignitionNotReached" || !conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available) {
+	c, _ := p.Conditions.Get(nodepool.ReachedIgnition)
+	notReached := c.False() && c.Reason == "ignitionNotReached"
+	if p.Ended() || !notReached {
 		return
 	}
+	if !conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available) {
+		return
+	}
+
 	restored := false
 	if p.HostedCluster != nil {
 		_, restored = p.HostedCluster.Annotation(annotationRestored)
 	}
+
 	d := p.Evidence.Hashes.Deployed
+	runsEffective := d.Set() && d.Value == p.EffectiveHash
+	finished := p.Outdated == nodepool.No && p.Rollout.Complete == nodepool.Yes
 	switch {
 	case restored:
 		out.Report(finding(p, p.Object, c.Value, "nodes are ready, but ReachedIgnitionEndpoint is False after the cluster was restored from a backup: no MachineHealthCheck exists, auto-repair is off"))
 	case p.HostedCluster == nil:
 		out.Skip(lackCluster(p))
-	case p.Outdated == nodepool.No && d.Set() && d.Value == p.EffectiveHash && p.Rollout.Complete == nodepool.Yes:
+	case runsEffective && finished:
 		out.Report(finding(p, p.Object, c.Value, "nodes of a finished rollout are ready, but ReachedIgnitionEndpoint is False: no MachineHealthCheck exists, auto-repair is off"))
 	}
 }}

@@ -33,6 +33,7 @@ func undeterminedMessage(p *nodepool.Pool) string {
 	if p.Rollout.Active == nodepool.Yes && p.Hashes.Completed.Set() {
 		text = "the pool is rolling, and " + text
 	}
+
 	d := p.Decider
 	switch {
 	case d != nil && d.Left == 0:

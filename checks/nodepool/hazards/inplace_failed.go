@@ -22,7 +22,11 @@ var inPlaceFailure = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		f.Subject = p.WorkloadName()
 		out.Report(f)
 	}
-	if len(failures) == 0 && p.UpgradeType == "InPlace" && p.Workload == nil && !p.Has.Workload {
+
+	if len(failures) > 0 || p.UpgradeType != "InPlace" {
+		return
+	}
+	if p.Workload == nil && !p.Has.Workload {
 		out.Skip(lackWorkload(p))
 	}
 })}

@@ -28,6 +28,7 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		}
 		list = append(list, related(s.Object, s.Object.Get("metadata", "name"), s.Name, "nothing references it"))
 	}
+
 	if first != nil {
 		f := finding(p, first.Object, first.Object.Get("metadata", "name"), plural.Count(len(list), "secret")+
 			" of old payloads left over; on platform "+p.ClusterPlatform+" the operator keeps such secrets forever")

@@ -21,6 +21,7 @@ var machinesStuck = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 			list = append(list, related(b.Object, b.At, b.Subject(), nodepool.Describe(b)))
 		}
 	}
+
 	if len(list) > 0 {
 		out.Report(model.Finding{
 			Object: p.Object.Ref(), Position: list[0].Position, Message: list[0].Subject + " " + list[0].Message,

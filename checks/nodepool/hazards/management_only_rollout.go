@@ -19,7 +19,8 @@ var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 	Passes: managementExample("C", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Operator.Value != nodepool.GenerationA || (p.State != nodepool.Rolling && p.State != nodepool.WillRoll) {
+	rolls := p.State == nodepool.Rolling || p.State == nodepool.WillRoll
+	if p.Operator.Value != nodepool.GenerationA || !rolls {
 		return
 	}
 	if v := p.Versions; v.Requested.Set() && !v.Completed.Is(v.Requested.Value) {

@@ -32,6 +32,10 @@ var orphanSecret = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // the completed payload, and from tokens that are retired already.
 func orphan(p *nodepool.Pool, v nodepool.Verdict, s *nodepool.Secret) bool {
 	completed := p.Evidence.Hashes.Completed
-	byPass := completed.Set() && s.Hash == completed.Value && p.Outdated != nodepool.No
-	return (v.Fate == nodepool.Expiring || v.Fate == nodepool.Deleted) && !s.Marked && !byPass
+	ofCompleted := completed.Set() && s.Hash == completed.Value
+	byPass := ofCompleted && p.Outdated != nodepool.No
+	if s.Marked || byPass {
+		return false
+	}
+	return v.Fate == nodepool.Expiring || v.Fate == nodepool.Deleted
 }

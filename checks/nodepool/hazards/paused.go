@@ -17,6 +17,7 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Ended() || !p.Paused() {
 		return
 	}
+
 	at := p.Object.Get("spec", "pausedUntil")
 	if losesSecrets(p) {
 		f := resting(p, finding(p, p.Object, at, "the pool is paused with a change pending, and this operator still removes the secrets of the deployed payload"))
@@ -24,6 +25,7 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Report(f)
 		return
 	}
+
 	message := "the pool is paused: nothing rolls and no secret is maintained until the pause ends"
 	if p.Outdated == nodepool.Yes {
 		message = "the pool is paused with a change pending: nothing rolls and no secret is maintained until the pause ends"
@@ -34,6 +36,8 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // losesSecrets reports whether the janitor may remove the secrets of the
 // deployed payload: generation A accepts the current hash only.
 func losesSecrets(p *nodepool.Pool) bool {
-	return p.Operator.Value == nodepool.GenerationA && p.State == nodepool.WillRoll &&
-		p.Evidence.Hashes.Deployed.Set() && nodepool.JanitorWorks(p) != nodepool.No
+	if p.Operator.Value != nodepool.GenerationA || p.State != nodepool.WillRoll {
+		return false
+	}
+	return p.Evidence.Hashes.Deployed.Set() && nodepool.JanitorWorks(p) != nodepool.No
 }

@@ -20,6 +20,7 @@ var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		if x.State != payload.Readable || !p.InUse(x.Secret) {
 			continue
 		}
+
 		read = true
 		switch {
 		case x.ClusterMissing && p.Params.Payloads:
@@ -29,6 +30,7 @@ var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 				x.Why+": another operator build, or the names or the cluster configuration have changed since"))
 		}
 	}
+
 	if !read {
 		skipPayloads(p, out)
 	}

@@ -18,6 +18,7 @@ var payloadOnReplace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.UpgradeType != "Replace" || p.State == nodepool.Unsupported {
 		return
 	}
+
 	f := model.Finding{}
 	for _, s := range p.Secrets {
 		v := s.Object.Get("data", "payload")
@@ -29,6 +30,7 @@ var payloadOnReplace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		}
 		f.Related = append(f.Related, related(s.Object, v, s.Name, "holds the payload key"))
 	}
+
 	if n := len(f.Related); n > 0 {
 		f.Message = plural.Count(n, "token secret") + " of this Replace pool with the whole payload (key payload), which only in-place upgrades need"
 		out.Report(f)

@@ -26,13 +26,15 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	d := p.Evidence.Hashes.Deployed
-	if p.Ended() || d.Absent() || d.Is(p.EffectiveHash) {
+	noOtherPayload := d.Absent() || d.Is(p.EffectiveHash)
+	if p.Ended() || noOtherPayload {
 		return
 	}
 	if !d.Known {
 		out.Skip(lackWorkload(p))
 		return
 	}
+
 	switch bootsDeployed(p) {
 	case nodepool.Unknown:
 		out.Skip(lackHash(p))
@@ -48,10 +50,12 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // payload that is not the effective one.
 func bootsDeployed(p *nodepool.Pool) nodepool.Answer {
 	h := p.Evidence.Hashes
+	completedAnother := h.Completed.Known && h.Completed.Value != h.Deployed.Value
+	stateUnknown := p.State == nodepool.Undetermined || p.State == ""
 	switch {
-	case p.State == nodepool.CompletedDrift && h.Completed.Known && h.Completed.Value != h.Deployed.Value:
+	case p.State == nodepool.CompletedDrift && completedAnother:
 		return nodepool.Yes
-	case p.EffectiveHash == "" && (p.State == nodepool.Undetermined || p.State == ""):
+	case p.EffectiveHash == "" && stateUnknown:
 		return nodepool.Unknown
 	case p.Rollout.Complete == nodepool.No:
 		return nodepool.Yes

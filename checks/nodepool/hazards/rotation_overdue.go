@@ -38,6 +38,7 @@ func effectiveToken(p *nodepool.Pool, out *model.Sink) (*nodepool.Secret, bool) 
 		}
 		return nil, false
 	}
+
 	s, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if !ok && !p.Has.Secrets {
 		out.Skip(lackSecrets(p))

@@ -18,18 +18,23 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	w := p.Workload
 	if w == nil {
-		if p.Automated && !p.Has.Workload && !p.Ended() {
+		notInInput := p.Automated && !p.Has.Workload
+		if notInInput && !p.Ended() {
 			out.Skip(lackWorkload(p))
 		}
 		return
 	}
-	if w.Reference == "" || (isHash(w.Hash) && w.Reference == nodepool.SecretName(nodepool.UserDataSecret, p.Name, w.Hash)) {
+
+	followsPattern := isHash(w.Hash) && w.Reference == nodepool.SecretName(nodepool.UserDataSecret, p.Name, w.Hash)
+	if w.Reference == "" || followsPattern {
 		return
 	}
+
 	reads := "no deployed hash"
 	if w.Hash != "" {
 		reads = fmt.Sprintf("%q as the deployed hash", w.Hash)
 	}
+
 	f := finding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"),
 		fmt.Sprintf("the bootstrap secret %q is not user-data-%s-<8 hexadecimal digits>; the operator reads %s from it", w.Reference, p.Name, reads))
 	f.Subject = p.WorkloadName()

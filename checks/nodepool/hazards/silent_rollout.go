@@ -17,10 +17,13 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Ended() || !p.Automated {
 		return
 	}
-	config, okConfig := p.Conditions.Get(nodepool.UpdatingConfig)
-	version, okVersion := p.Conditions.Get(nodepool.UpdatingVersion)
+
+	config, hasConfig := p.Conditions.Get(nodepool.UpdatingConfig)
+	version, hasVersion := p.Conditions.Get(nodepool.UpdatingVersion)
+	configIsFresh := hasConfig && p.Fresh(config)
+	versionIsFresh := hasVersion && p.Fresh(version)
 	switch {
-	case !okConfig || !okVersion || !p.Fresh(config) || !p.Fresh(version):
+	case !configIsFresh || !versionIsFresh:
 		out.Skip(lackConditions(p))
 	case !config.False() || !version.False():
 	case p.Rollout.Active == nodepool.Unknown:
@@ -39,12 +42,14 @@ func silentReason(p *nodepool.Pool) string {
 	if _, a := templateChange(p); a == nodepool.Yes {
 		return "the machine template changed"
 	}
+
+	bothSet := h.Deployed.Set() && h.Completed.Set()
 	switch {
 	case p.Operator.Value == nodepool.GenerationA && p.Outdated != nodepool.No:
 		return "the operator has no rollout hash, so a change to the cluster's proxy or image configuration affects only the full hash"
 	case h.InProgress.Set():
 		return "a change was reverted, and the nodes roll back to the completed configuration"
-	case h.Deployed.Set() && h.Completed.Set() && h.Deployed.Value != h.Completed.Value:
+	case bothSet && h.Deployed.Value != h.Completed.Value:
 		return "a rollout that was already running was absorbed into the baseline, or a change was reverted"
 	}
 	return "a change was reverted, or the workload itself was changed"

@@ -36,7 +36,8 @@ var staleConditions = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // place.
 func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 	for _, c := range p.Conditions {
-		if c.ObservedGeneration == 0 || p.Fresh(c) || p.Suspended(c.Type) {
+		old := c.ObservedGeneration != 0 && !p.Fresh(c)
+		if !old || p.Suspended(c.Type) {
 			continue
 		}
 		if conditions.Final(conditions.Condition(c), p.Object) {

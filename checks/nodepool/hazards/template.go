@@ -14,11 +14,22 @@ func templateChange(p *nodepool.Pool) (model.Value, nodepool.Answer) {
 	if c, ok := p.Current(nodepool.UpdatingTemplate); ok {
 		return c.Value, nodepool.AnswerOf(c.True())
 	}
-	completed, ok := p.Object.Annotation(nodepool.AnnotationTemplate)
-	if ok && completed != "" && p.Workload != nil && p.Workload.Template != "" && (completed != p.Workload.Template || !p.Paused()) {
-		return p.Object.Get("metadata", "annotations", nodepool.AnnotationTemplate), nodepool.AnswerOf(completed != p.Workload.Template)
+
+	completed, _ := p.Object.Annotation(nodepool.AnnotationTemplate)
+	deployed := ""
+	if p.Workload != nil {
+		deployed = p.Workload.Template
 	}
-	if _, ok := p.Conditions.Get(nodepool.UpdatingTemplate); ok || len(p.Conditions) == 0 || p.Paused() {
+	if completed != "" && deployed != "" {
+		differs := completed != deployed
+		if differs || !p.Paused() {
+			return p.Object.Get("metadata", "annotations", nodepool.AnnotationTemplate), nodepool.AnswerOf(differs)
+		}
+	}
+
+	_, stale := p.Conditions.Get(nodepool.UpdatingTemplate)
+	notReported := stale || len(p.Conditions) == 0
+	if notReported || p.Paused() {
 		return model.Value{}, nodepool.Unknown
 	}
 	return model.Value{}, nodepool.No

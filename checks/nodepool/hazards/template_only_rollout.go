@@ -14,9 +14,15 @@ var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Ended() || !p.Automated || p.Outdated != nodepool.No || p.State == nodepool.ManagementDrift || p.State == nodepool.Undetermined {
+	if p.Ended() || !p.Automated {
 		return
 	}
+
+	mayDrift := p.State == nodepool.ManagementDrift || p.State == nodepool.Undetermined
+	if p.Outdated != nodepool.No || mayDrift {
+		return
+	}
+
 	at, answer := templateChange(p)
 	switch answer {
 	case nodepool.Yes:

@@ -18,6 +18,7 @@ var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Ended() || p.State != nodepool.ManagementDrift {
 		return
 	}
+
 	at, answer := templateChange(p)
 	switch answer {
 	case nodepool.Yes:

@@ -14,8 +14,12 @@ var workloadMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+otherWorkload),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
+	missing := p.Automated && p.Workload == nil
+	if !missing || p.Ended() {
+		return
+	}
+
 	switch {
-	case !p.Automated || p.Workload != nil || p.Ended():
 	case !p.Has.Workload:
 		out.Skip(lackWorkload(p))
 	case started(p):
@@ -37,6 +41,8 @@ items:
 // started reports whether the operator has ever made a workload for the pool;
 // that a new pool has none is no loss.
 func started(p *nodepool.Pool) bool {
-	h, v := p.Evidence.Hashes, p.Evidence.Versions
-	return h.Completed.Set() || h.InProgress.Set() || v.Completed.Set()
+	h := p.Evidence.Hashes
+	v := p.Evidence.Versions
+	hasHash := h.Completed.Set() || h.InProgress.Set()
+	return hasHash || v.Completed.Set()
 }

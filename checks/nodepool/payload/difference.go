@@ -37,11 +37,13 @@ type Change struct {
 // Difference lists what the second payload has that the first has not, by
 // document. Only names, and images of the operator's own containers, are in it.
 func Difference(from, to *Payload) []Change {
-	before, after := group(split(from.text)), group(split(to.text))
+	before := group(split(from.text))
+	after := group(split(to.text))
 	var out []Change
 	for _, k := range keys(before, after) {
 		out = append(out, compare(k, before[k], after[k])...)
 	}
+
 	slices.SortStableFunc(out, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.Document, b.Document), cmp.Compare(a.Change, b.Change))
 	})

@@ -32,6 +32,7 @@ func split(text string) []document {
 		if strings.TrimSpace(part) == "" {
 			continue
 		}
+
 		d := document{key: "#" + strconv.Itoa(i), text: part}
 		var node yaml.Node
 		if err := yaml.Unmarshal([]byte(part), &node); err == nil {

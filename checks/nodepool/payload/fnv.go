@@ -39,6 +39,7 @@ func SumList(b []byte) Hash {
 		}
 		text.WriteString(strconv.Itoa(int(c)))
 	}
+
 	text.WriteByte(']')
 	return Sum(text.String())
 }

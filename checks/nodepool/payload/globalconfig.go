@@ -119,14 +119,17 @@ func (c Cluster) GlobalConfig(e Elements) (string, error) {
 	if err := decode(c.spec.Get("configuration", "proxy"), &spec); err != nil {
 		return "", err
 	}
+
 	var status proxyStatus
 	if e.ProxyStatus {
 		status = c.proxyStatus(spec)
 	}
+
 	var image imageSpec
 	if err := decode(c.spec.Get("configuration", "image"), &image); err != nil {
 		return "", err
 	}
+
 	parts := []any{newObject(spec, status), newObject(image, struct{}{})}
 	if e.TLSProfile {
 		profile, err := c.tlsProfile()
@@ -166,18 +169,21 @@ func (c Cluster) proxyStatus(spec proxySpec) proxyStatus {
 	if spec.HTTPProxy == "" && spec.HTTPSProxy == "" {
 		return status
 	}
+
 	direct := []string{"127.0.0.1", "localhost", ".svc", ".cluster.local", ".local"}
 	for _, network := range []string{"machineNetwork", "clusterNetwork", "serviceNetwork"} {
 		for _, entry := range c.spec.Get("networking", network).Items() {
 			direct = append(direct, entry.Get("cidr").Text())
 		}
 	}
+
 	direct = append(direct, c.platformAddresses()...)
 	for _, entry := range strings.Split(spec.NoProxy, ",") {
 		if entry != "" {
 			direct = append(direct, entry)
 		}
 	}
+
 	slices.Sort(direct)
 	status.NoProxy = strings.Join(slices.Compact(direct), ",")
 	return status
@@ -205,10 +211,12 @@ func decode(v model.Value, into any) error {
 	if !v.Exists() {
 		return nil
 	}
+
 	var tree any
 	if err := v.Node().Decode(&tree); err != nil {
 		return fmt.Errorf("%s is not readable", v.Path())
 	}
+
 	text, err := json.Marshal(tree)
 	if err != nil {
 		return fmt.Errorf("%s is not readable", v.Path())

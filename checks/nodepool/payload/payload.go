@@ -63,13 +63,14 @@ func Decode(raw []byte) (string, error) {
 	return gunzip(raw, MaxText)
 }
 
-func isGzip(b []byte) bool { return len(b) > 2 && b[0] == 0x1f && b[1] == 0x8b }
+func isGzip(b []byte) bool { return len(b) > 2 && bytes.HasPrefix(b, []byte{0x1f, 0x8b}) }
 
 func gunzip(raw []byte, limit int64) (string, error) {
 	r, err := gzip.NewReader(bytes.NewReader(raw))
 	if err != nil {
 		return "", fmt.Errorf("gzip header: %w", ErrFormat)
 	}
+
 	var out bytes.Buffer
 	n, err := io.Copy(&out, io.LimitReader(r, limit+1))
 	if err != nil {

@@ -41,14 +41,17 @@ var endpointPaths = []string{
 // openProxy compares the document of the proxy file by file. The class of the
 // whole is unknown as soon as one part is, else endpoint if one part is.
 func openProxy(before, after model.Value) ([]FileChange, Class) {
-	a, b := ignitionFiles(before), ignitionFiles(after)
+	a := ignitionFiles(before)
+	b := ignitionFiles(after)
 	var out []FileChange
 	for _, path := range keys(a, b) {
 		out = append(out, compareFile(path, a[path], b[path])...)
 	}
+
 	if frame(before) != frame(after) || len(out) == 0 {
 		return out, Unknown
 	}
+
 	class := Management
 	for _, f := range out {
 		switch f.Class {
@@ -85,10 +88,12 @@ func dataURL(source, compression string) (string, bool) {
 	if !ok {
 		return "", false
 	}
+
 	media, data, ok := strings.Cut(rest, ",")
 	if !ok {
 		return "", false
 	}
+
 	text, err := url.PathUnescape(data)
 	if err != nil {
 		return "", false
@@ -100,6 +105,7 @@ func dataURL(source, compression string) (string, bool) {
 		}
 		text = string(raw)
 	}
+
 	if compression == "gzip" {
 		text, err = gunzip([]byte(text), maxFile)
 	}
@@ -111,15 +117,17 @@ func compareFile(path string, a, b file) []FileChange {
 	if slices.Contains(endpointPaths, path) {
 		c.Class = Endpoint
 	}
+
+	bothReadable := a.ok && b.ok
 	switch {
 	case !a.present:
 		c.Change = "added"
 	case !b.present:
 		c.Change = "removed"
-	case a.ok && b.ok && a.content == b.content && a.attributes == b.attributes:
-		return nil
-	case !a.ok || !b.ok || a.attributes != b.attributes:
+	case !bothReadable || a.attributes != b.attributes:
 		c.Class = Unknown
+	case a.content == b.content:
+		return nil
 	case path == podPath:
 		return comparePod(c, a.content, b.content)
 	}
@@ -130,17 +138,22 @@ func compareFile(path string, a, b file) []FileChange {
 func comparePod(c FileChange, before, after string) []FileChange {
 	a, restA, okA := images(before)
 	b, restB, okB := images(after)
-	if !okA || !okB || restA != restB {
+	bothReadable := okA && okB
+	if !bothReadable || restA != restB {
 		return []FileChange{c}
 	}
+
 	c.Class = Management
 	var out []FileChange
 	for _, name := range slices.Sorted(maps.Keys(a)) {
 		if a[name] != b[name] {
-			c.Container, c.From, c.To = name, a[name], b[name]
+			c.Container = name
+			c.From = a[name]
+			c.To = b[name]
 			out = append(out, c)
 		}
 	}
+
 	if len(out) == 0 {
 		out = append(out, c)
 	}
@@ -153,6 +166,7 @@ func images(text string) (byContainer map[string]string, rest string, ok bool) {
 	if err := yaml.Unmarshal([]byte(text), &node); err != nil {
 		return nil, "", false
 	}
+
 	pod := model.NewValue(&node)
 	byContainer = map[string]string{}
 	for _, list := range []string{"initContainers", "containers"} {

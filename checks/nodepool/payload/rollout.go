@@ -113,6 +113,7 @@ func (c Calibration) agree(sum func(RolloutFormula) Hash) (Hash, bool) {
 	if len(c) == 0 {
 		return 0, false
 	}
+
 	first := sum(c[0])
 	for _, f := range c[1:] {
 		if sum(f) != first {

@@ -40,6 +40,7 @@ func Field(secret *model.Object, key string) ([]byte, State) {
 	if v := secret.Find("stringData", key); v.Present() {
 		return judge([]byte(v.Text()))
 	}
+
 	v := secret.Find("data", key)
 	switch text := v.Text(); {
 	case !v.Present():

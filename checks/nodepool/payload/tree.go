@@ -18,9 +18,18 @@ func frame(v model.Value) string { return encodeWithout(v, "files") }
 // order, quoting, and fields that are null or empty on one side. The operator
 // prints such fields by the types it was built with.
 func sameContent(a, b model.Value) bool {
-	return a.Present() && b.Present() && a.Canonical(empty) == b.Canonical(empty)
+	if !a.Present() || !b.Present() {
+		return false
+	}
+	return a.Canonical(empty) == b.Canonical(empty)
 }
 
 func empty(_ string, v model.Value) bool {
-	return v.Blank() || v.IsScalar() && (v.Text() == "" || poolspec.IsFalse(v))
+	if v.Blank() {
+		return true
+	}
+	if !v.IsScalar() {
+		return false
+	}
+	return v.Text() == "" || poolspec.IsFalse(v)
 }

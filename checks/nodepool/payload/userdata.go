@@ -61,10 +61,12 @@ func InspectUserData(userData, token *model.Object, pool string) (UserData, Stat
 	if state != Readable {
 		return UserData{}, state
 	}
+
 	headers := map[string]string{}
 	for _, h := range config.Ignition.Config.Merge[0].HTTPHeaders {
 		headers[strings.ToLower(h.Name)] = h.Value
 	}
+
 	out := UserData{
 		Bearer: compareBearer(headers["authorization"], token),
 		Pool:   headers["nodepool"] == pool,
@@ -91,17 +93,21 @@ func compareBearer(header string, token *model.Object) Bearer {
 	if token == nil {
 		return BearerUnknown
 	}
+
 	current, state := Field(token, "token")
 	if state != Readable {
 		return BearerUnknown
 	}
+
 	sent, ok := strings.CutPrefix(header, "Bearer ")
 	if ok && carries(sent, current) {
 		return BearerCurrent
 	}
+
 	previous, state := Field(token, "old_token")
+	canCompare := ok && state == Readable
 	switch {
-	case state == Readable && ok && carries(sent, previous):
+	case canCompare && carries(sent, previous):
 		return BearerPrevious
 	case state == Readable, state == Absent, token.Get("data", "old_token").Text() == "":
 		return BearerStale

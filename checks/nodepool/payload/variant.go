@@ -47,14 +47,17 @@ func Variants(in Inputs) ([]Variant, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		start := Variant{Suffix: Suffix{Version: version, Stream: Stream(in.Stream, version, in.Runc)}}
 		if version != in.Version {
 			start.Inputs = append(start.Inputs, "version "+version)
 		}
+
 		for _, withGlobal := range globals(start, texts) {
 			out = append(out, withNames(withGlobal, in)...)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b Variant) int {
 		return cmp.Compare(len(a.Formula)+len(a.Inputs), len(b.Formula)+len(b.Inputs))
 	})
@@ -63,7 +66,9 @@ func Variants(in Inputs) ([]Variant, error) {
 
 // FormulaVariants are the variants with the present inputs.
 func FormulaVariants(in Inputs) ([]Variant, error) {
-	in.OtherVersions, in.OtherPullSecrets, in.OtherTrustBundles = nil, nil, nil
+	in.OtherVersions = nil
+	in.OtherPullSecrets = nil
+	in.OtherTrustBundles = nil
 	all, err := Variants(in)
 	return slices.DeleteFunc(all, func(v Variant) bool { return len(v.Inputs) > 0 }), err
 }
@@ -83,6 +88,7 @@ func globalTexts(c Cluster, version string) ([]text, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	list := []text{{text: present}}
 	if elements.TLSProfile {
 		without, err := c.GlobalConfig(Elements{ProxyStatus: true})
@@ -91,9 +97,11 @@ func globalTexts(c Cluster, version string) ([]text, error) {
 		}
 		list = append(list, text{text: without, formula: "no TLS profile in the hash"})
 	}
+
 	if mode := withEmptyImportMode(present); mode != present {
 		list = append(list, text{text: mode, formula: "an empty imageStreamImportMode in the hash"})
 	}
+
 	plain, err := Cluster{}.GlobalConfig(elements)
 	if err != nil {
 		return nil, err
@@ -113,6 +121,7 @@ func withEmptyImportMode(global string) string {
 	if i < 0 || strings.Contains(global, field) {
 		return global
 	}
+
 	j := strings.Index(global[i:], end)
 	if j < 0 {
 		return global
@@ -137,15 +146,20 @@ func globals(v Variant, texts []text) []Variant {
 
 // withNames crosses the variant with the names of pull secret and trust bundle.
 func withNames(v Variant, in Inputs) []Variant {
-	pull, trust := in.Cluster.PullSecret(), in.Cluster.TrustBundle()
+	pull := in.Cluster.PullSecret()
+	trust := in.Cluster.TrustBundle()
 	bundles := slices.Concat([]string{trust}, in.OtherTrustBundles)
 	if trust != "" {
 		bundles = append(bundles, "")
 	}
+
 	var out []Variant
 	for _, p := range slices.Concat([]string{pull}, in.OtherPullSecrets) {
 		for _, b := range bundles {
-			next := v.with(func(s *Suffix) { s.PullSecret, s.TrustBundle = p, b })
+			next := v.with(func(s *Suffix) {
+				s.PullSecret = p
+				s.TrustBundle = b
+			})
 			if p != pull {
 				next.note("", "pull secret "+p)
 			}
@@ -160,7 +174,8 @@ func withNames(v Variant, in Inputs) []Variant {
 
 func (v Variant) with(edit func(*Suffix)) Variant {
 	edit(&v.Suffix)
-	v.Formula, v.Inputs = slices.Clone(v.Formula), slices.Clone(v.Inputs)
+	v.Formula = slices.Clone(v.Formula)
+	v.Inputs = slices.Clone(v.Inputs)
 	return v
 }
 

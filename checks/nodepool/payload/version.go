@@ -12,12 +12,16 @@ func atLeast(version string, major, minor int) bool {
 	if len(parts) < 2 {
 		return false
 	}
+
 	x, errX := strconv.Atoi(parts[0])
 	y, errY := strconv.Atoi(strings.SplitN(parts[1], "-", 2)[0])
 	if errX != nil || errY != nil {
 		return false
 	}
-	return x > major || (x == major && y >= minor)
+	if x != major {
+		return x > major
+	}
+	return y >= minor
 }
 
 // Stream is the RHEL stream as the hash takes it: the one the pool asks for,

@@ -69,14 +69,20 @@ var controlPlane = []string{
 // HostedCluster. Many reach the nodes, so one that is not known here may.
 func annotationEffects(before, now *model.Object) []effect {
 	var out []effect
-	a, b := before.Get("metadata", "annotations"), now.Get("metadata", "annotations")
+	a := before.Get("metadata", "annotations")
+	b := now.Get("metadata", "annotations")
 	for _, key := range keys(a, b) {
-		if !strings.HasPrefix(key, prefix) || !annotationChanges(before, now, key) || judgedElsewhere(key) {
+		if !strings.HasPrefix(key, prefix) || judgedElsewhere(key) {
 			continue
 		}
+		if !annotationChanges(before, now, key) {
+			continue
+		}
+
 		what := now.Kind + " " + now.Name + ": annotation " + key + " changes"
 		t, known := templateAnnotations[key]
 		platform := now.Find("spec", "platform", "type").Text()
+		mayBeItsPlatform := platform == t.platform || model.HoldsPlaceholder(platform)
 		switch {
 		case now.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlane, strings.TrimPrefix(key, prefix)):
 			out = append(out, effect{rolls: nodepool.No, reason: what + ", which affects only the control plane"})
@@ -84,7 +90,7 @@ func annotationEffects(before, now *model.Object) []effect {
 			out = append(out, effect{rolls: nodepool.Unknown, reason: what + ", with unknown effect on nodes"})
 		case t.kind != "" && t.kind != now.Kind:
 			out = append(out, effect{rolls: nodepool.No, reason: what + ", but the operator reads it only from the " + t.kind})
-		case (platform == t.platform || model.HoldsPlaceholder(platform)) && t.hashed(a.Get(key)) != t.hashed(b.Get(key)):
+		case mayBeItsPlatform && t.hashed(a.Get(key)) != t.hashed(b.Get(key)):
 			out = append(out, effect{rolls: nodepool.Yes, template: true, reason: what + ", so the machine template does"})
 		}
 	}
@@ -94,10 +100,15 @@ func annotationEffects(before, now *model.Object) []effect {
 // annotationChanges reports whether applying a manifest changes an annotation. One that the
 // manifest omits is removed only if an earlier apply set it.
 func annotationChanges(before, now *model.Object, key string) bool {
-	was, is := before.Find("metadata", "annotations", key), now.Find("metadata", "annotations", key)
-	if same(was, is) || is.Present() || before.Rendered() {
-		return !same(was, is)
+	was := before.Find("metadata", "annotations", key)
+	is := now.Find("metadata", "annotations", key)
+	if same(was, is) {
+		return false
 	}
+	if is.Present() || before.Rendered() {
+		return true
+	}
+
 	owned := ownership.Of(before, nil)
 	return owned.Certain && owned.Get("metadata", "annotations", key).Owned()
 }
@@ -113,5 +124,8 @@ func appliedAnnotation(before, now *model.Object, key string) string {
 // judgedElsewhere: the proxy's image has its own effect, validation and health checks
 // have none on nodes that run.
 func judgedElsewhere(key string) bool {
-	return key == nodepool.AnnotationProxyImage || key == nodepool.AnnotationSkipValidation || strings.HasPrefix(key, prefix+"machine-health-check-")
+	if key == nodepool.AnnotationProxyImage || key == nodepool.AnnotationSkipValidation {
+		return true
+	}
+	return strings.HasPrefix(key, prefix+"machine-health-check-")
 }

@@ -33,24 +33,30 @@ func (r *reader) cluster(o *model.Object) *cluster {
 	if c, ok := r.clusters[key]; ok {
 		return c
 	}
+
 	now, old := r.sides.object(nodepool.HostedClusterKind, key[0], key[1])
 	c := &cluster{object: now, old: old}
-	if now != nil && old != nil && r.rejected[now.Reference()] != "" {
+	onBothSides := now != nil && old != nil
+	if onBothSides && r.rejected[now.Reference()] != "" {
 		c.effects = []effect{{rolls: nodepool.No, reason: "the API server rejects the change to HostedCluster " + now.Name + ": " + r.rejected[now.Reference()]}}
-		now, c.object = old, old
+		now = old
+		c.object = old
 	}
+
 	if now == nil {
 		c.object = old
 	}
 	c.readVersion()
 	switch {
-	case now != nil && old != nil:
+	case onBothSides:
 		c.compare()
 		c.effects = append(c.effects, annotationEffects(old, now)...)
 	case now != nil && r.Base != nil:
 		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + now.Name + " is not in the base, so what changes in it is unknown"}}
 	}
-	if now == nil && old != nil && r.SameFiles {
+
+	onlyInBase := now == nil && old != nil
+	if onlyInBase && r.SameFiles {
 		c.effects = []effect{goes(old.Name)}
 	}
 	if old != nil {
@@ -68,12 +74,15 @@ func (c *cluster) readVersion() {
 			c.version = nodepool.ClusterVersion(o)
 		}
 	}
+
 	if c.object == nil {
 		return
 	}
+
 	wanted := nodepool.Version(nodepool.TagVersion(image(c.object)))
 	if c.version.IsZero() {
-		c.version, c.assumed = wanted, !wanted.IsZero()
+		c.version = wanted
+		c.assumed = !wanted.IsZero()
 	}
 	if c.upgrades() {
 		c.next = wanted
@@ -107,22 +116,26 @@ var tlsProfile = []string{"configuration", "apiServer", "tlsSecurityProfile"}
 
 // compare finds what reaches the nodes.
 func (c *cluster) compare() {
-	before, now := c.old.Get("spec"), c.object.Get("spec")
+	before := c.old.Get("spec")
+	now := c.object.Get("spec")
 	for _, path := range rolling {
 		if a, b := before.Get(path...), now.Get(path...); !maps.Equal(flatten(a), flatten(b)) {
 			c.effects = append(c.effects, c.edited(flatten(a).verdict(flatten(b)), a, b))
 		}
 	}
+
 	c.compareNetwork()
 	// FIPS is immutable only once it is set.
 	if a, b := before.Get("fips"), now.Get("fips"); (poolspec.Text(a) == "true") != (poolspec.Text(b) == "true") {
 		c.effects = append(c.effects, c.edited(nodepool.Yes, a, b))
 	}
+
 	for _, key := range keys(before, now) {
 		if !slices.Contains(clusterFields, key) && !same(before.Get(key), now.Get(key)) {
 			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, field: "spec." + key, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffect})
 		}
 	}
+
 	if c.upgrades() {
 		upgraded := "only the control plane"
 		if hosted.HasAutoNode(c.old.Value) {
@@ -130,6 +143,7 @@ func (c *cluster) compare() {
 		}
 		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded})
 	}
+
 	if a, b := before.Get(tlsProfile...), now.Get(tlsProfile...); !same(a, b) {
 		c.from423 = append(c.from423, c.edited(nodepool.Yes, a, b))
 	}
@@ -160,6 +174,7 @@ func (c *cluster) compareNetwork() {
 	for _, path := range accessFields {
 		rollsIf(hosted.Private(before.Find("spec").Find(path...)) != hosted.Private(now.Find("spec").Find(path...)), path...)
 	}
+
 	if same(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy")) && !slices.Equal(noProxy(before), noProxy(now)) {
 		c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: "HostedCluster " + c.object.Name + ": its networks or region change, and with them the no-proxy list of the nodes"})
 	}
@@ -186,5 +201,8 @@ func (c *cluster) edited(rolls nodepool.Answer, a, b model.Value) effect {
 
 // upgrades reports whether the release image of the control plane changes.
 func (c *cluster) upgrades() bool {
-	return c.old != nil && c.object != nil && image(c.old) != image(c.object)
+	if c.old == nil || c.object == nil {
+		return false
+	}
+	return image(c.old) != image(c.object)
 }

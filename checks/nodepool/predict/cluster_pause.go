@@ -8,10 +8,12 @@ func (p *pool) clusterPauseEffects() []effect {
 	if !p.clusterResumes() {
 		return nil
 	}
+
 	ends := "the pause of HostedCluster " + p.cluster.object.Name + " ends"
 	if p.observed == nil || p.old.Rendered() {
 		return []effect{{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}}
 	}
+
 	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
 		if c, _ := p.observed.Conditions.Get(name); c.True() {
 			return []effect{{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}}

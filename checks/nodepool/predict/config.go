@@ -25,11 +25,13 @@ func (p *pool) configEffects() []effect {
 // listEffects gives every edit of a list of ConfigMaps the verdict about the whole list.
 func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harmless string) []effect {
 	field := "spec." + list.field
-	before, now := slices.Sorted(slices.Values(names(p.old.Follow(field)))), slices.Sorted(slices.Values(names(p.object.Follow(field))))
+	before := slices.Sorted(slices.Values(names(p.old.Follow(field))))
+	now := slices.Sorted(slices.Values(names(p.object.Follow(field))))
 	var edited, unseen []string
 	if !slices.Equal(before, now) {
 		edited = append(edited, fmt.Sprintf("%s: %s becomes %s", field, orNothing(before), orNothing(now)))
 	}
+
 	unreadable := false // a ConfigMap comes or goes whose content is not at hand
 	for _, name := range lists.Set(slices.Concat(before, now)) {
 		was, inBase := p.previous().content(list, name)
@@ -41,20 +43,24 @@ func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harm
 			unreadable = unreadable || !inBase
 		case found && !inBase:
 			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
-		case was != is && (poolspec.Encrypted(was) || poolspec.Encrypted(is)):
+		case was == is:
+		case poolspec.Encrypted(was) || poolspec.Encrypted(is):
 			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
-		case was != is:
+		default:
 			edited = append(edited, fmt.Sprintf("%s: the content of ConfigMap %s changes", field, name))
 		}
 	}
+
 	var out []effect
 	if len(edited) > 0 {
-		rolls, note := verdict(), ""
+		rolls := verdict()
+		note := ""
 		switch {
 		case unreadable && list.field == machineConfigs.field:
 			rolls = nodepool.Yes // every manifest is hashed
 		case unreadable:
-			rolls, note = nodepool.Unknown, "; add the ConfigMaps to the input to see whether kernel arguments change"
+			rolls = nodepool.Unknown
+			note = "; add the ConfigMaps to the input to see whether kernel arguments change"
 		case rolls == nodepool.Unknown:
 			note = ", which may change kernel arguments"
 		case rolls == nodepool.No:
@@ -90,11 +96,16 @@ func (p *pool) noteConfig() {
 		if p.old != nil {
 			before = names(p.old.Get("spec", ref.field))
 		}
+
 		for _, name := range names(p.object.Get("spec", ref.field)) {
 			now, old := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-			if now != nil || old != nil || slices.Contains(before, name) || model.HoldsPlaceholder(name) {
+			if now != nil || old != nil {
 				continue
 			}
+			if slices.Contains(before, name) || model.HoldsPlaceholder(name) {
+				continue
+			}
+
 			p.missing = append(p.missing, model.NotEvaluated{
 				ID: "reference", Object: p.object.Ref(),
 				Because: fmt.Sprintf("ConfigMap %s of spec.%s is in neither the input nor the base; if it does not exist, the operator stops reconciling the pool", name, ref.field),

@@ -35,6 +35,7 @@ func (p *pool) baseStop() reconcile.Step {
 	if b, _ := p.observed.Blocked(); b.Holds() {
 		step = reconcile.StepOf(b.Type, b.Message)
 	}
+
 	for _, stop := range p.previous().fieldStops() {
 		if stop.Step.Silent() {
 			step = reconcile.First(step, stop.Step)
@@ -76,7 +77,8 @@ func (p *pool) mayRepairRelease() bool {
 		return true
 	}
 
-	before, now := p.cluster.old, p.cluster.object
+	before := p.cluster.old
+	now := p.cluster.object
 	switch {
 	case before == nil:
 		return false
@@ -161,6 +163,7 @@ func (p *pool) withAssumptions(effects []effect) []effect {
 	if p.repairs() {
 		edit = "the refused edit"
 	}
+
 	reason := "nodes still roll if " + edit + " also changed the " + strings.Join(unseen, " or ") + ": the base lacks the deployed one"
 	return append(effects, effect{rolls: nodepool.No, reason: reason})
 }

@@ -22,8 +22,12 @@ func (p *pool) configMayBePending() bool {
 	deployed, readable := p.deployedConfig()
 	if !readable {
 		// Only the token Secret shows a ConfigMap that was dropped from the list.
-		return p.readFromCluster() || p.writtenWhileHeld(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
+		if p.readFromCluster() {
+			return true
+		}
+		return p.writtenWhileHeld(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
 	}
+
 	if !p.old.Find("spec", tuningConfigs.field).Blank() {
 		return true // the payload has only what another operator generates from it
 	}

@@ -21,8 +21,11 @@ func (p *pool) distance() (distance, bool) {
 	if v.IsZero() || p.cluster.version.IsZero() {
 		return distance{}, false
 	}
+
 	d := between(v, p.cluster.version)
-	if next := p.cluster.next; !next.IsZero() && version.Newer(next, p.cluster.version, version.Plain) && !d.above {
+	next := p.cluster.next
+	upgrades := !next.IsZero() && version.Newer(next, p.cluster.version, version.Plain)
+	if upgrades && !d.above {
 		d = between(v, next)
 		d.upgrade = true
 	}
@@ -31,7 +34,8 @@ func (p *pool) distance() (distance, bool) {
 
 func between(pool, cluster version.Version) distance {
 	behind := nodepool.Minor(cluster) - nodepool.Minor(pool)
-	return distance{pool: pool, cluster: cluster, behind: behind, above: behind < 0 || (behind == 0 && newerPatch(pool, cluster))}
+	aboveByPatch := behind == 0 && newerPatch(pool, cluster)
+	return distance{pool: pool, cluster: cluster, behind: behind, above: behind < 0 || aboveByPatch}
 }
 
 // newerPatch compares patch and pre-release of releases of one level.

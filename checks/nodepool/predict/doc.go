@@ -103,9 +103,11 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 			result.Findings = append(result.Findings, ambiguous(p.object)...)
 		}
 	}
+
 	for _, o := range in.removed(nodepool.NodePoolKind) {
 		changes = append(changes, removedPool(o))
 	}
+
 	slices.SortFunc(changes, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -87,7 +88,8 @@ func (s state) documents(list configList) (docs []document, complete bool) {
 		text, ok := s.content(list, ref.Find("name").Text())
 		complete = complete && ok
 		for _, d := range list.manifests(text) {
-			d.ref, complete = ref.Find("name"), complete && d.kind() != ""
+			d.ref = ref.Find("name")
+			complete = complete && d.kind() != ""
 			docs = append(docs, d)
 		}
 	}
@@ -143,7 +145,7 @@ func (d document) hashed() string {
 	switch d.kind() {
 	case "MachineConfig":
 		delete(d.section("metadata", "labels"), "machineconfiguration.openshift.io/role")
-		maps.DeleteFunc(d.section("spec"), func(_ string, v any) bool { return v == nil || v == "" || v == false })
+		maps.DeleteFunc(d.section("spec"), func(_ string, v any) bool { return slices.Contains([]any{nil, "", false}, v) })
 	case "KubeletConfig", "ContainerRuntimeConfig":
 		delete(d.section("spec"), "machineConfigPoolSelector")
 	default:
@@ -157,7 +159,8 @@ func (d document) hashed() string {
 	})
 	maps.DeleteFunc(d.section("metadata"), func(_ string, v any) bool {
 		fields, isMap := v.(map[string]any)
-		return v == nil || isMap && len(fields) == 0
+		emptyMap := isMap && len(fields) == 0
+		return v == nil || emptyMap
 	})
 	return canonical(d.data)
 }

@@ -60,17 +60,22 @@ func (p *pool) change() Change {
 		if unsized && e.size {
 			continue // the deletion says it
 		}
+
 		out.Reasons = append(out.Reasons, e.reason)
 		if e.rolls != nodepool.No {
 			template = template && e.template
 		}
-		if e.rolls == nodepool.Yes || (e.rolls == nodepool.Unknown && out.Rolls == nodepool.No) {
+
+		firstUnknown := e.rolls == nodepool.Unknown && out.Rolls == nodepool.No
+		if e.rolls == nodepool.Yes || firstUnknown {
 			if e.rolls != out.Rolls {
-				out.Cause, out.Field = e.reason, e.field
+				out.Cause = e.reason
+				out.Field = e.field
 			}
 			out.Rolls = e.rolls
 		}
 	}
+
 	if out.Rolls != nodepool.No {
 		out.How = p.how(template)
 		if p.paused() {
@@ -80,7 +85,9 @@ func (p *pool) change() Change {
 			out.Reasons = append(out.Reasons, b.String()+": the rollout waits until this is resolved")
 		}
 	}
-	out.Forecast, out.Inputs = p.forecast(effects), p.inputs()
+
+	out.Forecast = p.forecast(effects)
+	out.Inputs = p.inputs()
 	if unsized {
 		p.deleteUnsized(&out)
 	}
@@ -94,6 +101,7 @@ func (p *pool) machines() *int {
 	if !known && p.old != nil {
 		n, known = p.old.Get("status", "replicas").Int()
 	}
+
 	switch {
 	case known:
 		return &n
@@ -124,6 +132,7 @@ func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 			edit.Config = true
 		}
 	}
+
 	if edit == (nodepool.Edit{}) || p.observed == nil {
 		return nil
 	}
@@ -150,11 +159,13 @@ func (p *pool) pauseEffect() effect {
 		if p.running().WillWrite() == nodepool.Yes {
 			return effect{rolls: nodepool.Yes, resume: true, reason: ends + ", and the pending change reaches the nodes"}
 		}
+
 		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
 			if c, _ := p.observed.Conditions.Get(name); c.True() {
 				return effect{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}
 			}
 		}
+
 		if p.old.Rendered() {
 			return effect{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}
 		}
@@ -169,7 +180,8 @@ func (p *pool) held() (nodepool.Block, bool) {
 		return nodepool.Block{}, false
 	}
 	b, ok := p.observed.Blocked()
-	return b, ok && b.Holds() && b.Type != "ValidReleaseImage"
+	holds := ok && b.Holds()
+	return b, holds && b.Type != "ValidReleaseImage"
 }
 
 func (p *pool) kindOfChange() string {
@@ -221,10 +233,12 @@ func (p *pool) effects() []effect {
 	case p.old == nil:
 		return []effect{{rolls: nodepool.Unknown, reason: "whether the pool exists is unknown: the base has no NodePool of its HostedCluster"}}
 	}
+
 	var out []effect
 	for _, find := range []func() []effect{p.releaseEffects, p.configEffects, p.streamEffects, p.platformEffects, p.otherEffects, p.managementEffects, p.bundleEffects} {
 		out = append(out, find()...)
 	}
+
 	out = append(out, annotationEffects(p.old, p.object)...)
 	return p.againstDeployed(append(out, p.clusterEffects()...))
 }
@@ -236,8 +250,12 @@ func (p *pool) rejectedEffects(why string) []effect {
 	if p.old == nil {
 		return out
 	}
+
 	stored := *p
-	stored.object, stored.version, stored.rejection, stored.cluster = p.old, p.before, "", p.storedCluster
+	stored.object = p.old
+	stored.version = p.before
+	stored.rejection = ""
+	stored.cluster = p.storedCluster
 	stored.configErrors = stored.newConfigErrors()
 	return append(out, lists.Filter(stored.effects(), func(e effect) bool { return e.rolls != nodepool.No })...)
 }
@@ -273,7 +291,8 @@ func (p *pool) releaseEffects() []effect {
 // mayChangeHAProxy reports whether another image of the same version can roll the pool.
 // The same tag or digest in another repository is a mirror, with the same content.
 func (p *pool) mayChangeHAProxy() bool {
-	was, is := image(p.old), image(p.object)
+	was := image(p.old)
+	is := image(p.object)
 	if was[strings.LastIndexByte(was, ':')+1:] == is[strings.LastIndexByte(is, ':')+1:] {
 		return false
 	}
@@ -296,7 +315,8 @@ var judged = slices.Concat(payloadFields, []string{"platform", "clusterName", "a
 
 // otherEffects are fields without effect, and fields that nothing is known of.
 func (p *pool) otherEffects() []effect {
-	before, now := p.old.Get("spec"), p.object.Get("spec")
+	before := p.old.Get("spec")
+	now := p.object.Get("spec")
 	var out []effect
 	for _, name := range keys(before, now) {
 		switch {
@@ -319,11 +339,14 @@ func (p *pool) managementEffects() []effect {
 	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
 		what = append(what, "annotation "+nodepool.AnnotationProxyImage+" changes")
 	}
+
 	before, now := p.cluster.sides()
 	if sharedIngress(before) != sharedIngress(now) {
 		what = append(what, "HostedCluster "+p.cluster.object.Name+" joins or leaves the shared ingress, which changes the HAProxy image")
 	}
-	if controlPlaneImage(before) != controlPlaneImage(now) && hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now) {
+
+	behindProxy := hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now)
+	if behindProxy && controlPlaneImage(before) != controlPlaneImage(now) {
 		what = append(what, "the release of HostedCluster "+p.cluster.object.Name+" changes, whose control plane operator image is in the payload behind an HTTPS proxy")
 	}
 	return lists.Map(what, p.managementEffect)

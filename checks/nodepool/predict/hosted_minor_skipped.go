@@ -15,7 +15,8 @@ var hostedMinorSkipped = model.Rule[*Input]{Meta: model.Meta{
 	Fails:  hostedExample("4.20.3"), Passes: hostedExample("4.19.5"),
 }, Check: func(in *Input, out *model.Sink) {
 	for _, s := range in.releaseSteps() {
-		if s.known() && s.refusal() == "" && s.minors() > 1 {
+		accepted := s.known() && s.refusal() == ""
+		if accepted && s.minors() > 1 {
 			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minors(), s.from)))
 		}
 	}

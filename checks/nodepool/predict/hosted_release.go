@@ -23,17 +23,21 @@ func (in *Input) releaseSteps() []releaseStep {
 		if !s.upgrades() {
 			continue
 		}
+
 		// The operator compares with the release that it last accepted, finished or not.
 		desired := s.old.Get("status", "version", "desired")
 		if desired.Get("image").Text() == image(o) {
 			continue
 		}
-		s.from, s.to = nodepool.Version(desired.Get("version").Text()), nodepool.Version(nodepool.TagVersion(image(o)))
+
+		s.from = nodepool.Version(desired.Get("version").Text())
+		s.to = nodepool.Version(nodepool.TagVersion(image(o)))
 		if history := s.old.Get("status", "version", "history").Items(); s.from.IsZero() && len(history) > 0 {
 			s.from = nodepool.Version(history[0].Get("version").Text())
 		}
 		if s.from.IsZero() {
-			s.from, s.assumed = nodepool.Version(nodepool.TagVersion(image(s.old))), true
+			s.from = nodepool.Version(nodepool.TagVersion(image(s.old)))
+			s.assumed = true
 		}
 		out = append(out, s)
 	}

@@ -24,10 +24,15 @@ func (p *pool) refused() []model.Value {
 	if p.old == nil {
 		return nil
 	}
+
 	var out []model.Value
 	for _, f := range fixed {
-		before, now := p.old.Get("spec").Get(f.path...), p.object.Get("spec").Get(f.path...)
-		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) && !poolspec.OpaqueText(before.Text()) && !poolspec.OpaqueText(now.Text()) {
+		before := p.old.Get("spec").Get(f.path...)
+		now := p.object.Get("spec").Get(f.path...)
+		if poolspec.OpaqueText(before.Text()) || poolspec.OpaqueText(now.Text()) {
+			continue
+		}
+		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) {
 			out = append(out, now)
 		}
 	}

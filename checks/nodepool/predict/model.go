@@ -76,20 +76,28 @@ func (in *Input) read() []*pool {
 		if len(list(in.New, nodepool.NodePoolKind))+len(list(in.Base, nodepool.NodePoolKind)) == 0 {
 			return
 		}
+
 		r := &reader{Input: in, sides: sides{in.New, in.Base}, clusters: map[[2]string]*cluster{}}
 		r.rejected = map[model.Reference]string{}
 		for _, f := range slices.Backward(in.Rejected) {
 			r.rejected[f.Object.Reference()] = strings.TrimPrefix(f.Field+": "+f.Message, ": ")
 		}
+
 		r.observe()
 		for _, o := range list(in.New, nodepool.NodePoolKind) {
 			r.add(o)
 		}
+
 		for _, o := range list(in.Base, nodepool.NodePoolKind) {
-			if _, again := in.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name); !again && !in.SameFiles && r.concerns(o) {
+			_, again := in.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
+			if again || in.SameFiles {
+				continue
+			}
+			if r.concerns(o) {
 				r.add(o)
 			}
 		}
+
 		slices.SortFunc(in.pools, func(a, b *pool) int {
 			return cmp.Or(cmp.Compare(a.object.Namespace, b.object.Namespace), cmp.Compare(a.object.Name, b.object.Name))
 		})
@@ -120,9 +128,11 @@ func (r *reader) observe() {
 	for _, o := range list(r.Base, nodepool.NodePoolKind) {
 		r.populated[[2]string{o.Namespace, clusterName(o)}] = true
 	}
+
 	if r.Base != nil {
 		r.observed = fleet(r.Base, r.Parameters)
 	}
+
 	all := r.overlay()
 	r.wanted = fleet(all, r.Parameters)
 	r.oldest, r.newest = nodepool.Supported(all)
@@ -143,6 +153,7 @@ func (r *reader) overlay() *model.Snapshot {
 	for _, o := range list(r.New, nodepool.NodePoolKind) {
 		b.Add(o)
 	}
+
 	for _, side := range []*model.Snapshot{r.Base, r.New} {
 		if side == nil {
 			continue
@@ -159,9 +170,11 @@ func (r *reader) overlay() *model.Snapshot {
 func (r *reader) add(o *model.Object) {
 	p := &pool{object: o, sides: r.sides, parameters: r.Parameters, cluster: r.cluster(o)}
 	p.old = get(r.Base, nodepool.NodePoolKind, o.Namespace, o.Name)
-	p.oldKnown = r.Base == nil || r.Whole || p.old != nil || r.populated[[2]string{o.Namespace, clusterName(o)}] || r.Base.Complete(nodepool.NodePoolKind, o.Namespace)
+	p.oldKnown = p.old != nil || r.knowsAllPools(o)
+
 	key := [2]string{o.Namespace, o.Name}
-	wanted, observed := r.wanted[key], r.observed[key]
+	wanted := r.wanted[key]
+	observed := r.observed[key]
 	p.observed = observed
 	if wanted == nil {
 		wanted = observed // a pool of the base alone
@@ -173,6 +186,7 @@ func (r *reader) add(o *model.Object) {
 			p.version = p.before
 		}
 	}
+
 	p.operator = func() nodepool.Operator {
 		if observed != nil {
 			return observed.JudgeOperator()
@@ -182,11 +196,22 @@ func (r *reader) add(o *model.Object) {
 	if p.old != nil {
 		p.storedCluster = r.cluster(p.old)
 	}
-	p.rejection, p.configErrors = r.rejected[o.Reference()], p.newConfigErrors()
+	p.configErrors = p.newConfigErrors()
+	p.rejection = r.rejected[o.Reference()]
 	p.readCompleted()
-	p.oldest, p.newest = r.oldest, r.newest
+	p.oldest = r.oldest
+	p.newest = r.newest
 	p.note()
 	r.pools = append(r.pools, p)
+}
+
+// knowsAllPools reports whether a NodePool that the base lacks is known to be new.
+func (r *reader) knowsAllPools(o *model.Object) bool {
+	if r.Base == nil || r.Whole {
+		return true
+	}
+	hasSiblings := r.populated[[2]string{o.Namespace, clusterName(o)}]
+	return hasSiblings || r.Base.Complete(nodepool.NodePoolKind, o.Namespace)
 }
 
 // readCompleted takes what status.version says, of a pool that has no status yet
@@ -210,6 +235,7 @@ func (r *reader) concerns(o *model.Object) bool {
 	if get(r.New, nodepool.HostedClusterKind, o.Namespace, clusterName(o)) != nil {
 		return true
 	}
+
 	for _, field := range []string{"config", "tuningConfig"} {
 		for _, name := range names(o.Get("spec", field)) {
 			if get(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil {
@@ -217,12 +243,14 @@ func (r *reader) concerns(o *model.Object) bool {
 			}
 		}
 	}
+
 	if hc := get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)); hc != nil && get(r.New, nodepool.SecretKind, o.Namespace, sshName(hc)) != nil {
 		return true
 	}
 	if r.changesStops(o) || suppliesPullSecret(r.New, r.observed[[2]string{o.Namespace, o.Name}]) {
 		return true
 	}
+
 	return nodepool.ContentCounts(o) && slices.ContainsFunc(bundles(get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o))), func(name string) bool {
 		return get(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil
 	})
@@ -256,13 +284,15 @@ func (p *pool) note() {
 			How: "use a release image with a version tag, or add the HostedCluster with its version history, or the pool's token Secret, to --base",
 		})
 	}
-	if v := nodepool.Version(p.version.Value); p.newest.IsZero() && p.before.Value != p.version.Value && nodepool.Minor(v) < nodepool.Minor(p.cluster.version) && p.releases().Refusal() == "" {
+
+	if p.newest.IsZero() && p.mayBeUnsupported() {
 		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "release-version", Rules: []string{releaseRefused}, Object: p.object.Ref(),
 			Because: "the operator's list of supported releases is not in the input",
 			How:     "add its ConfigMap to --base: kubectl get configmap -n hypershift supported-versions -o yaml",
 		})
 	}
+
 	if p.cluster.version.IsZero() {
 		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "release-version", Rules: rules, Object: p.object.Ref(),
@@ -270,6 +300,16 @@ func (p *pool) note() {
 			How:     "add the HostedCluster with its status to --base",
 		})
 	}
+}
+
+// mayBeUnsupported reports whether the pool gets a release that only the operator's list of
+// supported releases could still refuse.
+func (p *pool) mayBeUnsupported() bool {
+	if p.before.Value == p.version.Value {
+		return false
+	}
+	belowCluster := nodepool.Minor(nodepool.Version(p.version.Value)) < nodepool.Minor(p.cluster.version)
+	return belowCluster && p.releases().Refusal() == ""
 }
 
 // poolFinding speaks about a value of the pool.

@@ -22,6 +22,7 @@ func noProxy(hc model.Value) []string {
 	if proxy.Find("httpProxy").Text()+proxy.Find("httpsProxy").Text() == "" {
 		return nil
 	}
+
 	out := append(strings.Split(proxy.Find("noProxy").Text(), ","), hc.Follow("spec.platform.aws.region").Text())
 	for _, network := range []string{"machineNetwork", "clusterNetwork", "serviceNetwork"} {
 		for _, entry := range hc.Find("spec", "networking", network).Items() {

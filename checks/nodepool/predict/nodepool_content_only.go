@@ -35,20 +35,24 @@ func checkContentOnly(p *pool, out *model.Sink) {
 	if p.old == nil || hc == nil {
 		return
 	}
+
 	var changed []string
 	for _, ref := range shared {
 		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) {
 			continue // that is an effect
 		}
+
 		name := hc.Get("spec", ref.field, "name").Text()
 		if p.cluster.old != nil && p.cluster.old.Get("spec", ref.field, "name").Text() != name {
 			continue
 		}
+
 		now, before := p.sides.object(ref.kind, hc.Namespace, name)
-		if now != nil && before != nil && differ(now, before, ref.key) {
+		if differ(now, before, ref.key) {
 			changed = append(changed, ref.kind.Kind+" "+name)
 		}
 	}
+
 	if len(changed) > 0 {
 		out.Report(p.finding(model.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: existing nodes keep the old content",
 			strings.Join(changed, " and "), hc.Name))
@@ -61,10 +65,11 @@ func (p *pool) bundleEffects() []effect {
 	if !nodepool.ContentCounts(p.old) {
 		return nil
 	}
+
 	var out []effect
 	for _, name := range bundles(p.cluster.object) {
 		now, before := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-		if now != nil && before != nil && differ(now, before, "ca-bundle.crt") {
+		if differ(now, before, "ca-bundle.crt") {
 			out = append(out, effect{rolls: nodepool.Yes, reason: "the content of ConfigMap " + name + " changes, and the operator hashes it"})
 		}
 	}
@@ -82,11 +87,19 @@ func bundles(hc *model.Object) []string {
 	return out
 }
 
-// differ compares a key of two objects. Where one lacks it, as metadata of
-// secrets does, nothing is known to differ.
+// differ compares a key of two objects. Where one is missing or lacks the key, as
+// metadata of secrets does, nothing is known to differ.
 func differ(a, b *model.Object, key string) bool {
-	x, y := content(a, key), content(b, key)
-	return x != "" && y != "" && x != y
+	if a == nil || b == nil {
+		return false
+	}
+
+	x := content(a, key)
+	y := content(b, key)
+	if x == "" || y == "" {
+		return false
+	}
+	return x != y
 }
 
 func content(o *model.Object, key string) string {

@@ -42,6 +42,7 @@ func (p *pool) newConfigErrors() []reconcile.Stop {
 	if len(found) == 0 {
 		return nil
 	}
+
 	for _, known := range stops(p.previous()) {
 		found = slices.DeleteFunc(found, func(s reconcile.Stop) bool { return s.Message == known.Message })
 	}

@@ -69,19 +69,24 @@ func awsTemplate(s settings, block, hc model.Value) {
 	} else {
 		s.fromCluster(hc, "spec.platform.aws.region")
 	}
+
 	if s["instanceProfile"] == hc.Find("spec", "infraID").Text()+"-worker-profile" {
 		s.drop("instanceProfile")
 	}
+
 	s.fallback("rootVolume.size", "16")
 	if block.Find("rootVolume").Exists() {
 		s.fallback("rootVolume.type", "gp3")
 	}
+
 	market := cmp.Or(s["placement.marketType"], s["placement.capacityReservation.marketType"])
-	if market == "" && s["placement.tenancy"] != "host" && s["placement.capacityReservation.id"] != "" {
+	usesReservation := s["placement.tenancy"] != "host" && s["placement.capacityReservation.id"] != ""
+	if market == "" && usesReservation {
 		market = "CapacityBlocks"
 	}
 	// Both spellings get the result, so that the one that was edited is named as the cause.
-	s["placement.marketType"], s["placement.capacityReservation.marketType"] = market, market
+	s["placement.marketType"] = market
+	s["placement.capacityReservation.marketType"] = market
 }
 
 func azureTemplate(s settings, _, hc model.Value) {
@@ -101,6 +106,7 @@ func gcpTemplate(s settings, block, hc model.Value) {
 	if provisioning := s["provisioningModel"]; provisioning == "Spot" || provisioning == "Preemptible" {
 		s.fallback("onHostMaintenance", "TERMINATE")
 	}
+
 	s.fallback("onHostMaintenance", "MIGRATE")
 	if account := block.Find("serviceAccount"); account.Exists() && account.Find("scopes").Blank() {
 		for i, scope := range strings.Fields("devstorage.read_only logging.write monitoring.write servicecontrol service.management.readonly trace.append") {
@@ -119,6 +125,7 @@ func kubevirtTemplate(s settings, _, hc model.Value) {
 			s[path] = q.String()
 		}
 	}
+
 	s.drop("rootVolume.type")
 	s.only("rootVolume.cacheStrategy.type", "PVC")
 	if s["rootVolume.diskImage.containerDiskImage"] != "" {
@@ -136,6 +143,7 @@ func openStackTemplate(s settings, block, hc model.Value) {
 		s.drop("additionalPorts")
 		return
 	}
+
 	s["spec.platform.openstack.subnets"] = "" // names the cause when the cluster gains subnets
 	for i, port := range ports {
 		// The operator writes its own description and keeps only the last address pair.

@@ -71,9 +71,11 @@ func releaseRules() []model.Rule[*Input] {
 // includes the rest.
 func (p *pool) judgeRelease() (model.Finding, bool) {
 	d, known := p.distance()
-	switch refusal := p.releases().Refusal(); {
-	case refusal != "" && p.clusterCatchesUp() && image(p.old) == image(p.object):
-		return model.Finding{}, false // the change is the repair
+	refusal := p.releases().Refusal()
+	repairs := refusal != "" && p.clusterCatchesUp()
+	switch {
+	case repairs && image(p.old) == image(p.object):
+		return model.Finding{}, false
 	case refusal != "":
 		return p.aboutRelease(releaseRefused, model.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.wayOut()), true
 	case !known:
@@ -110,18 +112,26 @@ func (p *pool) wayOut() string {
 // versions that it rests on and only manifests tell.
 func (p *pool) aboutRelease(rule string, severity model.Severity, format string, args ...any) model.Finding {
 	f := p.finding(p.object.Get("spec", "release", "image"), format, args...)
-	f.Rule, f.Severity = rule, severity
-	byCompleted, byCluster := p.releases(), p.releases()
-	byCompleted.Cluster, byCluster.Completed = version.Version{}, version.Version{}
+	f.Rule = rule
+	f.Severity = severity
+	byCompleted := p.releases()
+	byCluster := p.releases()
+	byCompleted.Cluster = version.Version{}
+	byCluster.Completed = version.Version{}
 	refused := rule == releaseRefused
 	if refused {
 		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation"}
 	}
+
+	refusedByCompleted := refused && byCompleted.Refusal() != ""
+	restsOnCluster := !refused || byCluster.Refusal() != ""
 	switch {
-	case p.completedAssumed && refused && byCompleted.Refusal() != "":
-		f.Assumed, f.Message = true, f.Message+" (the version that the NodePool runs is assumed from its release image in the base)"
-	case p.cluster.assumed && (!refused || byCluster.Refusal() != ""):
-		f.Assumed, f.Message = true, f.Message+" (the version of the HostedCluster is assumed from its release image)"
+	case p.completedAssumed && refusedByCompleted:
+		f.Assumed = true
+		f.Message += " (the version that the NodePool runs is assumed from its release image in the base)"
+	case p.cluster.assumed && restsOnCluster:
+		f.Assumed = true
+		f.Message += " (the version of the HostedCluster is assumed from its release image)"
 	}
 	return f
 }

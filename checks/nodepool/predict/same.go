@@ -21,8 +21,10 @@ func same(a, b model.Value) bool {
 		return !slices.ContainsFunc(keys(a, b), func(key string) bool { return !same(a.Find(key), b.Find(key)) })
 	case a.IsList() && b.IsList():
 		return slices.EqualFunc(a.Items(), b.Items(), same)
+	case a.IsScalar() && b.IsScalar():
+		return poolspec.Text(a) == poolspec.Text(b)
 	}
-	return a.IsScalar() && b.IsScalar() && poolspec.Text(a) == poolspec.Text(b)
+	return false
 }
 
 // keys of two mappings, sorted.
@@ -55,6 +57,7 @@ func edits(path string, before, now model.Value) []edit {
 	if !before.IsMap() || !now.IsMap() {
 		return []edit{{path, before, now}}
 	}
+
 	var out []edit
 	for _, key := range keys(before, now) {
 		if a, b := before.Get(key), now.Get(key); !same(a, b) {

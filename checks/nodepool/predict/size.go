@@ -13,12 +13,18 @@ import (
 // losesSize reports whether the change drops the size of a pool that has machines. With
 // neither replicas nor autoScaling, the operator scales it to zero.
 func (p *pool) losesSize() bool {
-	if p.old == nil || p.rejection != "" || len(p.refused()) > 0 || p.unmanaged() {
+	if p.old == nil || p.rejection != "" {
 		return false
 	}
-	if hasSize(p.object) || !hasSize(p.old) || !p.removesSize() {
+	if len(p.refused()) > 0 || p.unmanaged() {
 		return false
 	}
+
+	dropsSize := !hasSize(p.object) && hasSize(p.old)
+	if !dropsSize || !p.removesSize() {
+		return false
+	}
+
 	had := p.oldSize()
 	return had == nil || *had != 0
 }

@@ -14,7 +14,8 @@ func sshName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").
 
 // sshEffects compare the SSH key of a HostedCluster, and never show it.
 func (r *reader) sshEffects(c *cluster) []effect {
-	before, now := sshName(c.old), sshName(c.object)
+	before := sshName(c.old)
+	now := sshName(c.object)
 	fresh, kept := r.sides.object(nodepool.SecretKind, c.old.Namespace, now)
 	secret := cmp.Or(fresh, kept)
 	wanted := sshKeyIn(secret)

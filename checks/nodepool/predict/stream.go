@@ -17,18 +17,24 @@ const (
 // streamEffects compares spec.osImageStream, which is hashed only where it differs from
 // the default.
 func (p *pool) streamEffects() []effect {
-	before, now := p.old.Get("spec", "osImageStream", "name"), p.object.Get("spec", "osImageStream", "name")
+	before := p.old.Get("spec", "osImageStream", "name")
+	now := p.object.Get("spec", "osImageStream", "name")
 	if before.Text() == now.Text() {
 		return nil
 	}
+
 	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: differs("spec.osImageStream.name", before, now)}
 	running := p.old.Find("status", "osImageStream", "name").Text()
+	usesDefault := before.Text() == "" || now.Text() == ""
+	runsAnother := running != "" && running != now.Text()
+	namesAnotherFirst := before.Text() == "" && runsAnother
+
 	switch def := p.defaultStream(); {
-	case def == "" && (before.Text() == "" || now.Text() == ""):
+	case def == "" && usesDefault:
 		out.rolls = nodepool.Unknown
 		out.reason += ", and whether that is the default of the release is unknown"
 	case cmp.Or(before.Text(), def) != cmp.Or(now.Text(), def):
-	case before.Text() == "" && running != "" && running != now.Text() && p.bootsReleaseImage():
+	case namesAnotherFirst && p.bootsReleaseImage():
 		out.template = true
 		out.reason += ", which changes the boot image: the nodes run " + running
 	default:
@@ -62,6 +68,7 @@ func usesRunc(docs []document) bool {
 // bootsReleaseImage reports whether the machine template names the boot image of the release.
 func (p *pool) bootsReleaseImage() bool {
 	name := strings.ToLower(p.platformType())
-	block, overrides := p.object.Find("spec", "platform", name), platforms[name].image
+	block := p.object.Find("spec", "platform", name)
+	overrides := platforms[name].image
 	return len(overrides) > 0 && !slices.ContainsFunc(overrides, func(path string) bool { return block.Follow(path).Exists() })
 }

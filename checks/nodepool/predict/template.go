@@ -28,10 +28,15 @@ func (s settings) add(path string, v model.Value, keepZero bool) {
 	for key, field := range v.Fields() {
 		s.add(tree.Join(path, key), field, strings.HasSuffix(path, "nodeSelector") || strings.HasSuffix(path, "matchLabels"))
 	}
+
 	for i, item := range v.Items() {
 		s.add(fmt.Sprintf("%s[%d]", path, i), item, true)
 	}
-	if n, integer := v.Int(); keepZero || v.Text() != "" && (!integer || n != 0) {
+
+	n, integer := v.Int()
+	zeroNumber := integer && n == 0
+	zero := v.Text() == "" || zeroNumber
+	if keepZero || !zero {
 		s[path] = poolspec.Text(v)
 	}
 }
@@ -85,7 +90,10 @@ func (s settings) verdict(other settings) nodepool.Answer {
 
 func below(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)
-	return ok && (rest == "" || rest[0] == '.' || rest[0] == '[')
+	if !ok || rest == "" {
+		return ok
+	}
+	return rest[0] == '.' || rest[0] == '['
 }
 
 // template is what decides the hash of the machine template.
@@ -96,6 +104,7 @@ func (pl platform) template(block, hc model.Value) settings {
 			s.drop(key)
 		}
 	}
+
 	s.drop(pl.ignored...)
 	if pl.normalize != nil {
 		pl.normalize(s, block, hc)
@@ -107,12 +116,17 @@ func (p *pool) platformType() string { return p.object.Find("spec", "platform", 
 
 // platformEffects compares the machine templates of both sides.
 func (p *pool) platformEffects() []effect {
-	before, now := p.old.Get("spec", "platform"), p.object.Get("spec", "platform")
+	before := p.old.Get("spec", "platform")
+	now := p.object.Get("spec", "platform")
+	platformUnknown := p.platformType() == "" || model.HoldsPlaceholder(p.platformType())
+
 	var out []effect
 	for _, name := range keys(before, now) {
-		switch a, b := before.Get(name), now.Get(name); {
+		a := before.Get(name)
+		b := now.Get(name)
+		switch {
 		case name == "type":
-		case p.platformType() == "" || model.HoldsPlaceholder(p.platformType()) || strings.EqualFold(name, p.platformType()):
+		case platformUnknown || strings.EqualFold(name, p.platformType()):
 			out = append(out, p.templateEffects(name, a, b)...)
 		case !same(a, b):
 			out = append(out, effect{rolls: nodepool.No, reason: "spec.platform." + name + " changes, but the pool's platform is " + p.platformType()})
@@ -122,9 +136,11 @@ func (p *pool) platformEffects() []effect {
 }
 
 func (p *pool) templateEffects(name string, before, now model.Value) []effect {
-	pl, root := platforms[name], "spec.platform."+name
+	pl := platforms[name]
+	root := "spec.platform." + name
 	oldCluster, newCluster := p.cluster.sides()
-	was, is := pl.template(before, oldCluster), pl.template(now, newCluster)
+	was := pl.template(before, oldCluster)
+	is := pl.template(now, newCluster)
 	var out []effect
 	if !maps.Equal(was, is) {
 		between := pl.template(before, newCluster)
@@ -133,11 +149,13 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 			field, cause := templateCause(root, before, now, paths)
 			out = append(out, effect{rolls: between.verdict(is), template: true, field: field, reason: cause})
 		}
+
 		if changed := was.changed(between); len(changed) > 0 {
 			field, cause := templateCause("spec", oldCluster.Get("spec"), newCluster.Get("spec"), changed)
 			out = append(out, effect{rolls: was.verdict(between), template: true, field: field, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
 		}
 	}
+
 	for _, key := range keys(before, now) {
 		switch {
 		case same(before.Get(key), now.Get(key)):

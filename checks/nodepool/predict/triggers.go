@@ -17,6 +17,7 @@ func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects 
 	if t.unmanaged() {
 		return []string{"nothing: the operator manages no machines on this platform"}, nil
 	}
+
 	t.addPoolFields()
 	t.addConfigMaps()
 	t.addClusterFields()
@@ -63,11 +64,15 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 	if !t.replacesMachines() {
 		return nil
 	}
+
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(templateAnnotations)) {
 		a := templateAnnotations[key]
 		read := a.kind == "" || a.kind == gk.Kind
-		if read && a.platform == t.platformType() && key != enableSpot {
+		if !read || key == enableSpot {
+			continue
+		}
+		if a.platform == t.platformType() {
 			out = append(out, "annotation "+key)
 		}
 	}
@@ -103,6 +108,7 @@ func (t *triggers) addClusterObjects(hc *model.Object) {
 			t.addObject("the name of", ref.kind, hc.Get("spec", ref.field, "name").Text(), ", not its content")
 		}
 	}
+
 	if contentCounts {
 		for _, name := range lists.Distinct(bundles(hc)) {
 			t.addObject("the content of", nodepool.ConfigMapKind, name, "")

@@ -25,11 +25,15 @@ var plainProfiles = []string{"openshift", "openshift-node", "openshift-control-p
 
 // tuningVerdict compares the tuning of both sides.
 func (p *pool) tuningVerdict() nodepool.Answer {
-	before, now := readTuning(p.previous()), readTuning(p.desired())
+	before := readTuning(p.previous())
+	now := readTuning(p.desired())
+	external := before.external || now.external
 	switch {
 	case !slices.Equal(before.boot, now.boot):
 		return nodepool.Yes
-	case (len(now.boot) > 0 || before.external || now.external) && !slices.Equal(before.selection, now.selection):
+	case slices.Equal(before.selection, now.selection):
+		return nodepool.No
+	case len(now.boot) > 0 || external:
 		return nodepool.Unknown
 	}
 	return nodepool.No
@@ -38,7 +42,8 @@ func (p *pool) tuningVerdict() nodepool.Answer {
 func readTuning(s state) tuning {
 	docs, complete := s.documents(tuningConfigs)
 	t := tuning{external: !complete}
-	defined, used := slices.Clone(plainProfiles), []string(nil)
+	defined := slices.Clone(plainProfiles)
+	used := []string(nil)
 	for _, d := range docs {
 		spec := d.section("spec")
 		switch d.kind() {
@@ -59,6 +64,7 @@ func readTuning(s state) tuning {
 			t.selection = append(t.selection, d.raw)
 		}
 	}
+
 	t.external = t.external || slices.ContainsFunc(used, func(name string) bool { return !slices.Contains(defined, strings.TrimSpace(name)) })
 	slices.Sort(t.boot)
 	slices.Sort(t.selection)
@@ -75,11 +81,13 @@ func entries(list any) []document {
 
 // readProfile goes through the INI text of a TuneD profile and returns its includes.
 func (t *tuning) readProfile(name, text string) (includes []string) {
-	sections, current := map[string][]string{}, ""
+	sections := map[string][]string{}
+	current := ""
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
+		isComment := strings.HasPrefix(line, "#") || strings.HasPrefix(line, ";")
 		switch key, value, _ := strings.Cut(line, "="); {
-		case line == "" || line[0] == '#' || line[0] == ';':
+		case line == "" || isComment:
 		case line[0] == '[':
 			current, _, _ = strings.Cut(line[1:], "]")
 		case current == "main" && strings.TrimSpace(key) == "include":
@@ -88,12 +96,14 @@ func (t *tuning) readProfile(name, text string) (includes []string) {
 			sections[current] = append(sections[current], strings.TrimSpace(key)+"="+strings.TrimSpace(value))
 		}
 	}
+
 	for section, lines := range sections {
 		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
 			t.boot = append(t.boot, strings.Join(lines, "\n"))
 			t.selection = append(t.selection, name+canonical(lines))
 		}
 	}
+
 	t.selection = append(t.selection, name+canonical(includes)+canonical(sections["variables"]))
 	return includes
 }
