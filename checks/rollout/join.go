@@ -14,6 +14,7 @@ func Join(findings []model.Finding) []model.Finding {
 	if !slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule == rules.RefusedID }) {
 		return findings
 	}
+
 	var out, said []model.Finding
 	for _, f := range findings {
 		if f.Rule == rules.RefusedID {
@@ -22,6 +23,7 @@ func Join(findings []model.Finding) []model.Finding {
 			out = append(out, f)
 		}
 	}
+
 	for _, f := range said {
 		if i := slices.IndexFunc(out, func(o model.Finding) bool { return sameCause(o, f) }); i >= 0 {
 			out[i].Related = append(out[i].Related, model.Related{Rule: rules.RefusedID, Position: f.Position, Message: f.Message})
@@ -35,8 +37,13 @@ func Join(findings []model.Finding) []model.Finding {
 // sameCause reports whether a finding explains what admission says: an error about
 // the same field, or another refusal of the same object.
 func sameCause(o, refused model.Finding) bool {
-	if o.Severity != model.Error || o.Object == nil || *o.Object != *refused.Object {
+	if o.Severity != model.Error || o.Object == nil {
 		return false
 	}
-	return o.Rule == rules.RefusedID || o.Field == refused.Field || o.File != "" && o.Position == refused.Position
+	if *o.Object != *refused.Object {
+		return false
+	}
+	samePlace := o.File != "" && o.Position == refused.Position
+	sameField := o.Field == refused.Field || samePlace
+	return sameField || o.Rule == rules.RefusedID
 }

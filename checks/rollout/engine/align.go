@@ -24,7 +24,8 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 
 // AlignedView is Aligned for a caller that only reads: the results share fields with the inputs.
 func AlignedView(old, changed Made) (before, after Object, edited bool) {
-	before, after = old.Object, changed.Object
+	before = old.Object
+	after = changed.Object
 	name, _, _ := unstructured.NestedString(before, "metadata", "name")
 	after = renamed(after, name, "metadata", "name")
 	for path, is := range changed.Templates {
@@ -34,6 +35,7 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 			path = moved(path)
 			was = old.Templates[path]
 		}
+
 		// The old name stays if it can, since each renaming copies the maps on its path.
 		oldFields := append(strings.Split(path, "."), "name")
 		name, _, _ := unstructured.NestedString(before, oldFields...)
@@ -41,6 +43,7 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 			name = "made"
 			before = renamed(before, name, oldFields...)
 		}
+
 		switch kind, _ := is["kind"].(string); {
 		case sameContent(was, is):
 		case strings.HasSuffix(kind, "Template"):
@@ -84,10 +87,12 @@ func asDryRun(o Object) Object {
 		}
 		return o
 	}
+
 	t, err := readConfigTemplate(o)
 	if err != nil {
 		return o
 	}
+
 	bootstrapadmission.ApplyPreviousKubeadmConfigDefaults(&t.Spec.Template.Spec)
 	if out, err := plain(t); err == nil {
 		return out
@@ -97,9 +102,12 @@ func asDryRun(o Object) Object {
 
 // renamed sets a field if its parent exists, and copies only the maps on the way to it.
 func renamed(o Object, name string, path ...string) Object {
-	if current, found, _ := unstructured.NestedFieldNoCopy(o, path...); o == nil || found && current == name {
+	current, found, _ := unstructured.NestedFieldNoCopy(o, path...)
+	hasName := found && current == name
+	if o == nil || hasName {
 		return o
 	}
+
 	var value any = name
 	if len(path) > 1 {
 		child, ok := o[path[0]].(Object)
@@ -108,6 +116,7 @@ func renamed(o Object, name string, path ...string) Object {
 		}
 		value = renamed(child, name, path[1:]...)
 	}
+
 	o = maps.Clone(o)
 	o[path[0]] = value
 	return o

@@ -33,9 +33,11 @@ func Bare(cluster Object) (bare, class Object, err error) {
 		}
 		workers[lane] = classes
 	}
+
 	if plane, ok := topology["controlPlane"].(Object); ok {
 		delete(plane, "variables")
 	}
+
 	plane := unknown("controlplane", "KubeadmControlPlaneTemplate")
 	maps.Copy(plane, Object{"machineInfrastructure": unknown("infrastructure", "InfraMachineTemplate")})
 	return bare, Object{

@@ -48,6 +48,7 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := &Blueprint{class: read, templates: map[clusterv1.ClusterClassTemplateReference]*unstructured.Unstructured{}}
 	b.undiscovered = lacksDiscoveredVariables(b.class)
 	b.class.Status.Variables = definitions(b.class)
@@ -59,6 +60,7 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 			return nil, err
 		}
 	}
+
 	if len(b.class.Spec.Patches) > 0 {
 		b.unpatched = b.Unpatched()
 	}
@@ -85,6 +87,7 @@ func definitions(class *clusterv1.ClusterClass) []clusterv1.ClusterClassStatusVa
 			From: clusterv1.VariableDefinitionFromInline, Required: v.Required, Schema: v.Schema,
 		}}})
 	}
+
 	for _, v := range class.Status.Variables {
 		known := slices.ContainsFunc(out, func(o clusterv1.ClusterClassStatusVariable) bool { return o.Name == v.Name })
 		v.Definitions = slices.DeleteFunc(slices.Clone(v.Definitions), func(d clusterv1.ClusterClassStatusVariableDefinition) bool {
@@ -104,6 +107,7 @@ func templates(spec *clusterv1.ClusterClassSpec) []*clusterv1.ClusterClassTempla
 		c := &spec.Workers.MachineDeployments[i]
 		out = append(out, &c.Bootstrap.TemplateRef, &c.Infrastructure.TemplateRef)
 	}
+
 	for i := range spec.Workers.MachinePools {
 		c := &spec.Workers.MachinePools[i]
 		out = append(out, &c.Bootstrap.TemplateRef, &c.Infrastructure.TemplateRef)
@@ -119,7 +123,8 @@ func complete(spec *clusterv1.ClusterClassSpec) {
 		}
 		*ref = clusterv1.ClusterClassTemplateReference{APIVersion: "infrastructure.cluster.x-k8s.io/v1beta2", Kind: "Template", Name: "without a name"}
 		if i == 1 {
-			ref.APIVersion, ref.Kind = "controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlaneTemplate"
+			ref.APIVersion = "controlplane.cluster.x-k8s.io/v1beta2"
+			ref.Kind = "KubeadmControlPlaneTemplate"
 		}
 	}
 }
@@ -137,6 +142,7 @@ func steady(spec *clusterv1.ClusterClassSpec) {
 	for i := range spec.Workers.MachineDeployments {
 		name(&spec.Workers.MachineDeployments[i].Naming.Template, "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}", "$.machineDeployment.topologyName")
 	}
+
 	for i := range spec.Workers.MachinePools {
 		name(&spec.Workers.MachinePools[i].Naming.Template, "{{ .cluster.name }}-{{ .machinePool.topologyName }}", "$.machinePool.topologyName")
 	}
@@ -148,6 +154,7 @@ func (b *Blueprint) references() []clusterv1.ClusterClassTemplateReference {
 	if machines := &b.class.Spec.ControlPlane.MachineInfrastructure.TemplateRef; machines.IsDefined() {
 		all = append(all, machines)
 	}
+
 	out := lists.Map(all, func(ref *clusterv1.ClusterClassTemplateReference) clusterv1.ClusterClassTemplateReference {
 		return *ref
 	})
@@ -170,6 +177,7 @@ func (b *Blueprint) add(ref clusterv1.ClusterClassTemplateReference, find Find) 
 			return fmt.Errorf("%s %s: %w", ref.Kind, ref.Name, err)
 		}
 	}
+
 	u := &unstructured.Unstructured{Object: object}
 	u = u.DeepCopy()
 	u.SetAPIVersion(ref.APIVersion)
@@ -194,6 +202,7 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 	if s.Blueprint.HasControlPlaneInfrastructureMachine() {
 		s.Blueprint.ControlPlane.InfrastructureMachineTemplate = b.templates[spec.ControlPlane.MachineInfrastructure.TemplateRef]
 	}
+
 	workers := cluster.Spec.Topology.Workers
 	for _, c := range spec.Workers.MachineDeployments {
 		if !slices.ContainsFunc(workers.MachineDeployments, func(e clusterv1.MachineDeploymentTopology) bool { return e.Class == c.Class }) {
@@ -204,11 +213,13 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 			BootstrapTemplate: b.templates[c.Bootstrap.TemplateRef], InfrastructureMachineTemplate: b.templates[c.Infrastructure.TemplateRef],
 		}
 	}
+
 	for _, c := range spec.Workers.MachinePools {
 		s.Blueprint.MachinePools[c.Class] = &scope.MachinePoolBlueprint{
 			Metadata: c.Metadata, BootstrapTemplate: b.templates[c.Bootstrap.TemplateRef], InfrastructureMachinePoolTemplate: b.templates[c.Infrastructure.TemplateRef],
 		}
 	}
+
 	s.Current.ControlPlane = &scope.ControlPlaneState{}
 	s.Current.MachineDeployments = scope.MachineDeploymentsStateMap{}
 	s.Current.MachinePools = scope.MachinePoolsStateMap{}
@@ -217,7 +228,10 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 
 // Equal reports whether two blueprints generate the same objects for every Cluster.
 func (b *Blueprint) Equal(other *Blueprint) bool {
-	return b.undiscovered == other.undiscovered && reflect.DeepEqual(b.class, other.class) && reflect.DeepEqual(b.templates, other.templates)
+	if b.undiscovered != other.undiscovered {
+		return false
+	}
+	return reflect.DeepEqual(b.class, other.class) && reflect.DeepEqual(b.templates, other.templates)
 }
 
 // SameVariables reports whether two blueprints default and validate every Cluster alike.
@@ -236,6 +250,8 @@ func (b *Blueprint) ControlPlane() string {
 func (b *Blueprint) Unpatched() *Blueprint {
 	out := *b
 	out.class = b.class.DeepCopy()
-	out.class.Spec.Patches, out.unpatched, out.patches = nil, nil, nil
+	out.class.Spec.Patches = nil
+	out.unpatched = nil
+	out.patches = nil
 	return &out
 }

@@ -29,7 +29,8 @@ var contracts = map[string]string{
 func (standIns) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
 	switch o := obj.(type) {
 	case *metav1.PartialObjectMetadata:
-		o.Name, o.Labels = key.Name, contracts
+		o.Name = key.Name
+		o.Labels = contracts
 	case *unstructured.Unstructured:
 		o.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{}}}
 	default:

@@ -24,10 +24,12 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 	if err != nil {
 		return refusals(err, old, object)
 	}
+
 	inherit(before, after)
 	if class := classes(key(after)); class != nil {
 		class.dropUndiscovered(after)
 	}
+
 	ctx, cancel := context.WithCancel(quiet())
 	cancel() // the webhook polls for a class that is not there, unless nobody waits
 	hook := &admission.Cluster{Client: classClient{classes: classes}}
@@ -36,14 +38,24 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 	} else {
 		_, err = hook.ValidateUpdate(ctx, before, after)
 	}
+
 	out, err := refusals(err, old, object)
 	kept := out[:0]
 	for _, r := range out {
-		if !strings.HasSuffix(r.Field, "topology.class") || classes(key(after)) != nil && (before == nil || classes(key(before)) != nil) {
+		aboutClass := strings.HasSuffix(r.Field, "topology.class")
+		if !aboutClass || classesKnown(classes, before, after) {
 			kept = append(kept, r)
 		}
 	}
 	return kept, err
+}
+
+// classesKnown reports whether the class of a Cluster is at hand on each side that exists.
+func classesKnown(classes Classes, before, after *clusterv1.Cluster) bool {
+	if classes(key(after)) == nil {
+		return false
+	}
+	return before == nil || classes(key(before)) != nil
 }
 
 func key(c *clusterv1.Cluster) (namespace, name string) {
@@ -61,6 +73,7 @@ func inherit(before, after *clusterv1.Cluster) {
 	if before == nil {
 		return
 	}
+
 	before.Spec.Topology.Version = WithV(before.Spec.Topology.Version)
 	if !after.Spec.ControlPlaneRef.IsDefined() {
 		after.Spec.ControlPlaneRef = before.Spec.ControlPlaneRef
@@ -89,6 +102,7 @@ func AdmitClass(old, object Object, clusters []Object, extensions bool) (_ []Ref
 	if extensions {
 		withoutExtensions(after)
 	}
+
 	hook := &admission.ClusterClass{Client: classClient{users: readable(clusters)}}
 	if before == nil {
 		_, err = hook.ValidateCreate(quiet(), after)
@@ -133,10 +147,12 @@ func (c classClient) Get(ctx context.Context, key client.ObjectKey, obj client.O
 	if !ok {
 		return c.standIns.Get(ctx, key, obj, opts...)
 	}
+
 	b := c.classes(key.Namespace, key.Name)
 	if b == nil {
 		return apierrors.NewNotFound(clusterv1.GroupVersion.WithResource("clusterclasses").GroupResource(), key.Name)
 	}
+
 	b.class.DeepCopyInto(class)
 	class.Status.ObservedGeneration = class.Generation
 	class.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterClassVariablesReadyCondition, Status: metav1.ConditionTrue}}

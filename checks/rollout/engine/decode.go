@@ -24,6 +24,7 @@ func decode[Hub, Old any](object map[string]any, convert func(context.Context, *
 		}
 		return hub, nil
 	}
+
 	old := new(Old)
 	if err := from.FromUnstructured(object, old); err != nil {
 		return nil, fmt.Errorf("read: %w", decodeError(err, object, old))

@@ -48,6 +48,7 @@ func (c ByContract) Replaces(old, object Object, _ Observed, now time.Time) (out
 	if old == nil {
 		return out, nil
 	}
+
 	k := provider.Kind{
 		Effects: []provider.Rule{{Effect: provider.Replace, Fields: c.Rolls}, {Effect: provider.None, Fields: c.InPlace}},
 		Formats: map[string]string{

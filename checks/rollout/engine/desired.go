@@ -46,10 +46,12 @@ func unhealthy(check *clusterv1.MachineHealthCheck) []Condition {
 	if check == nil {
 		return nil
 	}
+
 	var out []Condition
 	for _, c := range check.Spec.Checks.UnhealthyNodeConditions {
 		out = append(out, Condition{string(c.Type), string(c.Status)})
 	}
+
 	for _, c := range check.Spec.Checks.UnhealthyMachineConditions {
 		out = append(out, Condition{c.Type, string(c.Status)})
 	}
@@ -106,6 +108,7 @@ func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err erro
 	if err != nil {
 		return nil, nil, err
 	}
+
 	read.Spec.Topology.Version = WithV(read.Spec.Topology.Version)
 	b.dropUndiscovered(read)
 	if errs := (&admission.Cluster{}).DefaultAndValidateVariables(quiet(), read, nil, b.class); len(errs) > 0 {
@@ -176,6 +179,7 @@ func copyTemplates(b *scope.ClusterBlueprint) {
 		class.BootstrapTemplate = class.BootstrapTemplate.DeepCopy()
 		class.InfrastructureMachineTemplate = class.InfrastructureMachineTemplate.DeepCopy()
 	}
+
 	for _, class := range b.MachinePools {
 		class.BootstrapTemplate = class.BootstrapTemplate.DeepCopy()
 		class.InfrastructureMachinePoolTemplate = class.InfrastructureMachinePoolTemplate.DeepCopy()
@@ -198,6 +202,7 @@ func fixTemplateNames(state *scope.ClusterState) {
 		fix(md.BootstrapTemplate, bootstrap)
 		fix(md.InfrastructureMachineTemplate, infrastructure)
 	}
+
 	for _, mp := range state.MachinePools {
 		fix(mp.BootstrapObject, bootstrap)
 		fix(mp.InfrastructureMachinePoolObject, infrastructure)
@@ -210,6 +215,7 @@ func generate(s *scope.Scope, versions map[string]string) (*scope.ClusterState, 
 	if err != nil {
 		return nil, err
 	}
+
 	state, err := generator.Generate(quiet(), s)
 	if version, underWay := versions["ControlPlane"]; underWay && err == nil {
 		err = unstructured.SetNestedField(state.ControlPlane.Object.Object, version, "spec", "version")
@@ -224,16 +230,19 @@ func hold(s *scope.Scope, versions map[string]string) {
 		e := &workers.MachineDeployments[i]
 		if version, held := versions["MachineDeployment/"+e.Name]; held {
 			md := &clusterv1.MachineDeployment{}
-			md.Name, md.Spec.Template.Spec.Version = nameOf(s, e.Name), version
+			md.Name = nameOf(s, e.Name)
+			md.Spec.Template.Spec.Version = version
 			s.Current.MachineDeployments[e.Name] = &scope.MachineDeploymentState{Object: md}
 			deferUpgrade(&e.Metadata)
 		}
 	}
+
 	for i := range workers.MachinePools {
 		e := &workers.MachinePools[i]
 		if version, held := versions["MachinePool/"+e.Name]; held {
 			mp := &clusterv1.MachinePool{}
-			mp.Name, mp.Spec.Template.Spec.Version = nameOf(s, e.Name), version
+			mp.Name = nameOf(s, e.Name)
+			mp.Spec.Template.Spec.Version = version
 			s.Current.MachinePools[e.Name] = &scope.MachinePoolState{Object: mp}
 			deferUpgrade(&e.Metadata)
 		}
@@ -270,6 +279,7 @@ func collect(state *scope.ClusterState) (*Desired, error) {
 		}
 		out.ControlPlane.Templates[path] = t.Object
 	}
+
 	for name, md := range state.MachineDeployments {
 		made, err := made(md.Object, "MachineDeployment", md.BootstrapTemplate, md.InfrastructureMachineTemplate)
 		if err != nil {
@@ -278,6 +288,7 @@ func collect(state *scope.ClusterState) (*Desired, error) {
 		made.Unhealthy = unhealthy(md.MachineHealthCheck)
 		out.MachineDeployments[name] = made
 	}
+
 	for name, mp := range state.MachinePools {
 		made, err := made(mp.Object, "MachinePool", mp.BootstrapObject, mp.InfrastructureMachinePoolObject)
 		if err != nil {
@@ -297,7 +308,8 @@ func made(object any, kind string, bootstrap, infrastructure *unstructured.Unstr
 	if err != nil {
 		return Made{}, err
 	}
-	data["apiVersion"], data["kind"] = clusterv1.GroupVersion.String(), kind
+	data["apiVersion"] = clusterv1.GroupVersion.String()
+	data["kind"] = kind
 	return Made{Object: data, Templates: map[string]Object{
 		bootstrapRef: bootstrap.Object, infrastructureRef: infrastructure.Object,
 	}}, nil

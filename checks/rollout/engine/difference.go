@@ -31,18 +31,23 @@ func Differences(path string, from, to any) []Difference {
 	if Equal(from, to) {
 		return nil
 	}
-	a, isMap := from.(Object)
-	b, areMaps := to.(Object)
-	if isMap && (areMaps || to == nil) || areMaps && from == nil {
+
+	a, wasMap := from.(Object)
+	b, isMap := to.(Object)
+	wasMapOrNothing := wasMap || from == nil
+	isMapOrNothing := isMap || to == nil
+	if wasMapOrNothing && isMapOrNothing {
 		var out []Difference
 		for _, key := range slices.Sorted(maps.Keys(union(a, b))) {
 			out = append(out, Differences(tree.Join(path, key), a[key], b[key])...)
 		}
 		return out
 	}
-	old, isList := from.([]any)
-	changed, areLists := to.([]any)
-	if isList && areLists && len(old) == len(changed) {
+
+	old, wasList := from.([]any)
+	changed, isList := to.([]any)
+	bothLists := wasList && isList
+	if bothLists && len(old) == len(changed) {
 		var out []Difference
 		for i := range old {
 			out = append(out, Differences(fmt.Sprintf("%s[%d]", path, i), old[i], changed[i])...)
@@ -57,10 +62,12 @@ func Equal(a, b any) bool {
 	switch a := a.(type) {
 	case Object:
 		b, ok := b.(Object)
-		return ok && (a == nil) == (b == nil) && maps.EqualFunc(a, b, Equal)
+		sameForm := ok && (a == nil) == (b == nil)
+		return sameForm && maps.EqualFunc(a, b, Equal)
 	case []any:
 		b, ok := b.([]any)
-		return ok && (a == nil) == (b == nil) && slices.EqualFunc(a, b, Equal)
+		sameForm := ok && (a == nil) == (b == nil)
+		return sameForm && slices.EqualFunc(a, b, Equal)
 	case string, int64, bool:
 		return a == b
 	}
@@ -90,11 +97,19 @@ func text(path string, v any) string {
 	case Object, []any:
 		return Hidden
 	case string:
-		if bootstrap.MatchString(path) && (!harmless.MatchString(path) || mask.FreeForm(path)) || !Harmless(path, v) {
+		if isBootstrapContent(path) || !Harmless(path, v) {
 			return Hidden
 		}
 	}
 	return fmt.Sprint(v)
+}
+
+// isBootstrapContent reports whether a field of a bootstrap configuration may hold a secret.
+func isBootstrapContent(path string) bool {
+	if !bootstrap.MatchString(path) {
+		return false
+	}
+	return !harmless.MatchString(path) || mask.FreeForm(path)
 }
 
 // Harmless reports whether the text of a field can be shown: it is one word, and no

@@ -39,6 +39,7 @@ func (b *Blueprint) dropUndiscovered(cluster *clusterv1.Cluster) {
 	for i := range topology.Workers.MachineDeployments {
 		lists = append(lists, &topology.Workers.MachineDeployments[i].Variables.Overrides)
 	}
+
 	for i := range topology.Workers.MachinePools {
 		lists = append(lists, &topology.Workers.MachinePools[i].Variables.Overrides)
 	}

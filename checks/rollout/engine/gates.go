@@ -27,10 +27,12 @@ func With(known map[string]bool, ask func()) error {
 			gates[string(name)] = state(known, name, spec)
 		}
 	}
+
 	gates[string(feature.RuntimeSDK)] = false // extensions cannot be called
 	if err := feature.MutableGates.SetFromMap(gates); err != nil {
 		return fmt.Errorf("feature gates: %w", err)
 	}
+
 	ask()
 	return nil
 }

@@ -66,12 +66,14 @@ func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.V
 			if after, err = asStored(after, object); err != nil {
 				return nil, err
 			}
+
 			for _, settle := range settled {
 				if err := settle(before, after); err != nil {
 					return refusals(err, old, object)
 				}
 			}
 		}
+
 		if defaulter, ok := validator.(interface {
 			Default(ctx context.Context, object P) error
 		}); ok {
@@ -79,6 +81,7 @@ func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.V
 				return refusals(err, old, object)
 			}
 		}
+
 		if before == nil {
 			_, err = validator.ValidateCreate(quiet(), after)
 		} else {

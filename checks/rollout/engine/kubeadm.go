@@ -21,7 +21,8 @@ type KubeadmControlPlanes struct{}
 
 var admitPlane = hook(readControlPlane, &admission.KubeadmControlPlane{}, func(before, after *controlplanev1.KubeadmControlPlane) error {
 	// For the server both have one API version, and no manifest changes the status.
-	after.TypeMeta, after.Status = before.TypeMeta, before.Status
+	after.TypeMeta = before.TypeMeta
+	after.Status = before.Status
 	after.Spec.Replicas = cmp.Or(after.Spec.Replicas, before.Spec.Replicas)
 	return (&admission.KubeadmControlPlane{}).Default(quiet(), before)
 })
@@ -39,11 +40,13 @@ func (KubeadmControlPlanes) Replaces(old, object Object, seen Observed, now time
 	if err != nil || before == nil {
 		return Reasons{}, err
 	}
+
 	for _, k := range []*controlplanev1.KubeadmControlPlane{before, after} {
 		if err := (&admission.KubeadmControlPlane{}).Default(quiet(), k); err != nil {
 			return Reasons{}, fmt.Errorf("default: %w", err)
 		}
 	}
+
 	out, err := replacedNow(before, after, seen, now)
 	out.Due = due(before.Spec.Rollout.After, after.Spec.Rollout.After, now)
 	return out, err
@@ -57,14 +60,17 @@ func replacedNow(before, after *controlplanev1.KubeadmControlPlane, seen Observe
 	if len(members) > 0 {
 		return replaced(after, members, now)
 	}
+
 	joined, err := presumedMember(before, true, now)
 	if err != nil {
 		return Reasons{}, err
 	}
+
 	out, err := replaced(after, []member{joined}, now)
 	if err != nil || out.Replace != "" {
 		return out, err
 	}
+
 	first, err := presumedMember(before, false, now)
 	if err != nil {
 		return Reasons{}, err
@@ -112,6 +118,7 @@ func replaced(k *controlplanev1.KubeadmControlPlane, members []member, now time.
 			stale++
 		}
 	}
+
 	if stale == len(members) {
 		stale = 0
 	}
@@ -126,14 +133,17 @@ func presumedMember(k *controlplanev1.KubeadmControlPlane, join bool, now time.T
 	if err != nil {
 		return member{}, err
 	}
+
 	machine.CreationTimestamp = k.CreationTimestamp
 	if after := k.Spec.Rollout.After; after.Time.Before(now) && after.Time.After(machine.CreationTimestamp.Time) {
 		machine.CreationTimestamp = after
 	}
+
 	config, err := desiredstate.ComputeDesiredKubeadmConfig(k, cluster, join, machine.Name, nil)
 	if err != nil {
 		return member{}, err
 	}
+
 	machine.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: bootstrapv1.GroupVersion.Group, Kind: "KubeadmConfig", Name: machine.Name}
 	infra, err := desiredstate.ComputeDesiredInfraMachine(quiet(), standIns{}, k, cluster, machine.Name, nil)
 	if err != nil {
@@ -151,6 +161,7 @@ func observedMembers(before *controlplanev1.KubeadmControlPlane, seen Observed) 
 		if err != nil {
 			return nil, err
 		}
+
 		m := member{machine: machine}
 		for _, c := range seen.KubeadmConfigs {
 			config, err := readKubeadmConfig(c)
@@ -161,12 +172,14 @@ func observedMembers(before *controlplanev1.KubeadmControlPlane, seen Observed) 
 				m.config = config
 			}
 		}
+
 		for _, i := range seen.InfraMachines {
 			infra := &unstructured.Unstructured{Object: i}
 			if infra.GetName() == machine.Spec.InfrastructureRef.Name && infra.GetKind() == machine.Spec.InfrastructureRef.Kind {
 				m.infra = infra
 			}
 		}
+
 		if err := m.complete(before); err != nil {
 			return nil, err
 		}
@@ -179,6 +192,7 @@ func (m *member) complete(before *controlplanev1.KubeadmControlPlane) error {
 	if m.config != nil && m.infra != nil {
 		return nil
 	}
+
 	like, err := presumedMember(before, true, before.CreationTimestamp.Time)
 	if err != nil {
 		return err

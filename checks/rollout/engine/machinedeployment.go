@@ -43,6 +43,7 @@ func defaulted(old, object Object) (before, after *clusterv1.MachineDeployment, 
 	if err != nil || before == nil {
 		return nil, after, err
 	}
+
 	for _, md := range []*clusterv1.MachineDeployment{before, after} {
 		if err := (&admission.MachineDeployment{}).Default(creation(), md); err != nil {
 			return nil, nil, fmt.Errorf("default: %w", err)
@@ -59,6 +60,7 @@ func (MachineDeployments) Replaces(old, object Object, seen Observed, now time.T
 	if err != nil || before == nil {
 		return Reasons{}, err
 	}
+
 	sets, err := readSets(seen.MachineSets)
 	if err != nil {
 		return Reasons{}, err
@@ -66,6 +68,7 @@ func (MachineDeployments) Replaces(old, object Object, seen Observed, now time.T
 	if len(sets) == 0 {
 		sets = append(sets, presumed(before, now))
 	}
+
 	current, outdated, _, reason := mdutil.FindNewAndOldMachineSets(after, sets, metav1.NewTime(now))
 	replaced := 0
 	for _, set := range outdated {
@@ -74,6 +77,7 @@ func (MachineDeployments) Replaces(old, object Object, seen Observed, now time.T
 		}
 		replaced += size(set)
 	}
+
 	if current == nil || size(current) == 0 {
 		replaced = 0
 	}
@@ -115,7 +119,8 @@ func (MachineDeployments) Strands(old, object Object) (_ bool, err error) {
 // that has settled: after its creation, and after a rollout time that has passed.
 func presumed(md *clusterv1.MachineDeployment, now time.Time) *clusterv1.MachineSet {
 	set := &clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{Name: md.Name, CreationTimestamp: md.CreationTimestamp}}
-	set.Spec.Template, set.Spec.Replicas = md.Spec.Template, md.Spec.Replicas
+	set.Spec.Template = md.Spec.Template
+	set.Spec.Replicas = md.Spec.Replicas
 	if after := md.Spec.Rollout.After; after.Time.Before(now) && after.Time.After(set.CreationTimestamp.Time) {
 		set.CreationTimestamp = after
 	}
@@ -130,6 +135,7 @@ func both[T any](old, object Object, read func(Object) (*T, error)) (before, aft
 		}
 		return nil, nil, err
 	}
+
 	if old != nil {
 		before, err = read(old)
 	}

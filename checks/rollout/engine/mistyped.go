@@ -46,9 +46,11 @@ func (m *mistyped) walk(value any, want reflect.Type, path string) {
 	for want.Kind() == reflect.Pointer {
 		want = want.Elem()
 	}
+
 	if value == nil {
 		return
 	}
+
 	_, decodes := reflect.New(want).Interface().(json.Unmarshaler)
 	fields, isMap := value.(map[string]any)
 	items, isList := value.([]any)
@@ -75,10 +77,12 @@ func (m *mistyped) walk(value any, want reflect.Type, path string) {
 		}
 		return
 	}
+
 	data, err := json.Marshal(value)
 	if err == nil && json.Unmarshal(data, reflect.New(want).Interface()) != nil {
 		message := "must be " + typeName(want) + ", and is " + typeName(reflect.TypeOf(value))
-		if want.Kind() == reflect.String && !isMap && !isList {
+		isScalar := !isMap && !isList
+		if want.Kind() == reflect.String && isScalar {
 			message += " unless it is quoted"
 		}
 		if decodes && want.Name() != "Time" { // a text with a form of its own, such as a bootstrap token
@@ -104,6 +108,7 @@ func typeName(t reflect.Type) string {
 	case reflect.Map:
 		return "a map"
 	}
+
 	if t.Name() == "Time" {
 		return "a time such as 2026-01-31T12:00:00Z"
 	}

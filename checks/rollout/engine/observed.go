@@ -31,10 +31,12 @@ func MatchSets(deployment Object, sets []Object, now time.Time) (out Sets, err e
 	if err != nil {
 		return out, err
 	}
+
 	list, err := readSets(sets)
 	if err != nil {
 		return out, err
 	}
+
 	current, old, _, _ := mdutil.FindNewAndOldMachineSets(md, list, metav1.NewTime(now))
 	if current != nil {
 		out.Current = current.Name
@@ -76,7 +78,8 @@ func replacing(s clusterv1.MachineSpec) *clusterv1.MachineSpec {
 // late is the difference of what was made before a time from which all machines
 // have to be new.
 func late(made, after metav1.Time, now time.Time) []Difference {
-	if after.IsZero() || after.Time.After(now) || !made.Before(&after) {
+	due := !after.IsZero() && !after.Time.After(now)
+	if !due || !made.Before(&after) {
 		return nil
 	}
 	return []Difference{{Path: "spec.rollout.after", To: after.UTC().Format(time.RFC3339)}}
@@ -100,19 +103,24 @@ func MatchMember(plane Object, m Member, now time.Time) (_ []Difference, err err
 	if err := (&admission.KubeadmControlPlane{}).Default(quiet(), k); err != nil {
 		return nil, fmt.Errorf("default: %w", err)
 	}
+
 	machine, err := readMachine(m.Machine)
 	if err != nil {
 		return nil, err
 	}
-	configs, infras := map[string]*bootstrapv1.KubeadmConfig{}, map[string]*unstructured.Unstructured{}
+
+	configs := map[string]*bootstrapv1.KubeadmConfig{}
+	infras := map[string]*unstructured.Unstructured{}
 	if m.Config != nil {
 		if configs[machine.Name], err = readKubeadmConfig(m.Config); err != nil {
 			return nil, err
 		}
 	}
+
 	if m.Infra != nil {
 		infras[machine.Name] = &unstructured.Unstructured{Object: m.Infra}
 	}
+
 	at := metav1.NewTime(now)
 	fresh, why, err := pkg.UpToDate(quiet(), standIns{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace}}, machine, k, &at, infras, configs)
 	if err != nil || fresh {
@@ -131,6 +139,7 @@ func memberDifferences(k *controlplanev1.KubeadmControlPlane, machine *clusterv1
 		out = append(out, Differences(path+".name", annotations[clusterv1.TemplateClonedFromNameAnnotation], wanted.Name)...)
 		out = append(out, Differences(path+".kind", kind, wanted.GroupKind().String())...)
 	}
+
 	if why.CurrentKubeadmConfig != nil {
 		config, err := configDifferences(k, why.CurrentKubeadmConfig)
 		if err != nil {
@@ -138,6 +147,7 @@ func memberDifferences(k *controlplanev1.KubeadmControlPlane, machine *clusterv1
 		}
 		out = append(out, config...)
 	}
+
 	out = append(out, late(machine.CreationTimestamp, k.Spec.Rollout.After, now)...)
 	if len(out) == 0 { // the certificates are the only other reason
 		days := fmt.Sprint(k.Spec.Rollout.Before.CertificatesExpiryDays)

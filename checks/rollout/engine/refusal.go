@@ -26,14 +26,17 @@ func refusals(err error, asked ...Object) ([]Refusal, error) {
 	if fields := mistyped(nil); errors.As(err, &fields) {
 		return fields, nil
 	}
+
 	status := apierrors.APIStatus(nil)
-	if err == nil || !errors.As(err, &status) || status.Status().Details == nil {
+	if !errors.As(err, &status) || status.Status().Details == nil {
 		return nil, unquoted(err, asked...)
 	}
+
 	var out []Refusal
 	for _, cause := range status.Status().Details.Causes {
 		out = append(out, Refusal{Field: strings.TrimPrefix(cause.Field, "<nil>"), Message: shown(cause.Field, cause.Message, asked...)})
 	}
+
 	if len(out) == 0 {
 		return nil, unquoted(err, asked...)
 	}
@@ -43,13 +46,17 @@ func refusals(err error, asked ...Object) ([]Refusal, error) {
 // shown drops the values that a message quotes, unless the field holds no secrets.
 func shown(field, message string, asked ...Object) string {
 	message = withoutValue(field, message)
-	if !mask.FreeForm(field) && field != "" && field != "<nil>" {
+	namesField := field != "" && field != "<nil>"
+	if namesField && !mask.FreeForm(field) {
 		return message
 	}
+
 	held := mask.FreeFormTexts(asked...)
 	message = withoutTexts(message, held)
 	// The rules of variables can put any part of the value into their message.
-	if kind, rule, _ := strings.Cut(message, ": "); strings.Contains(field, "variables") && kind != "Unsupported value" && repeats(rule, held) {
+	kind, rule, _ := strings.Cut(message, ": ")
+	byVariableRule := strings.Contains(field, "variables") && kind != "Unsupported value"
+	if byVariableRule && repeats(rule, held) {
 		return kind + ": the rule's message is not shown, because it repeats a value"
 	}
 	return message
@@ -68,6 +75,7 @@ func withoutValue(field, message string) string {
 		}
 		return kind + rest[len(quoted):]
 	}
+
 	value := json.NewDecoder(strings.NewReader(rest))
 	if err := value.Decode(new(any)); err == nil {
 		rest, _, _ = strings.Cut(rest[value.InputOffset():], " Diff: ") // quotes both sides

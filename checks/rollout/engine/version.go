@@ -84,8 +84,10 @@ func InVersion(object Object, apiVersion string) (out Object, err error) {
 	case object["kind"] == "Cluster":
 		object = withoutReferences(object)
 	}
+
 	if out, err = convert(object); err == nil {
-		out["apiVersion"], out["kind"] = apiVersion, object["kind"]
+		out["apiVersion"] = apiVersion
+		out["kind"] = object["kind"]
 	}
 	return out, err
 }
@@ -97,7 +99,9 @@ func withoutReferences(cluster Object) Object {
 	if !ok {
 		return cluster
 	}
-	out, spec := maps.Clone(cluster), maps.Clone(spec)
+
+	out := maps.Clone(cluster)
+	spec = maps.Clone(spec)
 	delete(spec, "infrastructureRef")
 	delete(spec, "controlPlaneRef")
 	out["spec"] = spec
@@ -115,7 +119,8 @@ func ToHub(object Object) (_ Object, err error) {
 }
 
 func convert[From, To any](object Object, with func(context.Context, *From, *To) error) (Object, error) {
-	from, to := new(From), new(To)
+	from := new(From)
+	to := new(To)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object, from); err != nil {
 		return nil, fmt.Errorf("read: %w", err)
 	}

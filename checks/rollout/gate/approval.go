@@ -30,6 +30,7 @@ func (in *Input) Approval(r rollout.Rollout) Approval {
 	if in.Approver == nil {
 		return Approval{}
 	}
+
 	key := poolKey{r.Kind, r.Namespace, r.Cluster, r.Pool, r.Name}
 	if _, known := in.approvals[key]; !known {
 		if in.approvals == nil {
@@ -53,21 +54,35 @@ func Enforces(rule string) bool { return Approvable(rule) || rule == tooMany.ID 
 // NeedsApproval reports whether the change replaces or deletes machines of a pool, or
 // may. A rollout that was under way is not the change's doing.
 func NeedsApproval(r rollout.Rollout) bool {
-	empty := r.Machines != nil && *r.Machines == 0 && r.Most == 0
+	if r.UnderWay || r.How == NewNodesOnly {
+		return false
+	}
+	if !r.Replaces() && r.Rolls != rollout.Unknown {
+		return false
+	}
+
 	// A managed control plane has no machines to count, but deleting it deletes the cluster.
 	if r.How == rollout.Deleted {
-		empty = r.Empty()
+		return !r.Empty()
 	}
-	return (r.Replaces() || r.Rolls == rollout.Unknown) && !r.UnderWay && !empty && r.How != NewNodesOnly
+
+	mayHaveMachines := r.Machines == nil || *r.Machines != 0
+	return mayHaveMachines || r.Most != 0
 }
 
 // Permits reports whether an approval, or an annotation where those count, lets a pool roll.
 func (in *Input) Permits(r rollout.Rollout) bool {
-	return in.Approval(r).Reason != "" || !in.RequireApproval && in.reason(r) != ""
+	if in.Approval(r).Reason != "" {
+		return true
+	}
+	return !in.RequireApproval && in.reason(r) != ""
 }
 
 // repeatsReason reports whether the base has the annotation with the same reason.
 func (in *Input) repeatsReason(r rollout.Rollout) bool {
 	text := in.reason(r)
-	return text != "" && in.Base != nil && (&Input{New: in.Base}).reason(r) == text
+	if text == "" || in.Base == nil {
+		return false
+	}
+	return (&Input{New: in.Base}).reason(r) == text
 }

@@ -25,7 +25,10 @@ type Limits struct {
 }
 
 // Active reports whether any limit is set.
-func (l Limits) Active() bool { return l.NoRollout || l.RequireApproval || l.MaxMachines != nil }
+func (l Limits) Active() bool {
+	closed := l.NoRollout || l.RequireApproval
+	return closed || l.MaxMachines != nil
+}
 
 // closed reports whether every rollout needs a permission.
 func (l Limits) closed() bool { return l.NoRollout || l.RequireApproval }
@@ -82,8 +85,9 @@ func (in *Input) caused(yield func(rollout.Rollout) bool) {
 // nobody gave one. It says when the base has the same reason: that may have been meant
 // for an earlier change.
 func (in *Input) Allowed(r rollout.Rollout) string {
+	needsPermission := in.closed() && NeedsApproval(r)
 	switch {
-	case !in.closed() || !NeedsApproval(r) || !in.Permits(r):
+	case !needsPermission || !in.Permits(r):
 		return ""
 	case in.Approval(r).Reason != "":
 		return in.Approval(r).Reason
@@ -98,19 +102,26 @@ func (in *Input) Allowed(r rollout.Rollout) string {
 func (in *Input) find(r rollout.Rollout, message string) model.Finding {
 	f := model.Finding{Message: message, About: storedCause(r), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
 	if o := in.object(r); o != nil {
-		f.Object, f.Position = o.Ref(), o.At(o.Value)
+		f.Object = o.Ref()
+		f.Position = o.At(o.Value)
 	} else if c := in.cluster(r); c != nil {
-		f.Object, f.Subject, f.Position = c.Ref(), r.Subject(), c.At(c.Value)
+		f.Object = c.Ref()
+		f.Subject = r.Subject()
+		f.Position = c.At(c.Value)
 	} else if in.Base != nil {
 		if o := (&Input{New: in.Base}).object(r); o != nil {
 			f.Position = o.At(o.Value)
 		}
 	}
-	if i := slices.IndexFunc(in.Removed, func(o *model.Object) bool {
-		return o.Name == r.Name && o.Namespace == r.Namespace && o.Kind == r.Kind
-	}); i >= 0 {
-		f.Position = in.Removed[i].At(in.Removed[i].Value)
+
+	for _, o := range in.Removed {
+		sameName := o.Namespace == r.Namespace && o.Name == r.Name
+		if sameName && o.Kind == r.Kind {
+			f.Position = o.At(o.Value)
+			break
+		}
 	}
+
 	if edits := r.Edits(); len(edits) > 0 && edits[0].File != "" {
 		f.Position = edits[0].Position
 	}
@@ -133,6 +144,7 @@ func (in *Input) reason(r rollout.Rollout) string {
 			return text
 		}
 	}
+
 	c := in.cluster(r)
 	if c == nil {
 		return ""
@@ -166,6 +178,7 @@ func (in *Input) object(r rollout.Rollout) *model.Object {
 	if r.Name == "" {
 		return nil
 	}
+
 	for _, gk := range in.New.Kinds() {
 		if gk.Kind != r.Kind {
 			continue

@@ -13,7 +13,8 @@ var notAllowed = Rule{Meta: model.Meta{
 	Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
 }, Check: func(in *Input, out *model.Sink) {
 	for r := range in.caused {
-		if !in.closed() || !r.Replaces() || in.Permits(r) {
+		needsPermission := in.closed() && r.Replaces()
+		if !needsPermission || in.Permits(r) {
 			continue
 		}
 

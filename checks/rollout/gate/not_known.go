@@ -19,25 +19,34 @@ var notKnown = Rule{Meta: model.Meta{
 	Passes: without(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
 }, Check: func(in *Input, out *model.Sink) {
 	most, open := in.machines(true)
-	exceeds := in.MaxMachines != nil && (open || most > *in.MaxMachines)
+	mayExceed := false
+	if in.MaxMachines != nil {
+		mayExceed = open || most > *in.MaxMachines
+	}
+
+	unknownFails := in.closed() || mayExceed
+
 	for r := range in.caused {
+		rollsUncounted := r.Replaces() && r.Machines == nil
 		switch {
 		case in.Permits(r):
-		case r.Rolls == rollout.Unknown && (in.closed() || exceeds):
+		case r.Rolls == rollout.Unknown && unknownFails:
 			remedy := supplyEvidence
 			if r.How == rollout.Deleted {
 				remedy = "restore the manifest, or keep the pool with two commits: first switch pruning off for it, then move or remove it"
 			}
 			out.Report(in.refuse(r, "it is unknown whether "+poolName(r)+outcome(r), remedy))
-		case r.Replaces() && r.Machines == nil && exceeds:
+		case rollsUncounted && mayExceed:
 			out.Report(in.refuse(r, fmt.Sprintf("%s rolls an unknown number of machines, and %d are allowed", poolName(r), *in.MaxMachines), "compare with the cluster (--base live)"))
 		}
 	}
+
 	for _, u := range in.Units {
 		if approval := in.UnitApproval(u); approval.Reason == "" {
 			out.Report(approval.explain(u.finding()))
 		}
 	}
+
 	for _, p := range in.Unseen {
 		out.Report(model.Finding{
 			Message: "it is unknown whether this change rolls machines: " + p.Message, Position: p.Position,

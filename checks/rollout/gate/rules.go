@@ -15,9 +15,11 @@ const source = "rollout-pin: a limit that you set"
 // that the size of a pool among them is not known.
 func (in *Input) machines(maybe bool) (n int, open bool) {
 	for r := range in.caused {
-		if !r.Replaces() && (!maybe || r.Rolls != rollout.Unknown) {
+		mayRoll := maybe && r.Rolls == rollout.Unknown
+		if !r.Replaces() && !mayRoll {
 			continue
 		}
+
 		switch {
 		case r.Machines != nil:
 			n += *r.Machines
@@ -98,6 +100,7 @@ func annotatedExample(flag, to, annotation, baseAnnotation string) model.Example
 		if annotation != "" {
 			annotation = "  annotations:\n    " + annotation + "\n"
 		}
+
 		return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", annotation+fmt.Sprintf(`spec:
   clusterName: prod
   replicas: 4

@@ -19,6 +19,7 @@ var staleApproval = Rule{Meta: model.Meta{
 	if !in.NoRollout || in.RequireApproval {
 		return
 	}
+
 	base := &Input{New: in.Base}
 	for r := range in.caused {
 		if in.Approval(r).Reason != "" || !in.repeatsReason(r) {

@@ -19,19 +19,23 @@ var tooMany = Rule{Meta: model.Meta{
 	if in.MaxMachines == nil {
 		return
 	}
+
 	n, open := in.machines(false)
 	if n <= *in.MaxMachines {
 		in.reportPermittedExcess(out)
 		return
 	}
+
 	for r := range in.caused {
 		if !r.Replaces() {
 			continue
 		}
+
 		least := ""
 		if open {
 			least = "at least "
 		}
+
 		f := in.find(r, fmt.Sprintf("the change rolls %s%d machines, and %d are allowed", least, n, *in.MaxMachines))
 		f.Subject = ""
 		f.Fix = &model.Fix{Description: "split the change, or raise --max-machines for it"}
@@ -47,7 +51,8 @@ var tooMany = Rule{Meta: model.Meta{
 func (in *Input) editsClass() bool {
 	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
 	for r := range in.caused {
-		if r.Replaces() && slices.ContainsFunc(r.Inputs, isClass) && slices.ContainsFunc(r.Inputs, in.edited) {
+		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass)
+		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.edited) {
 			return true
 		}
 	}
@@ -58,10 +63,15 @@ func (in *Input) edited(ref model.Reference) bool {
 	if in.Base == nil {
 		return false
 	}
+
 	old, had := in.Base.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	now, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	if !had || !has {
+		return false
+	}
+
 	keepAll := func(string, model.Value) bool { return false }
-	return had && has && old.Get("spec").Canonical(keepAll) != now.Get("spec").Canonical(keepAll)
+	return old.Get("spec").Canonical(keepAll) != now.Get("spec").Canonical(keepAll)
 }
 
 // reportPermittedExcess holds to the limit the pools that may roll and have a permission. Without
@@ -71,17 +81,20 @@ func (in *Input) reportPermittedExcess(out *model.Sink) {
 	if !open && most <= *in.MaxMachines {
 		return
 	}
+
 	for r := range in.caused {
 		certain := r.Replaces() && r.Machines != nil
 		if certain || !in.Permits(r) {
 			continue
 		}
+
 		f := in.find(r, fmt.Sprintf("the change may roll %d machines, and %d are allowed", most, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change, compare with the cluster (--base live), or raise --max-machines for it"}
 		if open {
 			f.Message = fmt.Sprintf("the change may roll an unknown number of machines, and %d are allowed", *in.MaxMachines)
 			f.Fix.Description = "compare with the cluster (--base live), or give each pool its size or its autoscaling maximum"
 		}
+
 		f.Subject = ""
 		out.Report(f)
 		return

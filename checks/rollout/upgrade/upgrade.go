@@ -36,6 +36,7 @@ func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 		})
 		verdicts = c.join(verdicts, from, all)
 	}
+
 	if len(verdicts) > all {
 		slices.SortFunc(verdicts, compare)
 	}
@@ -48,9 +49,10 @@ func compare(a, b rollout.Rollout) int { return a.Compare(&b) }
 // missing come behind all.
 func (c Judged) join(verdicts []rollout.Rollout, from, all int) []rollout.Rollout {
 	to := from
-	for to < all && verdicts[to].Namespace == c.New.Namespace && verdicts[to].Cluster == c.New.Name && verdicts[to].Folder == c.Folder {
+	for to < all && c.isSubjectOf(&verdicts[to]) {
 		to++
 	}
+
 	for _, owner := range c.Owners() {
 		i := from
 		for i < to && !same(owner, &verdicts[i]) {
@@ -63,6 +65,12 @@ func (c Judged) join(verdicts []rollout.Rollout, from, all int) []rollout.Rollou
 		decide(&verdicts[i], owner, c.Outcome)
 	}
 	return verdicts
+}
+
+// isSubjectOf reports whether a verdict is about a pool of the Cluster.
+func (c Judged) isSubjectOf(r *rollout.Rollout) bool {
+	sameName := r.Namespace == c.New.Namespace && r.Cluster == c.New.Name
+	return sameName && r.Folder == c.Folder
 }
 
 // same reports whether a verdict about the Cluster is about the owner.
@@ -86,21 +94,32 @@ func (c Judged) begin(o topology.Owner) rollout.Rollout {
 
 func decide(r *rollout.Rollout, owner topology.Owner, o topology.Outcome) {
 	template := slices.DeleteFunc(slices.Clone(r.Because), aboutVersion)
+	rollsUntilStuck := o.Stuck != "" && owner.Rolls
+	rollsByTemplate := r.Rolls == rollout.Yes && len(template) > 0
+
 	switch {
 	case r.Beside: // the outcome is that of a change which does not happen
-	case o.Refused && (o.Stuck == "" || !owner.Rolls):
-		r.Rolls, r.How, r.Due, r.Stuck = rollout.Refused, "", time.Time{}, false
+	case o.Refused && !rollsUntilStuck:
+		r.Rolls = rollout.Refused
+		r.How = ""
+		r.Due = time.Time{}
+		r.Stuck = false
 	case r.ByImage, r.Hosted: // no version changes the answer
 	case owner.Rolls && r.Empty():
-		r.Rolls, r.How, r.Because = rollout.No, "", []rollout.Cause{}
+		r.Rolls = rollout.No
+		r.How = ""
+		r.Because = []rollout.Cause{}
 	case owner.Rolls:
 		r.Because = append([]rollout.Cause{{Path: owner.Field, From: owner.From, To: owner.To, Position: owner.Position}}, template...)
-		r.Rolls, r.How = rollout.Yes, cmp.Or(r.How, rollout.Replace)
+		r.Rolls = rollout.Yes
+		r.How = cmp.Or(r.How, rollout.Replace)
 		if owner.Manual {
 			r.How = rollout.OnDelete
 		}
-	case o.Undecided != "" && (r.Rolls != rollout.Yes || len(template) == 0):
-		r.Rolls, r.How = rollout.Unknown, ""
+	case o.Undecided != "" && !rollsByTemplate:
+
+		r.Rolls = rollout.Unknown
+		r.How = ""
 	}
 }
 

@@ -36,10 +36,17 @@ func (w *world) classes(namespace, name string) *engine.Blueprint {
 // admitCluster asks admission about a Cluster. Where its class changes as well,
 // the answer may depend on which of them is there first.
 func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Order) {
-	if _, blank := model.Incomparable(old, c); blank || legacy(old, c) || old != nil && (identical(old, c) || Same(old, c)) {
+	if !admissible(old, c) {
 		return nil, nil
 	}
-	was, is := m.before.data(old), m.after.data(c)
+
+	copied := old != nil && identical(old, c)
+	if copied || unedited(old, c) {
+		return nil, nil
+	}
+
+	was := m.before.data(old)
+	is := m.after.data(c)
 	refused, err := engine.AdmitCluster(was, is, m.after.classes)
 	if err != nil && old == nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
@@ -47,9 +54,12 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Orde
 	if err != nil || len(refused) > 0 {
 		return refused, nil
 	}
+
 	name := classOf(c)
-	class, changed := m.New.Get(ClassKind, name.namespace, name.name)
-	if _, existed := m.Base.Get(ClassKind, name.namespace, name.name); !managed(c) || !changed || !existed {
+	class, inInput := m.New.Get(ClassKind, name.namespace, name.name)
+	_, inBase := m.Base.Get(ClassKind, name.namespace, name.name)
+	classMayChange := inInput && inBase
+	if !managed(c) || !classMayChange {
 		return nil, nil
 	}
 	if early, err := engine.AdmitCluster(was, is, m.before.classes); err == nil && len(early) > 0 {
@@ -58,6 +68,19 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Orde
 	return nil, nil
 }
 
+// admissible reports whether the linked webhooks can judge a change: its values are known,
+// and it is not meant for an older Cluster API.
+func admissible(old, changed *model.Object) bool {
+	_, blank := model.Incomparable(old, changed)
+	return !blank && !legacy(old, changed)
+}
+
+// unedited reports whether an object exists on both sides with the same content.
+func unedited(old, changed *model.Object) bool { return old != nil && Same(old, changed) }
+
+// examines reports whether an object is selected, and is defined only once.
+func (m *assessment) examines(o *model.Object) bool { return len(o.Duplicates) == 0 && m.Selects(o) }
+
 // admitClasses asks admission about the classes of the input, with the Clusters
 // that use them after the change and before it.
 func (m *assessment) admitClasses() {
@@ -65,18 +88,24 @@ func (m *assessment) admitClasses() {
 	extensions := on || !said
 	for _, class := range m.New.List(ClassKind, "") {
 		old, _ := m.Base.Get(ClassKind, class.Namespace, class.Name)
-		if len(class.Duplicates) > 0 || !m.Selects(class) || old != nil && Same(old, class) {
+		if !m.examines(class) || unedited(old, class) {
 			continue
 		}
-		if _, blank := model.Incomparable(old, class); blank || hasInlineTemplates(class) || old != nil && hasInlineTemplates(old) {
+		if _, blank := model.Incomparable(old, class); blank || hasInlineTemplates(class) {
 			continue
 		}
-		was, is := m.before.data(old), m.after.data(class)
+		if old != nil && hasInlineTemplates(old) {
+			continue
+		}
+
+		was := m.before.data(old)
+		is := m.after.data(class)
 		users, early := m.users(class)
 		refused, _ := engine.AdmitClass(was, is, data(users), extensions)
 		for _, r := range refused {
 			m.refusals = append(m.refusals, Refusal{class, r})
 		}
+
 		if len(refused) > 0 || slices.EqualFunc(users, early, identical) {
 			continue
 		}
@@ -89,9 +118,16 @@ func (m *assessment) admitClasses() {
 // admitNames holds new objects to what names may be, which no webhook looks at.
 func (m *assessment) admitNames() {
 	for _, gk := range m.New.Kinds() {
+		if !Reads(gk) {
+			continue
+		}
+
 		for _, o := range m.New.List(gk, "") {
 			problems := validation.IsDNS1123Subdomain(o.Name)
-			if len(problems) == 0 || !Reads(gk) || !m.Selects(o) || o.Name == "" || model.HoldsPlaceholder(o.Name) {
+			if len(problems) == 0 || !m.Selects(o) {
+				continue
+			}
+			if o.Name == "" || model.HoldsPlaceholder(o.Name) {
 				continue
 			}
 			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); !exists {
@@ -109,15 +145,21 @@ func (m *assessment) admitOthers() {
 		if !ok || !Reads(gk) {
 			continue
 		}
+
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if _, blank := model.Incomparable(old, o); blank || legacy(old, o) || len(o.Duplicates) > 0 || !m.Selects(o) || old != nil && Same(old, o) {
+			if !admissible(old, o) || !m.examines(o) {
 				continue
 			}
+			if unedited(old, o) {
+				continue
+			}
+
 			refused, err := news(hook, m.before.data(m.updated(old, o)), m.after.data(o))
 			if err != nil {
 				refused = []engine.Refusal{{Message: err.Error()}}
 			}
+
 			for _, r := range refused {
 				m.refusals = append(m.refusals, Refusal{o, r})
 			}
@@ -141,7 +183,8 @@ func (t *topology) withheld(made engine.Made) bool {
 
 // from reports whether a pool is made from a template.
 func (t *topology) from(made engine.Made, template *model.Object) bool {
-	return t.after.blueprint != nil && slices.Contains(t.after.blueprint.uses, template) && generatedFrom(made, template)
+	inClass := t.after.blueprint != nil && slices.Contains(t.after.blueprint.uses, template)
+	return inClass && generatedFrom(made, template)
 }
 
 func generatedFrom(made engine.Made, template *model.Object) bool {
@@ -160,6 +203,7 @@ func (m *assessment) users(class *model.Object) (after, before []*model.Object) 
 			after = append(after, c)
 		}
 	}
+
 	for _, c := range m.New.List(ClusterKind, "") {
 		if uses(c) {
 			after = append(after, c)

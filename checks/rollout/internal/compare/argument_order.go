@@ -35,7 +35,8 @@ func findOrderRemedy[T any](old, changed T, sorted func(T) (T, bool), alike func
 
 // orderRemedy is for a plain KubeadmControlPlane. A plain MachineDeployment compares no arguments.
 func (q *question) orderRemedy(p *pool) OrderRemedy {
-	if p.Rolls != Yes || p.Kind != KubeadmPlaneKind.Kind || len(p.Because) == 0 {
+	rollsByEdit := p.Rolls == Yes && len(p.Because) > 0
+	if !rollsByEdit || p.Kind != KubeadmPlaneKind.Kind {
 		return ""
 	}
 	old, _ := object(q.old) // it was compared before
@@ -70,7 +71,8 @@ func madeWithSortedArguments(made engine.Made) (sorted engine.Made, moved bool) 
 	sorted.Templates = map[string]engine.Object{}
 	for path, template := range made.Templates {
 		content, changed := withSortedArguments(template)
-		sorted.Templates[path], moved = content, moved || changed
+		sorted.Templates[path] = content
+		moved = moved || changed
 	}
 	return sorted, moved
 }

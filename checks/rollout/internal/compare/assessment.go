@@ -67,8 +67,10 @@ type ownedKey struct {
 func newAssessment(in Input) *assessment {
 	noBase := in.Base == nil
 	if noBase {
-		in.Base, in.Whole = model.NewBuilder().Snapshot(), true
+		in.Base = model.NewBuilder().Snapshot()
+		in.Whole = true
 	}
+
 	in.Base = asApplied(in.Base, in.New)
 	m := &assessment{
 		Input: in, noBase: noBase, types: FieldNames{}, before: newWorld(in.Base), after: newWorld(in.New, in.remaining()),
@@ -89,10 +91,14 @@ func newAssessment(in Input) *assessment {
 	for _, p := range m.pools {
 		m.complete(p)
 		if p.Empty() && p.Replaces() {
-			p.Rolls, p.How, p.Due, p.Because = No, "", time.Time{}, []Cause{}
+			p.Rolls = No
+			p.How = ""
+			p.Due = time.Time{}
+			p.Because = []Cause{}
 		}
 		p.Stuck = m.stuck(p)
 	}
+
 	sortPools(m.pools)
 	sortPools(m.plain)
 	return m
@@ -127,26 +133,32 @@ func (m *assessment) index() {
 func (m *assessment) addTopologies() {
 	for _, c := range m.New.List(ClusterKind, "") {
 		old, _ := m.Base.Get(ClusterKind, c.Namespace, c.Name)
-		if !m.Selects(c) || len(c.Duplicates) > 0 {
+		if !m.examines(c) {
 			continue
 		}
 		if managed(c) {
 			m.topologies = append(m.topologies, m.newTopology(c, old))
 			continue
 		}
+
 		refused, _ := m.admitCluster(c, old)
 		for _, r := range refused {
 			m.refusals = append(m.refusals, Refusal{c, r})
 		}
 	}
+
 	for _, c := range m.Base.List(ClusterKind, "") {
-		if _, both := m.New.Get(ClusterKind, c.Namespace, c.Name); both || !managed(c) || !m.Selects(c) || len(c.Duplicates) > 0 {
+		if _, inInput := m.New.Get(ClusterKind, c.Namespace, c.Name); inInput {
+			continue
+		}
+		if !managed(c) || !m.examines(c) {
 			continue
 		}
 		if t := m.newTopology(c, c); !m.sameClasses(t) {
 			m.topologies = append(m.topologies, t)
 		}
 	}
+
 	m.judgeTopologies()
 	for _, t := range m.topologies {
 		m.pools = append(m.pools, t.standing().pools...)
@@ -162,13 +174,18 @@ func (m *assessment) addTopologies() {
 // standing is the Cluster as it stays when its own change is refused: a class that
 // changes beside it reaches it all the same.
 func (t *topology) standing() *topology {
-	if t.old == nil || t.new == t.old || !t.stopped() || t.refusedClass(classOf(t.old)) {
+	if !t.updates() || !t.stopped() {
 		return t
 	}
+	if t.refusedClass(classOf(t.old)) {
+		return t
+	}
+
 	stays := t.newTopology(t.old, t.old)
 	if t.sameClasses(stays) {
 		return t
 	}
+
 	stays.hold()
 	stays.judge()
 	for _, p := range stays.pools {
@@ -176,6 +193,9 @@ func (t *topology) standing() *topology {
 	}
 	return stays
 }
+
+// updates reports whether the input has a Cluster that the base has too.
+func (t *topology) updates() bool { return t.old != nil && t.new != t.old }
 
 // judgeTopologies judges one of each kind side by side, then those for which it does
 // not speak.
@@ -186,6 +206,7 @@ func (m *assessment) judgeTopologies() {
 		if t.base != nil {
 			t.hold()
 		}
+
 		mark := t.fingerprint()
 		if t.leader = leaders[string(mark)]; t.leader != nil {
 			if t.base != nil {
@@ -193,10 +214,12 @@ func (m *assessment) judgeTopologies() {
 			}
 			continue
 		}
+
 		if first = append(first, t); len(mark) > 0 {
 			leaders[string(mark)] = t
 		}
 	}
+
 	judgeAll(first)
 	sorted := map[*topology][]*pool{}
 	for _, t := range m.topologies {
@@ -228,10 +251,12 @@ func (m *assessment) addPlain() {
 	for _, t := range m.topologies {
 		judged[model.Reference{GroupKind: ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
 	}
+
 	for _, gk := range m.New.Kinds() {
-		if gk != DeploymentKind && gk != MachinePoolKind && !m.controls(gk) {
+		if !m.isPoolKind(gk) {
 			continue
 		}
+
 		for _, o := range m.New.List(gk, "") {
 			if !m.Selects(o) {
 				continue
@@ -277,7 +302,8 @@ func (m *assessment) addPool(p *pool) {
 	if !m.generated(p.new) {
 		m.readNewMachines(p)
 	}
-	m.pools, m.plain = append(m.pools, p), append(m.plain, p)
+	m.pools = append(m.pools, p)
+	m.plain = append(m.plain, p)
 	for _, r := range p.refused {
 		m.refusals = append(m.refusals, Refusal{p.new, r})
 	}
@@ -286,5 +312,12 @@ func (m *assessment) addPool(p *pool) {
 // controls reports whether a kind is that of control planes: by its name, as all
 // providers have it, or because a Cluster refers to one.
 func (m *assessment) controls(gk model.GroupKind) bool {
-	return Reads(gk) && strings.HasSuffix(gk.Kind, "ControlPlane") || m.clusters.Controls(gk)
+	namedAsPlane := Reads(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return namedAsPlane || m.clusters.Controls(gk)
+}
+
+// isPoolKind reports whether objects of a kind are pools of workers, or control planes.
+func (m *assessment) isPoolKind(gk model.GroupKind) bool {
+	isWorker := gk == DeploymentKind || gk == MachinePoolKind
+	return isWorker || m.controls(gk)
 }

@@ -76,6 +76,7 @@ func (t *topology) classSuspects() []suspect {
 	if b == nil {
 		return nil
 	}
+
 	b.compared.Do(func() {
 		sources := changedSources(lists.Map(b.uses, func(o *model.Object) source {
 			return source{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, part: []string{"spec"}}
@@ -95,10 +96,12 @@ func (s source) revert(w *world, i int) *world {
 	if err != nil || read != nil {
 		return nil
 	}
+
 	holder := data
 	for _, field := range s.part[:len(s.part)-1] {
 		holder, _ = holder[field].(engine.Object)
 	}
+
 	holder[s.part[len(s.part)-1]] = part
 	return w.with(s.new, data)
 }
@@ -116,6 +119,7 @@ func (t *topology) trials() []trial {
 	if t.tried {
 		return t.tries
 	}
+
 	t.tried = true
 	suspects := slices.Concat(t.clusterSuspects(), t.classSuspects())
 	if len(suspects) == 1 {
@@ -132,14 +136,18 @@ func (t *topology) undo(s suspect) trial {
 	if v.world == nil {
 		return out
 	}
+
 	class := classOf(t.new)
 	if data, edited := v.instead[t.new]; edited {
 		c, err := rewritten(t.new, data)
 		if err != nil {
 			return out
 		}
-		class, v.versions, out.holds = classOf(c), t.kept(c), deferred(c)
+		class = classOf(c)
+		v.versions = t.kept(c)
+		out.holds = deferred(c)
 	}
+
 	v.blueprint = v.world.blueprint(class)
 	v.generate()
 	out.view = v
@@ -152,6 +160,7 @@ func InVersionOf(old, changed *model.Object) *model.Object {
 	if old.Version() == changed.Version() {
 		return old
 	}
+
 	data, err := object(old)
 	if err != nil {
 		return old
@@ -159,6 +168,7 @@ func InVersionOf(old, changed *model.Object) *model.Object {
 	if data, err = engine.InVersion(data, changed.APIVersion); err != nil {
 		return old
 	}
+
 	out, err := rewritten(old, data)
 	if err != nil {
 		return old
@@ -182,21 +192,33 @@ func rewritten(o *model.Object, data engine.Object) (*model.Object, error) {
 // have the same effect, all count.
 func (t *topology) causes(p *pool) []Cause {
 	after, _ := t.after.made(p.key)
-	out, all := []Cause{}, []Cause{}
+	out := []Cause{}
+	all := []Cause{}
 	for _, try := range t.trials() {
 		all = append(all, try.cause)
 		without, ok := try.view.made(p.key)
 		if !ok {
 			continue
 		}
+
 		reasons, err := p.replaces(without, after)
-		if err == nil && (reasons.Replace != "" || !reasons.Due.IsZero() || t.released[p.key] && try.holds[p.key] || p.Rolls == Unknown && reasons.Unsure != "") {
+		if err != nil {
+			continue
+		}
+
+		replaces := reasons.Replace != "" || !reasons.Due.IsZero()
+		releases := t.released[p.key] && try.holds[p.key]
+		leavesUnknown := p.Rolls == Unknown && reasons.Unsure != ""
+		rolls := replaces || releases
+		if rolls || leavesUnknown {
 			out = append(out, try.cause)
 		}
 	}
+
 	if len(out) == 0 {
 		return all
 	}
+
 	// One of several references that moved to another API version together seems to
 	// decide when it is taken back alone.
 	moved := func(c Cause) bool { return strings.HasSuffix(c.Path, ".apiVersion") }
@@ -214,23 +236,29 @@ func (s source) side(e edit) *model.Object {
 // cause is an edit without the content of first boots.
 func (s source) cause(e edit) Cause {
 	e = e.narrowed()
-	c, side := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}, s.side(e)
+	c := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}
+	side := s.side(e)
 	c.Field = keyedPath(side, c.Path)
 	if mask.Described(s.new.Group(), s.new.Kind, c.Path) || forBootstrap(item(side, "patches", c.Path)) {
-		c.From, c.To = hidden(e.old), hidden(e.new)
+		c.From = hidden(e.old)
+		c.To = hidden(e.new)
 		return c
 	}
+
 	variable := item(side, "variables", c.Path).Get("name").Text()
-	c.From, c.To = shown(e.old, variable), shown(e.new, variable)
+	c.From = shown(e.old, variable)
+	c.To = shown(e.new, variable)
 	return c
 }
 
 // cause says how an edit arrives at the machines.
 func (t *topology) cause(s source, e edit) Cause {
-	c, side := s.cause(e), s.side(e.narrowed())
+	c := s.cause(e)
+	side := s.side(e.narrowed())
 	if t.after.blueprint == nil {
 		return c
 	}
+
 	class := t.after.blueprint.class
 	title := "ClusterClass " + class.Namespace + "/" + class.Name
 	if patch := item(side, "patches", c.Path); patch.Present() {
@@ -278,7 +306,11 @@ func users(class *model.Object, title, name string) []string {
 
 func mentions(v model.Value, name string, in *regexp.Regexp) bool {
 	for key, field := range v.Fields() {
-		if key == "variable" && strings.HasPrefix(field.Text()+".", name+".") || in.MatchString(field.Text()) || mentions(field, name, in) {
+		refersToIt := key == "variable" && strings.HasPrefix(field.Text()+".", name+".")
+		if refersToIt || in.MatchString(field.Text()) {
+			return true
+		}
+		if mentions(field, name, in) {
 			return true
 		}
 	}

@@ -25,9 +25,13 @@ var hiddenFromPatches = []string{
 // side. A patch could read the size of the pool, or a routine label of the Cluster: that it does
 // not is noted as an assumption.
 func (t *topology) keepsWithoutClass(p *pool) bool {
-	if t.before.blueprint != nil || t.after.blueprint != nil || !t.onlyRoutineMetadata() || !maps.Equal(t.before.versions, t.after.versions) {
+	if t.before.blueprint != nil || t.after.blueprint != nil {
 		return false
 	}
+	if !t.onlyRoutineMetadata() || !maps.Equal(t.before.versions, t.after.versions) {
+		return false
+	}
+
 	var assumed []string
 	if !t.sameInputsWithout(p, dropHiddenFromPatches) {
 		if !t.sameInputsWithout(p, dropSize) {
@@ -35,12 +39,14 @@ func (t *topology) keepsWithoutClass(p *pool) bool {
 		}
 		assumed = append(assumed, "replicas or autoscaler limits")
 	}
+
 	if t.relabelled() {
 		assumed = append(assumed, "the changed labels or annotations of the Cluster")
 	}
 	if len(assumed) == 0 {
 		return true
 	}
+
 	class := classOf(t.new)
 	p.missing = append(p.missing, model.NotEvaluated{
 		ID: "class-assumed", Object: t.new.Ref(),
@@ -74,7 +80,10 @@ func (t *topology) keepsUnderExtensions(p *pool) bool {
 }
 
 // hasExtensions is false for a class that is missing or unreadable.
-func (b *blueprint) hasExtensions() bool { return b != nil && b.Blueprint != nil && b.External }
+func (b *blueprint) hasExtensions() bool { return b.readable() && b.External }
+
+// readable is false for a class that is missing, too.
+func (b *blueprint) readable() bool { return b != nil && b.Blueprint != nil }
 
 func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
 	return reflect.DeepEqual(inputsWithout(t.before.data(t.old), p.key, drop), inputsWithout(t.after.data(t.new), p.key, drop))
@@ -109,6 +118,7 @@ func inputsWithout(cluster engine.Object, key madeKey, drop func(entry engine.Ob
 	if key.pool == "" {
 		field = "controlPlane"
 	}
+
 	written, _ := all[field].(engine.Object)
 	entry := engine.Object{}
 	maps.Copy(entry, written)
@@ -151,6 +161,7 @@ func (t *topology) editedFields() string {
 		}
 		fields = append(fields, strings.TrimPrefix(field, "spec.topology."))
 	}
+
 	if len(fields) == 0 {
 		return "the change"
 	}

@@ -19,10 +19,12 @@ func namedBy(o *model.Object) []model.Reference {
 	if o == nil {
 		return nil
 	}
+
 	f := follower{base: model.NewBuilder().Snapshot(), seen: map[model.Reference]bool{}}
 	_, made := o.Label(OwnedLabel)
+	upToTopology := made || managed(o)
 	switch {
-	case made || managed(o) || strings.HasPrefix(o.Group(), "infrastructure."):
+	case upToTopology, strings.HasPrefix(o.Group(), "infrastructure."):
 	case !Reads(o.GroupKind()) && !kinds.HasParts(o.GroupKind()):
 	case o.GroupKind() == ClassKind:
 		f.templates(o.Get("spec"), o.Namespace)
@@ -49,6 +51,7 @@ func (m *assessment) dangling() []model.NotEvaluated {
 		if !m.Selects(o) {
 			continue
 		}
+
 		old, _ := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 		for _, ref := range newlyNamed(old, o) {
 			if m.holds(ref) || model.HoldsPlaceholder(ref.Name) {
@@ -61,13 +64,16 @@ func (m *assessment) dangling() []model.NotEvaluated {
 			lost = append(lost, text+")")
 		}
 	}
+
 	if len(lost) == 0 {
 		return nil
 	}
+
 	examples := strings.Join(lost[:min(most, len(lost))], ", ")
 	if more := len(lost) - most; more > 0 {
 		examples += fmt.Sprintf(", and %d more", more)
 	}
+
 	return []model.NotEvaluated{{
 		ID: "reference", Because: "neither the input nor the base contains " + examples + ": it may not exist, and its content was not checked",
 		How: "add its folder with --filename, or use --base live",
@@ -84,8 +90,12 @@ func (m *assessment) holds(ref model.Reference) bool {
 		if _, there := s.Get(ref.GroupKind, ref.Namespace, ref.Name); there {
 			return true // as most are: a fleet has too many to look through them for each
 		}
+
 		for _, o := range s.List(ref.GroupKind, "") {
-			if o.Name == ref.Name && (o.Namespace == ref.Namespace || !o.Get("metadata", "namespace").Exists()) {
+			if o.Name != ref.Name {
+				continue
+			}
+			if o.Namespace == ref.Namespace || !o.Get("metadata", "namespace").Exists() {
 				return true
 			}
 		}

@@ -34,19 +34,23 @@ func (e edit) narrowed() edit {
 		var only model.Value
 		fields := 0
 		if items := e.value().Items(); len(items) == 1 && items[0].IsMap() {
-			only, fields = items[0], 1
+			only = items[0]
+			fields = 1
 		}
+
 		for key, v := range e.value().Fields() {
 			if key != "name" || !strings.HasSuffix(e.value().Path(), "]") {
 				only = v
 				fields++
 			}
 		}
+
 		if fields != 1 {
 			break
 		}
 		if e.new.Present() {
-			e.new, e.at = only, only
+			e.new = only
+			e.at = only
 		} else {
 			e.old = only
 		}
@@ -81,7 +85,7 @@ func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
 		return m.maps(old, changed), true
-	case (old.IsList() || !old.Present()) && (changed.IsList() || !changed.Present()):
+	case listOrAbsent(old) && listOrAbsent(changed):
 		if items, ok := pairs(old.Items(), changed.Items()); ok && len(items) > 0 {
 			if !changed.Present() {
 				changed = parent
@@ -90,22 +94,28 @@ func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 			return out, len(out) > 0 || changed.IsList()
 		}
 	}
-	a, b := m.plain(old), m.plain(changed)
+
+	a := m.plain(old)
+	b := m.plain(changed)
 	if old.Present() == changed.Present() && reflect.DeepEqual(a, b) {
 		return b, changed.Present()
 	}
+
 	e := edit{old: old, new: changed, at: changed}
 	if !changed.Present() {
 		e.at = parent
 	} else if changed.IsList() {
 		e.at = firstNew(old.Items(), changed)
 	}
+
 	m.edits = append(m.edits, e)
 	if m.undo == len(m.edits)-1 {
 		return a, old.Present()
 	}
 	return b, changed.Present()
 }
+
+func listOrAbsent(v model.Value) bool { return v.IsList() || !v.Present() }
 
 func (m *merger) plain(v model.Value) any {
 	out, err := poolspec.Plain(v)
@@ -122,6 +132,7 @@ func (m *merger) maps(old, changed model.Value) map[string]any {
 			out[key] = value
 		}
 	}
+
 	for key, v := range old.Fields() {
 		if changed.Get(key).Present() {
 			continue
@@ -154,9 +165,11 @@ func pairs(old, changed []model.Value) ([][2]model.Value, bool) {
 			return joined(old, changed, key, before, after)
 		}
 	}
+
 	if len(old) != len(changed) {
 		return nil, false
 	}
+
 	out := make([][2]model.Value, len(old))
 	for i := range old {
 		if !old[i].IsMap() || !changed[i].IsMap() {
@@ -191,9 +204,11 @@ func joined(old, changed []model.Value, key string, before, after map[string]int
 		if i < last {
 			return nil, false
 		}
+
 		last = i
 		out = append(out, [2]model.Value{old[i], item})
 	}
+
 	for _, item := range old {
 		if _, both := after[item.Get(key).Text()]; !both {
 			out = append(out, [2]model.Value{item, {}})

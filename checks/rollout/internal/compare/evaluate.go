@@ -72,9 +72,13 @@ const (
 // Reads reports whether objects of the kind can matter to the verdicts, so that
 // sources need not keep others.
 func Reads(gk model.GroupKind) bool {
+	if gk.Group == ClusterGroup {
+		return true
+	}
+
 	group, provided := strings.CutSuffix(gk.Group, "."+ClusterGroup)
 	// Addons say nothing about machines, and command line tools read their files themselves.
-	return gk.Group == ClusterGroup || provided && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
+	return provided && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
 }
 
 // judgeOf finds the controller of a kind if it is linked in. Other kinds are evaluated by
@@ -119,6 +123,7 @@ func answers(in Input, check func(*Change) model.Result) ([]Rollout, model.Resul
 		m.complete(p)
 		m.pools = append(m.pools, p)
 	}
+
 	for _, p := range m.pools {
 		p.deleteUnsized()
 		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
@@ -129,24 +134,31 @@ func answers(in Input, check func(*Change) model.Result) ([]Rollout, model.Resul
 // rollouts are the verdicts in order. Both lists are in order already, but for objects of
 // a Cluster in the second one that no topology makes.
 func (m *assessment) rollouts() []Rollout {
-	n, pools := len(m.pools), m.pools
+	n := len(m.pools)
+	pools := m.pools
 	for _, c := range m.alike {
 		n += len(c.pools)
 	}
+
 	out := make([]Rollout, 0, n)
 	for _, c := range m.alike {
 		for len(pools) > 0 && cmp.Or(cmp.Compare(pools[0].Namespace, c.Namespace), cmp.Compare(pools[0].Cluster, c.Name)) < 0 {
-			out, pools = append(out, pools[0].Rollout), pools[1:]
+			out = append(out, pools[0].Rollout)
+			pools = pools[1:]
 		}
+
 		for _, p := range c.pools {
 			out = append(out, p.Rollout)
 			r := &out[len(out)-1]
-			r.Namespace, r.Cluster = c.Namespace, c.Name
+			r.Namespace = c.Namespace
+			r.Cluster = c.Name
 		}
 	}
+
 	for _, p := range pools {
 		out = append(out, p.Rollout)
 	}
+
 	slices.SortFunc(out, func(a, b Rollout) int { return a.Compare(&b) })
 	return out
 }

@@ -19,20 +19,23 @@ func (t *topology) gap() (model.NotEvaluated, bool) {
 		where := map[bool]string{true: "the input and the base", false: "the base"}[v == &t.after]
 		switch {
 		case v.blueprint == nil:
-			n.ID, n.Because = "cluster-class", fmt.Sprintf("ClusterClass %s/%s is not in %s, so the effect of %s is unknown", class.namespace, class.name, where, t.editedFields())
+			n.ID = "cluster-class"
+			n.Because = fmt.Sprintf("ClusterClass %s/%s is not in %s, so the effect of %s is unknown", class.namespace, class.name, where, t.editedFields())
 			n.How = "add the ClusterClass with its templates to --base, or use --base live"
 			if !t.oneSided() {
 				n.How = supplyClass(class)
 			}
 		case v.blueprint.Blueprint != nil && len(v.blueprint.Missing) > 0:
-			n.ID, n.Because = "template-missing", fmt.Sprintf("templates of ClusterClass %s/%s are not in %s: %s", class.namespace, class.name, where, strings.Join(v.blueprint.Missing, ", "))
+			n.ID = "template-missing"
+			n.Because = fmt.Sprintf("templates of ClusterClass %s/%s are not in %s: %s", class.namespace, class.name, where, strings.Join(v.blueprint.Missing, ", "))
 			n.How = "add the templates to --base, or use --base live"
 			if gone := lists.Filter(v.blueprint.Missing, t.goes); len(gone) > 0 {
 				n.Because = fmt.Sprintf("the input no longer has %s, which ClusterClass %s/%s refers to: once it is deleted, the topology stops reconciling", strings.Join(gone, ", "), class.namespace, class.name)
 				n.How = "keep the template, or point the ClusterClass at its replacement"
 			}
 		case v.blueprint.Blueprint != nil && v.blueprint.External:
-			n.ID, n.Because = "external-patches", fmt.Sprintf("ClusterClass %s/%s has external patches, and runtime extensions cannot be called offline", class.namespace, class.name)
+			n.ID = "external-patches"
+			n.Because = fmt.Sprintf("ClusterClass %s/%s has external patches, and runtime extensions cannot be called offline", class.namespace, class.name)
 			n.How = "apply the change to a test cluster with the extension"
 		default:
 			continue
@@ -51,12 +54,18 @@ func (m *assessment) goes(template string) bool {
 // class is known and can be run, what it lacks on both sides is the same; else only
 // where nothing changes at all.
 func (t *topology) proven(p *pool) bool {
-	b, a := t.before.blueprint, t.after.blueprint
+	b := t.before.blueprint
+	a := t.after.blueprint
 	if b.hasExtensions() || a.hasExtensions() {
 		return t.keepsUnderExtensions(p)
 	}
-	known := b != nil && a != nil && !t.after.unpatched
-	return known && slices.Equal(b.Missing, a.Missing) || t.sameInputs(p) || t.keepsWithoutClass(p)
+
+	onBothSides := b != nil && a != nil
+	canRun := onBothSides && !t.after.unpatched
+	if canRun && slices.Equal(b.Missing, a.Missing) {
+		return true
+	}
+	return t.sameInputs(p) || t.keepsWithoutClass(p)
 }
 
 // sameInputs reports whether nothing changes that could reach a pool, whatever is
@@ -65,10 +74,14 @@ func (t *topology) sameInputs(p *pool) bool {
 	if !t.sameClass() {
 		return false
 	}
-	old, changed := t.before.data(t.old), t.after.data(t.new)
-	if b := t.before.blueprint; (b == nil || b.Blueprint == nil || b.External) && t.relabelled() {
+
+	old := t.before.data(t.old)
+	changed := t.after.data(t.new)
+	mayReadLabels := !t.before.blueprint.readable() || t.before.blueprint.External
+	if mayReadLabels && t.relabelled() {
 		return false
 	}
+
 	counted := t.before.blueprint == nil || t.depends().replicas
 	return reflect.DeepEqual(inputs(old, p.key, counted), inputs(changed, p.key, counted)) && reflect.DeepEqual(t.before.versions, t.after.versions)
 }
@@ -82,21 +95,25 @@ func (t *topology) relabelled() bool {
 // and of this tool, which steer controllers and people.
 func (t *topology) editedKeys(section string) []string {
 	var keys []string
-	was, is := t.old.Get("metadata", section), t.new.Get("metadata", section)
+	was := t.old.Get("metadata", section)
+	is := t.new.Get("metadata", section)
 	for key, v := range is.Fields() {
 		if v.Text() != was.Get(key).Text() {
 			keys = append(keys, key)
 		}
 	}
+
 	for key := range was.Fields() {
 		// What others wrote into the live object stays there.
 		if !is.Get(key).Present() && !t.old.Get("metadata", "resourceVersion").Exists() {
 			keys = append(keys, key)
 		}
 	}
+
 	return slices.DeleteFunc(keys, func(key string) bool {
 		domain, _, _ := strings.Cut(key, "/")
-		return strings.HasSuffix(domain, "k8s.io") || strings.HasSuffix(domain, "kubernetes.io") || domain == "rollout-pin.dev"
+		ofKubernetes := strings.HasSuffix(domain, "k8s.io") || strings.HasSuffix(domain, "kubernetes.io")
+		return ofKubernetes || domain == "rollout-pin.dev"
 	})
 }
 

@@ -17,9 +17,16 @@ func asApplied(base, desired *model.Snapshot) *model.Snapshot {
 		if !Reads(gk) || gk.Group == ClusterGroup {
 			continue
 		}
+
 		for _, o := range desired.List(gk, "") {
 			old, exists := base.Get(gk, o.Namespace, o.Name)
-			if !exists || old == o || old.Rendered() || old.Version() != o.Version() && strings.HasPrefix(gk.Group, "infrastructure.") {
+			if !exists || old == o {
+				continue
+			}
+			if old.Rendered() {
+				continue
+			}
+			if old.Version() != o.Version() && strings.HasPrefix(gk.Group, "infrastructure.") {
 				continue // a provider may have renamed fields from one version to the next
 			}
 			if old = InVersionOf(old, o); old.Version() != o.Version() {
@@ -32,6 +39,7 @@ func asApplied(base, desired *model.Snapshot) *model.Snapshot {
 			}
 		}
 	}
+
 	if len(out) == 0 {
 		return base
 	}

@@ -27,16 +27,20 @@ func (p *pool) admit(before, after engine.Made) {
 		old, made, _ = engine.AlignedView(before, after)
 		for _, path := range [][]string{{"spec", "version"}, {"spec", "template", "spec", "version"}} {
 			was, had, _ := unstructured.NestedString(old, path...)
-			if version, found, _ := unstructured.NestedString(made, path...); found && (!had || version != was) {
+			version, found, _ := unstructured.NestedString(made, path...)
+			stays := had && version == was
+			if found && !stays {
 				old = runtime.DeepCopyJSON(old)
 				_ = unstructured.SetNestedField(old, version, path...)
 			}
 		}
 	}
+
 	refused, err := news(webhookOf(p.Kind), old, made)
 	if err != nil {
 		return // the comparison says so
 	}
+
 	// The configuration cannot be taken away as a whole. One that is written and holds
 	// empty maps alone is none to the webhook, but stands for more: API servers refuse
 	// empty maps there, so that no cluster has it like this.
@@ -48,7 +52,13 @@ func (p *pool) admit(before, after engine.Made) {
 // knowsPlane reports whether the template of the control plane was found on both
 // sides that exist.
 func (t *topology) knowsPlane() bool {
-	return !slices.ContainsFunc([]*view{&t.before, &t.after}, func(v *view) bool {
-		return v.cluster != nil && (v.blueprint == nil || v.blueprint.Blueprint == nil || slices.Contains(v.blueprint.Missing, v.blueprint.ControlPlane()))
-	})
+	for _, v := range []*view{&t.before, &t.after} {
+		if v.cluster == nil {
+			continue
+		}
+		if b := v.blueprint; !b.readable() || slices.Contains(b.Missing, b.ControlPlane()) {
+			return false
+		}
+	}
+	return true
 }

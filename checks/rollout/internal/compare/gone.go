@@ -13,7 +13,9 @@ import (
 func Gone(desired, base *model.Snapshot) []*model.Object {
 	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
-		return stays || o.GroupKind() != ClassKind && !(Reads(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template"))
+		isTemplate := Reads(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template")
+		makesMachines := o.GroupKind() == ClassKind || isTemplate
+		return stays || !makesMachines
 	})
 }
 
@@ -49,7 +51,8 @@ func (m *assessment) withoutTemplate(o *model.Object) (model.NotEvaluated, bool)
 	for _, path := range TemplateRefs() {
 		ref := o.Get(path...)
 		for _, template := range m.Gone {
-			if template.GroupKind() == model.RefKind(ref) && template.Namespace == o.Namespace && template.Name == ref.Get("name").Text() {
+			sameName := template.Namespace == o.Namespace && template.Name == ref.Get("name").Text()
+			if sameName && template.GroupKind() == model.RefKind(ref) {
 				return model.NotEvaluated{
 					ID: "template-missing", Because: template.Kind + " " + template.Name + " was removed from the input: once it is deleted, no new machines can be created",
 					How: "keep the template as long as " + o.Kind + " " + o.Name + " refers to it",
@@ -63,9 +66,10 @@ func (m *assessment) withoutTemplate(o *model.Object) (model.NotEvaluated, bool)
 // remove adds the pools that the new Cluster no longer has: their machines are
 // deleted. A renamed pool is one that goes and one that comes.
 func (t *topology) remove() {
-	if t.old == nil || t.new == t.old || t.stopped() {
+	if !t.updates() || t.stopped() {
 		return
 	}
+
 	stay := entries(t.new)
 	for _, lane := range lanes {
 		for _, e := range t.old.Get("spec", "topology", "workers", lane.list).Items() {
@@ -74,7 +78,8 @@ func (t *topology) remove() {
 				continue
 			}
 			p := t.pool(key, e, t.madeObjects[ownedKey{t.new.Namespace, t.new.Name, key}])
-			p.Rolls, p.How = Yes, Deleted
+			p.Rolls = Yes
+			p.How = Deleted
 			p.Because = []Cause{{Path: e.Path(), From: key.pool, Position: t.new.At(t.holder(lane.list))}}
 		}
 	}

@@ -13,6 +13,7 @@ func (m *assessment) inputs(p *pool) []model.Reference {
 	if t := p.topology; t != nil {
 		return m.classInputs(t)
 	}
+
 	var out []model.Reference
 	add := func(o *model.Object, paths ...[]string) {
 		for _, path := range paths {
@@ -25,6 +26,7 @@ func (m *assessment) inputs(p *pool) []model.Reference {
 	if p.old != nil {
 		add(p.old, TemplateRefs()...)
 	}
+
 	for _, side := range []*world{m.after, m.before} {
 		cluster := side.find(ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {
@@ -44,6 +46,7 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 	if known, ok := m.inputsOfClasses[names]; ok {
 		return known
 	}
+
 	var out []model.Reference
 	for i, side := range []*world{m.after, m.before} {
 		out = append(out, model.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
@@ -51,6 +54,7 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 			out = append(out, lists.Map(b.uses, (*model.Object).Reference)...)
 		}
 	}
+
 	if m.inputsOfClasses == nil {
 		m.inputsOfClasses = map[[2]className][]model.Reference{}
 	}
@@ -63,9 +67,12 @@ func (m *assessment) sameContent(was, is *blueprint) bool {
 	if len(was.uses) != len(is.uses) {
 		return false
 	}
+
 	for i := range was.uses {
-		old, changed := m.before.data(was.uses[i]), m.after.data(is.uses[i])
-		if old == nil || changed == nil || !reflect.DeepEqual(old["spec"], changed["spec"]) {
+		old := m.before.data(was.uses[i])
+		changed := m.after.data(is.uses[i])
+		bothReadable := old != nil && changed != nil
+		if !bothReadable || !reflect.DeepEqual(old["spec"], changed["spec"]) {
 			return false
 		}
 	}

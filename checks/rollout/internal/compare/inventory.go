@@ -50,7 +50,7 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 func (m *assessment) plainMembers() []Member {
 	var out []Member
 	for _, gk := range m.New.Kinds() {
-		if !Reads(gk) || gk != DeploymentKind && gk != MachinePoolKind && !m.controls(gk) {
+		if !Reads(gk) || !m.isPoolKind(gk) {
 			continue
 		}
 		for _, o := range m.New.List(gk, "") {
@@ -70,11 +70,13 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 			out.Kinds = append(out.Kinds, ref.Get("kind").Text())
 		}
 	}
+
 	out.Infrastructure = m.after.data(m.after.resolve(o, InfrastructurePath...))
 	out.How = strategy(out.Object)
 	if o.Group() == ClusterGroup {
 		return out
 	}
+
 	for _, machine := range m.children[o.Reference()] {
 		config := m.after.data(m.after.resolve(machine, "spec", "bootstrap", "configRef"))
 		if config == nil {
@@ -112,9 +114,12 @@ func (t *topology) generatedMember(p *pool) Member {
 		_, kind := provider.GroupKind(template)
 		out.Kinds = append(out.Kinds, kind)
 	}
+
 	if t.after.complete() {
-		out.Object, out.Infrastructure = made.Object, infrastructureOf(made)
+		out.Object = made.Object
+		out.Infrastructure = infrastructureOf(made)
 	}
+
 	out.How = strategy(made.Object)
 	return out
 }

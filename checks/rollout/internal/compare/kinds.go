@@ -46,8 +46,12 @@ func Meant(gk model.GroupKind) (is model.GroupKind, versions string, known bool)
 			case s.group == gk.Group && !plausible(gk):
 				distance = levenshtein.Distance(strings.ToLower(kind), strings.ToLower(gk.Kind), nil)
 			}
+
 			if distance < nearest {
-				nearest, is, versions, known = distance, model.GroupKind{Group: s.group, Kind: kind}, s.versions, true
+				nearest = distance
+				is = model.GroupKind{Group: s.group, Kind: kind}
+				versions = s.versions
+				known = true
 			}
 		}
 	}
@@ -71,5 +75,8 @@ func plausible(gk model.GroupKind) bool {
 // same family. The API that Cluster API had before is another one.
 func mistaken(group, meant string) bool {
 	family := Reads(model.GroupKind{Group: group}) && strings.HasSuffix(meant, ClusterGroup)
-	return family || strings.HasPrefix(meant, group) || group != "cluster.k8s.io" && levenshtein.Distance(group, meant, nil) <= 2
+	if family || strings.HasPrefix(meant, group) {
+		return true
+	}
+	return group != "cluster.k8s.io" && levenshtein.Distance(group, meant, nil) <= 2
 }

@@ -46,6 +46,7 @@ func (n FieldNames) unknown(v model.Value, t reflect.Type, out []UnknownField) [
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
+
 	switch {
 	case v.IsList() && t.Kind() == reflect.Slice:
 		for _, item := range v.Items() {
@@ -73,10 +74,12 @@ func (n FieldNames) of(t reflect.Type) map[string]reflect.Type {
 	if known, seen := n[t]; seen {
 		return known
 	}
+
 	n[t] = nil
 	if _, decodes := reflect.New(t).Interface().(json.Unmarshaler); decodes {
 		return nil
 	}
+
 	known := map[string]reflect.Type{}
 	n[t] = known
 	for i := range t.NumField() {
@@ -89,6 +92,7 @@ func (n FieldNames) of(t reflect.Type) map[string]reflect.Type {
 			known[name] = inner
 		}
 	}
+
 	if name := t.Name(); name == "MachineDeploymentTopology" || name == "MachinePoolTopology" {
 		known["version"] = reflect.TypeFor[string]() // a pin, which has rules of its own
 	}

@@ -155,8 +155,10 @@ func (t *topology) readNewMachines() {
 	if t.stopped() {
 		return
 	}
+
 	way := t.stopovers()
-	before, after := t.specReader(&t.before), t.specReader(&t.after)
+	before := t.specReader(&t.before)
+	after := t.specReader(&t.after)
 	for _, p := range t.pools {
 		if p.Rolls == Refused || t.waits[p.key] == Yes {
 			continue
@@ -168,20 +170,23 @@ func (t *topology) readNewMachines() {
 // stopovers are the machines that a chained upgrade makes on its way. Patches then see the
 // final version in the Cluster, and that of the step in the control plane or pool.
 func (t *topology) stopovers() map[madeKey][]*MachineSpec {
-	if t.Steps == nil || t.old == nil || t.new == t.old {
+	if t.Steps == nil || !t.updates() {
 		return nil
 	}
+
 	out := map[madeKey][]*MachineSpec{}
 	for _, step := range t.Steps(t.new) {
 		keys := slices.DeleteFunc(keysOf(step), func(key madeKey) bool { return t.after.version(key) == engine.WithV(step.To) })
 		if len(keys) == 0 {
 			continue
 		}
+
 		at := t.after
 		at.versions = maps.Clone(at.versions)
 		for _, key := range keys {
 			at.versions[key.String()] = engine.WithV(step.To)
 		}
+
 		at.generate()
 		reader := t.specReader(&at)
 		for _, key := range keys {
@@ -199,10 +204,12 @@ func keysOf(step plan.Step) []madeKey {
 	case step.Target == plan.ControlPlane:
 		return []madeKey{{}}
 	}
+
 	var out []madeKey
 	for _, name := range slices.Concat(step.MachineDeployments...) {
 		out = append(out, madeKey{DeploymentKind.Kind, name})
 	}
+
 	for _, name := range slices.Concat(step.MachinePools...) {
 		out = append(out, madeKey{MachinePoolKind.Kind, name})
 	}
@@ -217,6 +224,7 @@ func (m *assessment) addUnjudged() {
 	for _, p := range m.pools {
 		judged[p.new] = true
 	}
+
 	inInput := func(o *model.Object) bool {
 		if o == nil {
 			return false
@@ -226,18 +234,31 @@ func (m *assessment) addUnjudged() {
 	}
 	for _, gk := range []model.GroupKind{KubeadmPlaneKind, DeploymentKind, MachinePoolKind} {
 		for _, o := range m.Base.List(gk, "") {
-			if judged[o] || inInput(o) || m.generated(o) || !m.Selects(o) {
+			if judged[o] || inInput(o) {
 				continue
 			}
-			if all || inInput(m.after.configOf(o)) || inInput(m.after.infrastructureOf(o)) {
+			if m.generated(o) || !m.Selects(o) {
+				continue
+			}
+
+			partInInput := inInput(m.after.configOf(o)) || inInput(m.after.infrastructureOf(o))
+			if all || partInInput {
 				p := m.poolOf(o)
 				m.readNewMachines(p)
 				m.unjudged = append(m.unjudged, p)
 			}
 		}
 	}
+
+	if !all {
+		return
+	}
+
 	for _, c := range m.Base.List(ClusterKind, "") {
-		if all && managed(c) && !judged[c] && !inInput(c) && m.Selects(c) {
+		if judged[c] || inInput(c) {
+			continue
+		}
+		if managed(c) && m.Selects(c) {
 			t := m.newTopology(c, c)
 			t.hold()
 			t.judge()
@@ -251,11 +272,14 @@ func (m *assessment) creates(p *pool) bool {
 	switch {
 	case m.noBase:
 		return false
+	case p.topology == nil && p.old != nil:
+		return false
 	case p.topology == nil:
-		return p.old == nil && (m.Whole || m.holdsKind(p.new, p.Cluster))
+		return m.Whole || m.holdsKind(p.new, p.Cluster)
 	case p.topology.old == nil:
 		return p.topology.base == nil
 	}
+
 	_, existed := entries(p.topology.old)[p.key]
 	return p.Pool != "" && !existed
 }
@@ -271,6 +295,7 @@ func (p *pool) configTemplate() *model.Object {
 			}
 		}
 	}
+
 	for _, ref := range refs {
 		if ref.Exists() {
 			return p.topology.after.find(model.RefKind(ref), class.Namespace, ref.Get("name").Text())

@@ -47,11 +47,17 @@ func (m *assessment) admitNodePools() {
 			m.refusals = append(m.refusals, Refusal{o, engine.Refusal{Field: f.Field, Message: f.Message}})
 		}
 	}
+
 	for _, o := range m.New.List(NodePoolKind, "") {
-		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
-		if _, blank := model.Incomparable(old, o); blank || rejected[o] || len(o.Duplicates) > 0 || !m.Selects(o) {
+		if rejected[o] || !m.examines(o) {
 			continue
 		}
+
+		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
+		if _, blank := model.Incomparable(old, o); blank {
+			continue
+		}
+
 		for _, r := range engine.Mistyped(m.after.data(o), nodePool{}) {
 			m.refusals = append(m.refusals, Refusal{o, r})
 		}

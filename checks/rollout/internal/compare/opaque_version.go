@@ -24,20 +24,35 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 	var filled []model.Replacement
 	var rest []model.Placeholder
 	for _, p := range o.Placeholders {
-		equal := func(q model.Placeholder) bool { return q.Use == p.Use && q.Field == p.Field && q.Text == p.Text }
 		v := o.Follow(p.Field)
+		// Another variable in the value may be resolved.
+		sameValue := v.IsScalar() && v.Text() == other.Follow(p.Field).Text()
 		switch {
-		case p.Use != model.Open || !strings.HasSuffix(p.Field, ".version") || !slices.ContainsFunc(other.Placeholders, equal),
-			!v.IsScalar() || v.Text() != other.Follow(p.Field).Text(): // another variable in the value may be resolved
+		case !isSharedVersion(p, other), !sameValue:
 			rest = append(rest, p)
 		case !slices.ContainsFunc(filled, func(r model.Replacement) bool { return r.Value.Path() == v.Path() }):
 			filled = append(filled, model.Replacement{Value: v, By: anyVersion})
 		}
 	}
+
 	if len(filled) == 0 {
 		return o
 	}
+
 	out := *o
-	out.Value, out.Placeholders = o.Trim(nil, filled, nil), rest
+	out.Value = o.Trim(nil, filled, nil)
+	out.Placeholders = rest
 	return &out
+}
+
+// isSharedVersion reports whether a variable without a value stands for a version, and does so
+// in the same field of the other side.
+func isSharedVersion(p model.Placeholder, other *model.Object) bool {
+	if p.Use != model.Open || !strings.HasSuffix(p.Field, ".version") {
+		return false
+	}
+	return slices.ContainsFunc(other.Placeholders, func(q model.Placeholder) bool {
+		sameVariable := q.Use == p.Use && q.Text == p.Text
+		return sameVariable && q.Field == p.Field
+	})
 }

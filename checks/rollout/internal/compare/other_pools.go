@@ -13,6 +13,7 @@ func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
 	for _, p := range slices.Concat(m.pools, m.unjudged) {
 		listed[p.new.Reference()] = true
 	}
+
 	for _, cluster := range m.alike {
 		listed[cluster.Reference()] = true
 	}
@@ -20,7 +21,7 @@ func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
 	var out []*pool
 	var topologies []*topology
 	for _, gk := range m.after.kinds() {
-		isPool := gk == DeploymentKind || gk == MachinePoolKind || m.controls(gk)
+		isPool := m.isPoolKind(gk)
 		if !isPool && gk != ClusterKind {
 			continue
 		}

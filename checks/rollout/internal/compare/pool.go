@@ -45,7 +45,8 @@ func (m *assessment) poolOf(o *model.Object) *pool {
 	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
 		p.old = old
 	}
-	p.Machines, p.Most = WantedMachines(o, p.old), poolspec.SizeOf(o).Most()
+	p.Machines = WantedMachines(o, p.old)
+	p.Most = poolspec.SizeOf(o).Most()
 	return p
 }
 
@@ -56,10 +57,13 @@ func (m *assessment) judge(o *model.Object) *pool {
 		p.lack(n)
 		return p
 	}
+
 	old := p.old
 	p.old, p.new = withOpaqueVersions(old, o)
 	m.decide(p)
-	p.old, p.new = old, o // the rules must not see a substitute version
+	// The rules must not see a substitute version.
+	p.old = old
+	p.new = o
 	return p
 }
 
@@ -71,11 +75,14 @@ func (m *assessment) decide(p *pool) {
 		return
 	}
 	if legacy(p.old, o) {
-		if p.Rolls = No; p.old == nil || !onlyScaled(p.old, o) || m.resumed(p) != "" {
+		p.Rolls = No
+		keepsTemplate := p.old != nil && onlyScaled(p.old, o)
+		if !keepsTemplate || m.resumed(p) != "" {
 			p.lack(unconvertible(o))
 		}
 		return
 	}
+
 	judge, builtin := judgeOf(o.Kind)
 	q := question{judge: judge, new: o, old: p.old, seen: m.observed(o), now: m.Now}
 	switch {
@@ -89,24 +96,30 @@ func (m *assessment) decide(p *pool) {
 	default:
 		m.compareControlPlane(p)
 	}
+
 	m.lookInside(p)
 	if p.Rolls == No {
 		if n, edited := m.unknownEdit(p); edited {
 			p.lack(n)
 		}
 	}
+
 	if n, gone := m.withoutTemplate(o); gone && p.Rolls == No {
 		p.lack(n)
 	}
 	if why := m.remediation(p); why != "" && p.Rolls == No {
 		p.lack(remediated(p.title(), why))
 	}
+
 	why := m.resumed(p)
+	resumes := p.Rolls == No && why != ""
+	machinesUnseen := hasMachines(o) && len(q.seen.MachineSets)+len(q.seen.Machines) == 0
 	switch {
-	case p.Rolls == No && why != "" && hasMachines(o) && len(q.seen.MachineSets)+len(q.seen.Machines) == 0:
+	case resumes && machinesUnseen:
 		p.lack(waiting(why))
 	case p.Rolls == Yes && len(p.Because) == 0:
-		p.Why, p.UnderWay = cmp.Or(why, underWay), why == ""
+		p.Why = cmp.Or(why, underWay)
+		p.UnderWay = why == ""
 	}
 }
 
@@ -135,9 +148,11 @@ func (m *assessment) admitUpdate(p *pool, q *question) bool {
 	if err != nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
 	}
+
 	switch {
 	case len(refused) > 0 || m.refuses(p.new):
-		p.Rolls, p.refused = Refused, refused
+		p.Rolls = Refused
+		p.refused = refused
 	case p.old != nil:
 		return true
 	case m.Whole || m.holdsKind(p.new, p.Cluster):
@@ -152,12 +167,14 @@ func (m *assessment) admitUpdate(p *pool, q *question) bool {
 func (p *pool) compare(q *question) {
 	reasons, causes, err := q.answer()
 	switch {
-	case err != nil && q.old.APIVersion == q.new.APIVersion && Same(q.old, q.new):
+	case err != nil && q.unedited():
 		p.Rolls = No // unreadable, but not edited
 	case err != nil:
 		p.lack(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(), How: "correct the object in --base"})
 	case reasons.Replace != "":
-		p.Rolls, p.How, p.Because = Yes, strategy(q.changed()), causes
+		p.Rolls = Yes
+		p.How = strategy(q.changed())
+		p.Because = causes
 		if reasons.Machines > 0 {
 			p.Machines = &reasons.Machines
 		}
@@ -167,10 +184,16 @@ func (p *pool) compare(q *question) {
 	default:
 		p.Rolls = No
 	}
-	if p.Due = reasons.Due; !p.Due.IsZero() {
-		p.How, p.Because = strategy(q.changed()), causes
+
+	p.Due = reasons.Due
+	if !p.Due.IsZero() {
+		p.How = strategy(q.changed())
+		p.Because = causes
 	}
 }
+
+// unedited reports whether both sides are written alike, in the same API version.
+func (q *question) unedited() bool { return q.old.APIVersion == q.new.APIVersion && Same(q.old, q.new) }
 
 // lack makes the verdict unknown and says what is missing.
 func (p *pool) lack(n model.NotEvaluated) {
@@ -188,11 +211,13 @@ func (m *assessment) generated(o *model.Object) bool {
 	if !exists {
 		old = o
 	}
+
 	_, owned := old.Label(OwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusters.Of(o)); ok {
 			// People may add pools of their own to any Cluster, but no control plane.
-			return c.Get("spec", "topology").Exists() && (owned || m.controls(o.GroupKind()))
+			ofTopology := owned || m.controls(o.GroupKind())
+			return ofTopology && c.Get("spec", "topology").Exists()
 		}
 	}
 	return false
@@ -213,6 +238,7 @@ func (m *assessment) observed(o *model.Object) engine.Observed {
 	if o.GroupKind() == DeploymentKind {
 		return engine.Observed{MachineSets: data(owned)}
 	}
+
 	var configs, infras []*model.Object
 	for _, machine := range owned {
 		configs = append(configs, m.before.referred(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
@@ -244,23 +270,28 @@ func WantedMachines(o, old *model.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
 	}
+
 	size := poolspec.SizeOf(o)
 	if size.Encrypted() {
 		return nil
 	}
+
 	n, asked := size.Replicas.Int()
 	scaled := size.Min.Present()
-	if old != nil && (scaled || !asked) {
+	leftOpen := scaled || !asked
+	if old != nil && leftOpen {
 		if observed, ok := poolspec.SizeOf(old).Replicas.Int(); ok {
 			return &observed
 		}
 	}
+
 	switch {
 	case asked:
 		return &n
 	case scaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped }):
 		return nil
 	}
+
 	one := 1
 	return &one
 }

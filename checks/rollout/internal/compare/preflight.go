@@ -28,10 +28,13 @@ func (m *assessment) failingPreflight(p *pool) string {
 	if p.Kind != DeploymentKind.Kind || p.topology != nil {
 		return ""
 	}
+
 	pool, server := m.sides(p)
-	if pool.IsZero() || server.IsZero() || version.SameString(pool, server) {
+	bothKnown := !pool.IsZero() && !server.IsZero()
+	if !bothKnown || version.SameString(pool, server) {
 		return ""
 	}
+
 	skipped := m.skipped(p)
 	byKubeadm := model.RefKind(bootstrapOf(p)) == model.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
 	for _, check := range []struct {
@@ -42,7 +45,8 @@ func (m *assessment) failingPreflight(p *pool) string {
 		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != server.Minor()},
 		{"ControlPlaneVersionSkew", managed(m.after.find(ClusterKind, p.Namespace, p.Cluster))},
 	} {
-		if check.fails && !slices.Contains(skipped, check.name) && !slices.Contains(skipped, "All") {
+		isSkipped := slices.Contains(skipped, check.name) || slices.Contains(skipped, "All")
+		if check.fails && !isSkipped {
 			return check.name
 		}
 	}

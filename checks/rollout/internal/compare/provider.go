@@ -26,10 +26,13 @@ type providerInput struct {
 // include returns the content of an object on both sides. An object that only one side
 // has, or whose change is refused, counts as unchanged.
 func (m *assessment) include(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
-	if old == nil || changed == nil || old == changed || m.refuses(changed) {
+	onBothSides := old != nil && changed != nil
+	mayChange := onBothSides && old != changed
+	if !mayChange || m.refuses(changed) {
 		content := m.before.data(cmp.Or(old, changed))
 		return content, content
 	}
+
 	after = m.after.data(changed)
 	if after != nil {
 		c.inputs = append(c.inputs, providerInput{source{old: old, new: changed}, after})
@@ -42,7 +45,9 @@ func (m *assessment) compareControlPlane(p *pool) {
 	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.include(c, p.old, p.new)
 	m.evaluate(p, c)
-	if why := m.resumed(p); why != "" && p.Rolls == No && c.HasMachines() {
+	why := m.resumed(p)
+	resumes := p.Rolls == No && why != ""
+	if resumes && c.HasMachines() {
 		m.comparePending(p, c, why)
 	}
 }
@@ -50,23 +55,30 @@ func (m *assessment) compareControlPlane(p *pool) {
 // comparePending looks for earlier changes that a resumed control plane now rolls out.
 func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
 	machines := m.children[p.new.Reference()]
-	known, outdated, how := len(machines) > 0, 0, InPlace
+	known := len(machines) > 0
+	outdated := 0
+	how := InPlace
 	for _, o := range machines {
 		changes, complete := c.Outdated(c.new.Object, provider.Machine{
 			Machine: m.before.data(o),
 			Config:  m.before.data(m.before.resolve(o, "spec", "bootstrap", "configRef")),
 			Infra:   m.before.data(m.before.resolve(o, "spec", "infrastructureRef")),
 		}, m.Now)
-		known, outdated = known && complete, outdated+min(1, len(changes))
+		known = known && complete
+		outdated = outdated + min(1, len(changes))
 		if slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace }) {
 			how = howOf(provider.Verdict{OnDelete: c.OnDelete(c.new.Object)})
 		}
 	}
+
 	switch {
 	case outdated > 0 && known:
-		p.Rolls, p.How, p.Machines = Yes, how, &outdated
+		p.Rolls = Yes
+		p.How = how
+		p.Machines = &outdated
 	case outdated > 0:
-		p.Rolls, p.How = Yes, how
+		p.Rolls = Yes
+		p.How = how
 	case !known:
 		p.lack(waiting(why))
 	}
@@ -75,10 +87,12 @@ func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
 // evaluate fills in the verdict and its causes.
 func (m *assessment) evaluate(p *pool, c *providerChange) {
 	v := c.Compare(c.old, c.new, m.Now)
-	p.Rolls, p.Due = No, v.Due
+	p.Rolls = No
+	p.Due = v.Due
 	if len(v.Changes) == 0 {
 		return
 	}
+
 	p.Because = append(p.Because, m.providerCauses(p, c, v)...)
 	switch {
 	case v.Manual != "":
@@ -92,6 +106,7 @@ func (m *assessment) evaluate(p *pool, c *providerChange) {
 	case v.Rolls():
 		p.Rolls = Yes
 	}
+
 	if p.Replaces() {
 		p.How = howOf(v)
 	}
@@ -102,7 +117,9 @@ func (m *assessment) evaluate(p *pool, c *providerChange) {
 func (m *assessment) providerCauses(p *pool, c *providerChange, v provider.Verdict) []Cause {
 	var decisive, all []Cause
 	for _, in := range c.inputs {
-		from, to, spec := in.old.Get("spec"), in.new.Get("spec"), in.content["spec"]
+		from := in.old.Get("spec")
+		to := in.new.Get("spec")
+		spec := in.content["spec"]
 		list, _ := edits(from, to) // both sides were read before
 		for i, e := range list {
 			cause := in.cause(e)
@@ -117,6 +134,7 @@ func (m *assessment) providerCauses(p *pool, c *providerChange, v provider.Verdi
 		}
 		in.content["spec"] = spec
 	}
+
 	if len(decisive) == 0 {
 		return all
 	}

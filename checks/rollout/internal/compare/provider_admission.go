@@ -15,15 +15,21 @@ func (m *assessment) admitProviderObjects() {
 		if !described {
 			continue
 		}
+
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if _, blank := model.Incomparable(withOpaqueVersions(old, o)); blank || len(o.Duplicates) > 0 || !m.Selects(o) || old == o {
+			if old == o || !m.examines(o) {
 				continue
 			}
+			if _, blank := model.Incomparable(withOpaqueVersions(old, o)); blank {
+				continue
+			}
+
 			admission := k.Admit(m.before.data(m.updated(old, o)), m.after.data(o))
 			for _, r := range admission.Refusals {
 				m.refusals = append(m.refusals, Refusal{o, engine.Refusal(r)})
 			}
+
 			if admission.Uncertain && k.Frozen() {
 				m.doubtful = append(m.doubtful, o)
 			}

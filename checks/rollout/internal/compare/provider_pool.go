@@ -27,14 +27,17 @@ func providerOf(machinePool *model.Object) *provider.Kind {
 // bootstrap configuration and the cluster settings that it inherits.
 func (m *assessment) compareMachinePool(p *pool) {
 	c := &providerChange{Kind: providerOf(p.new)}
-	oldInfra, infra := m.before.resolve(p.new, InfrastructurePath...), m.after.resolve(p.new, InfrastructurePath...)
+	oldInfra := m.before.resolve(p.new, InfrastructurePath...)
+	infra := m.after.resolve(p.new, InfrastructurePath...)
 	c.old.MachinePool, c.new.MachinePool = m.include(c, p.old, p.new)
-	was, is := p.old.Get(InfrastructurePath...), p.new.Get(InfrastructurePath...)
+	was := p.old.Get(InfrastructurePath...)
+	is := p.new.Get(InfrastructurePath...)
 	if model.RefKind(was) != model.RefKind(is) || was.Get("name").Text() != is.Get("name").Text() {
 		c.Kind = provider.MachinePool("", "") // another group of instances, whoever provides it
 		m.evaluate(p, c)
 		return
 	}
+
 	c.old.Cluster, c.new.Cluster = m.include(c, m.clusterSettings(m.before, p.new), m.clusterSettings(m.after, p.new))
 	c.old.BootstrapConfig, c.new.BootstrapConfig = m.include(c, m.before.resolve(p.new, bootstrapPath...), m.after.resolve(p.new, bootstrapPath...))
 	c.old.Object, c.new.Object = m.include(c, oldInfra, infra)
@@ -45,12 +48,14 @@ func (m *assessment) compareMachinePool(p *pool) {
 	if versionsDiffer(c.old.MachinePool, c.new.MachinePool) {
 		p.image = c.FixedImage(c.old.Object, c.new.Object)
 	}
+
 	name := is.Get("kind").Text() + " " + is.Get("name").Text()
 	given, _ := m.New.Get(model.RefKind(is), p.Namespace, is.Get("name").Text())
+	lacksImage := infra == nil && providerOf(p.new).Image != ""
 	switch n, ambiguous := m.ambiguous(given); {
 	case ambiguous:
 		p.lack(n)
-	case infra == nil && p.Rolls == Yes && providerOf(p.new).Image != "":
+	case lacksImage && p.Rolls == Yes:
 		p.lack(model.NotEvaluated{ID: "provider", Because: "the result depends on the image in " + name + ", which is in neither the input nor the base", How: "add it to --base"})
 	case infra == nil:
 	case m.refuses(infra) && p.Rolls == No:
@@ -79,21 +84,36 @@ func (m *assessment) clusterSettings(side *world, pool *model.Object) *model.Obj
 // addAffectedMachinePools evaluates the MachinePools that only the base has, if the input
 // has an object that they depend on.
 func (m *assessment) addAffectedMachinePools() {
-	edited := func(old, changed *model.Object) bool { return old != nil && changed != nil && !Same(old, changed) }
 	for _, o := range m.Base.List(MachinePoolKind, "") {
 		if _, given := m.New.Get(MachinePoolKind, o.Namespace, o.Name); given || m.generated(o) {
 			continue
 		}
+
 		ref := o.Get(InfrastructurePath...)
 		infra, given := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
 		if !m.Selects(o) && !m.Selects(cmp.Or(infra, o)) {
 			continue
 		}
-		if given || edited(m.clusterSettings(m.before, o), m.clusterSettings(m.after, o)) ||
-			edited(m.before.resolve(o, bootstrapPath...), m.after.resolve(o, bootstrapPath...)) && m.followsBootstrapConfig(o) {
+		if given || m.editsWhatPoolFollows(o) {
 			m.addPool(m.judge(o))
 		}
 	}
+}
+
+// editsWhatPoolFollows reports whether the change edits the cluster settings that a MachinePool
+// inherits, or a bootstrap configuration that it follows.
+func (m *assessment) editsWhatPoolFollows(o *model.Object) bool {
+	if isEdited(m.clusterSettings(m.before, o), m.clusterSettings(m.after, o)) {
+		return true
+	}
+	editsConfig := isEdited(m.before.resolve(o, bootstrapPath...), m.after.resolve(o, bootstrapPath...))
+	return editsConfig && m.followsBootstrapConfig(o)
+}
+
+// isEdited reports whether an object exists on both sides with different content.
+func isEdited(old, changed *model.Object) bool {
+	onBothSides := old != nil && changed != nil
+	return onBothSides && !Same(old, changed)
 }
 
 // followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.

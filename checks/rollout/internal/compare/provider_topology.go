@@ -29,6 +29,7 @@ func (p *pool) replaces(before, after engine.Made) (comparison, error) {
 		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.Now)
 		return comparison{Reasons: reasons, how: strategy(after.Object)}, err
 	}
+
 	k := p.provider(after)
 	v := k.Compare(p.state(before, old), p.state(after, changed), p.topology.Now)
 	out := comparison{Reasons: engine.Reasons{Due: v.Due}, how: howOf(v), manual: v.Manual}
@@ -90,8 +91,15 @@ func generatedRefusals(old, changed engine.Object) []engine.Refusal {
 
 // complete reports whether a side that exists was generated from all its templates and patches.
 func (v *view) complete() bool {
+	if v.cluster == nil {
+		return true
+	}
+
 	b := v.blueprint
-	return v.cluster == nil || b != nil && b.Blueprint != nil && len(b.Missing) == 0 && !b.External && !v.unpatched
+	if !b.readable() || len(b.Missing) > 0 {
+		return false
+	}
+	return !b.External && !v.unpatched
 }
 
 // versionsDiffer compares the versions of two worker pools.

@@ -12,11 +12,17 @@ import (
 func Removed(desired, base *model.Snapshot) []*model.Object {
 	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
-		_, made := o.Label(OwnedLabel)
-		owns := slices.Contains([]model.GroupKind{ClusterKind, DeploymentKind, MachinePoolKind}, o.GroupKind()) ||
-			strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
-		return stays || made || !owns
+		return stays || !ownsMachines(o)
 	})
+}
+
+// ownsMachines is false for what a topology makes, which goes with its Cluster or its entry.
+func ownsMachines(o *model.Object) bool {
+	if _, made := o.Label(OwnedLabel); made {
+		return false
+	}
+	isPlane := strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
+	return isPlane || slices.Contains([]model.GroupKind{ClusterKind, DeploymentKind, MachinePoolKind}, o.GroupKind())
 }
 
 // pruned is the verdict about a removed object. Whether somebody prunes it cannot be
@@ -37,6 +43,7 @@ func allMachines(cluster *model.Object) *int {
 	for _, lane := range lanes {
 		parts = append(parts, topology.Get("workers", lane.list).Items()...)
 	}
+
 	sum := 0
 	for _, part := range parts {
 		n, known := part.Get("replicas").Int()

@@ -25,6 +25,7 @@ func (q *question) admit() ([]engine.Refusal, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var old engine.Object
 	if q.old != nil {
 		if old, err = object(q.old); err != nil {
@@ -34,6 +35,7 @@ func (q *question) admit() ([]engine.Refusal, error) {
 			return nil, nil
 		}
 	}
+
 	list, err := news(webhookOf(q.new.Kind), old, changed)
 	if err != nil && old != nil {
 		if _, alone := webhookOf(q.new.Kind)(nil, changed); alone == nil {
@@ -49,10 +51,15 @@ func news(admit engine.Hook, old, changed engine.Object) ([]engine.Refusal, erro
 	if old != nil && engine.Equal(old, changed) {
 		return nil, nil
 	}
+
 	list, err := admit(old, changed)
-	if err != nil || old == nil || len(list) == 0 {
+	if err != nil || len(list) == 0 {
 		return list, err
 	}
+	if old == nil {
+		return list, nil
+	}
+
 	known, err := admit(old, old)
 	return slices.DeleteFunc(list, func(r engine.Refusal) bool { return slices.Contains(known, r) }), err
 }
@@ -94,19 +101,24 @@ func (q *question) answer() (engine.Reasons, []Cause, error) {
 	if err != nil {
 		return engine.Reasons{}, nil, err
 	}
+
 	changed, err := object(q.new)
 	if err != nil {
 		return engine.Reasons{}, nil, err
 	}
+
 	all, err := q.judge.Replaces(old, changed, q.seen, q.now)
 	if err != nil || all == (engine.Reasons{}) {
 		return all, nil, err
 	}
-	from, to := InVersionOf(q.old, q.new).Get("spec"), q.new.Get("spec")
+
+	from := InVersionOf(q.old, q.new).Get("spec")
+	to := q.new.Get("spec")
 	list, err := edits(from, to)
 	if err != nil {
 		return all, nil, err
 	}
+
 	causes := []Cause{}
 	for i, e := range list {
 		if changed["spec"], err = without(from, to, i); err != nil {
@@ -117,6 +129,7 @@ func (q *question) answer() (engine.Reasons, []Cause, error) {
 			causes = append(causes, q.cause(e))
 		}
 	}
+
 	if len(causes) == 0 {
 		causes, err = q.together(old, list)
 	}
@@ -131,10 +144,12 @@ func (q *question) together(old engine.Object, list []edit) ([]Cause, error) {
 	if err != nil || len(list) == 0 {
 		return out, err
 	}
+
 	reasons, err := q.judge.Replaces(old, changed, engine.Observed{}, q.now)
 	if err != nil || reasons == (engine.Reasons{}) {
 		return out, err
 	}
+
 	for _, e := range list {
 		out = append(out, q.cause(e))
 	}

@@ -25,6 +25,7 @@ func References(desired, base *model.Snapshot) []model.Reference {
 			f.add(ref)
 		}
 	}
+
 	both := []*model.Snapshot{desired, base}
 	for _, name := range reached(desired, base) {
 		for _, s := range both {
@@ -33,16 +34,17 @@ func References(desired, base *model.Snapshot) []model.Reference {
 			}
 		}
 	}
+
 	for _, pool := range desired.List(MachinePoolKind, "") {
 		f.ref(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
-	if slices.ContainsFunc(desired.Kinds(), func(gk model.GroupKind) bool {
-		return sharesInfrastructure(gk) || strings.HasPrefix(gk.Group, "bootstrap.") && strings.HasSuffix(gk.Kind, "Config")
-	}) {
+
+	if slices.ContainsFunc(desired.Kinds(), reachesMachinePools) {
 		for _, pool := range base.List(MachinePoolKind, "") {
 			f.ref(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 		}
 	}
+
 	machines := children(base)
 	for _, plane := range desired.List(KubeadmPlaneKind, "") {
 		for _, machine := range machines[model.Reference{GroupKind: KubeadmPlaneKind, Namespace: plane.Namespace, Name: plane.Name}] {
@@ -53,9 +55,17 @@ func References(desired, base *model.Snapshot) []model.Reference {
 	return f.found
 }
 
+// reachesMachinePools reports whether an edit of an object of the kind can change MachinePools
+// that the input does not have.
+func reachesMachinePools(gk model.GroupKind) bool {
+	isBootstrapConfig := strings.HasPrefix(gk.Group, "bootstrap.") && strings.HasSuffix(gk.Kind, "Config")
+	return isBootstrapConfig || sharesInfrastructure(gk)
+}
+
 // sharesInfrastructure reports whether a kind is what whole Clusters run on.
 func sharesInfrastructure(gk model.GroupKind) bool {
-	return strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster") || provider.IsManaged(gk.Kind)
+	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")
+	return isInfraCluster || provider.IsManaged(gk.Kind)
 }
 
 // reached are the classes that the input changes, or that a Cluster of it uses.
@@ -64,12 +74,14 @@ func reached(desired, base *model.Snapshot) []className {
 	for _, class := range desired.List(ClassKind, "") {
 		out = append(out, className{class.Namespace, class.Name})
 	}
+
 	for _, c := range desired.List(ClusterKind, "") {
 		out = append(out, classOf(c))
 		if old, ok := base.Get(ClusterKind, c.Namespace, c.Name); ok {
 			out = append(out, classOf(old))
 		}
 	}
+
 	for _, class := range base.List(ClassKind, "") {
 		f := follower{base: base, seen: map[model.Reference]bool{}}
 		f.templates(class.Get("spec"), class.Namespace)
@@ -91,10 +103,16 @@ type follower struct {
 }
 
 func (f *follower) add(ref model.Reference) {
-	_, known := f.base.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	if known || f.seen[ref] || ref.Kind == "" || ref.Name == "" || f.base.Complete(ref.GroupKind, ref.Namespace) {
+	if ref.Kind == "" || ref.Name == "" {
 		return
 	}
+	if _, known := f.base.Get(ref.GroupKind, ref.Namespace, ref.Name); known || f.seen[ref] {
+		return
+	}
+	if f.base.Complete(ref.GroupKind, ref.Namespace) {
+		return
+	}
+
 	f.seen[ref] = true
 	f.found = append(f.found, ref)
 }
@@ -112,6 +130,7 @@ func (f *follower) templates(v model.Value, namespace string) {
 			f.templates(field, namespace)
 		}
 	}
+
 	for _, item := range v.Items() {
 		f.templates(item, namespace)
 	}

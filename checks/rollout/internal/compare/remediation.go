@@ -56,10 +56,12 @@ func (m *assessment) newTriggers(o *model.Object) []Trigger {
 	if len(found) == 0 {
 		return nil
 	}
+
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !exists {
 		return found
 	}
+
 	// Paths differ between API versions, so each trigger of the base excuses one of its kind.
 	for _, known := range triggersOf(old) {
 		if i := slices.IndexFunc(found, func(t Trigger) bool { return t.Why == known.Why }); i >= 0 {
@@ -75,6 +77,7 @@ func triggersOf(o *model.Object) []Trigger {
 	if !reachesMachines || o.GroupKind() == machineKind {
 		return nil
 	}
+
 	spec := o.Get("spec")
 	if !spec.Mentions("unhealthy") && !spec.Mentions(RemediateAnnotation) {
 		return nil
@@ -89,6 +92,7 @@ func triggers(v model.Value) []Trigger {
 	for _, item := range v.Items() {
 		out = append(out, triggers(item)...)
 	}
+
 	for key, field := range v.Fields() {
 		switch key {
 		case "variables", "patches": // their effect shows in the generated objects
@@ -117,6 +121,7 @@ func (m *assessment) remediation(p *pool) string {
 	if found := m.newTriggers(p.new); len(found) > 0 {
 		return found[0].Why
 	}
+
 	for _, check := range m.New.List(healthCheckKind, p.Namespace) {
 		if check.Get("spec", "clusterName").Text() != p.Cluster || !maySelect(check, p) {
 			continue
@@ -132,10 +137,11 @@ func (m *assessment) remediation(p *pool) string {
 func maySelect(check *model.Object, p *pool) bool {
 	for key, wanted := range check.Get("spec", "selector", "matchLabels").Fields() {
 		own := p.new.Get("spec", "template", "metadata", "labels", key)
+		namesThisDeployment := p.Kind == DeploymentKind.Kind && wanted.Text() == p.Name
 		switch {
 		case key == controlPlaneLabel && p.Group == ClusterGroup:
 			return false
-		case key == DeploymentLabel && (p.Kind != DeploymentKind.Kind || wanted.Text() != p.Name):
+		case key == DeploymentLabel && !namesThisDeployment:
 			return false
 		case own.Exists() && own.Text() != wanted.Text():
 			return false

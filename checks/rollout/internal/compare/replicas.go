@@ -27,16 +27,22 @@ func (p *pool) deleteUnsized() {
 	if !at.Present() || p.sizeIsPlaceholder() {
 		return
 	}
+
 	left, _ := p.defaulted(had)
 	if left >= had {
 		return
 	}
+
 	gone := had - left
 	if p.Rolls != No {
 		gone = had // the rest is replaced
 	}
+
 	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(had), Position: p.new.At(at)}
-	p.Rolls, p.How, p.Machines, p.UnderWay = Yes, Deleted, &gone, false
+	p.Rolls = Yes
+	p.How = Deleted
+	p.Machines = &gone
+	p.UnderWay = false
 	p.Because = append([]Cause{cause}, p.Because...)
 }
 
@@ -49,15 +55,20 @@ func (p *pool) sizeIsPlaceholder() bool {
 // not; absent when the change takes nothing away.
 func (p *pool) unsized() (int, model.Value) {
 	ours := []string{DeploymentKind.Kind, MachinePoolKind.Kind, KubeadmPlaneKind.Kind}
-	if !slices.Contains(ours, p.Kind) || p.old == nil || p.Rolls == Refused {
+	updated := p.old != nil && p.Rolls != Refused
+	if !updated || !slices.Contains(ours, p.Kind) {
 		return 0, model.Value{}
 	}
-	was, is, observed := p.old.Get("spec"), p.new.Get("spec"), model.Value{}
+
+	was := p.old.Get("spec")
+	is := p.new.Get("spec")
+	observed := model.Value{}
 	switch t := p.topology; {
 	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
 		return 0, model.Value{} // what a cluster says may never have been in the manifest
 	case t != nil:
-		was, is = p.old.Get("spec", "topology", "controlPlane"), p.new.Get("spec", "topology", "controlPlane")
+		was = p.old.Get("spec", "topology", "controlPlane")
+		is = p.new.Get("spec", "topology", "controlPlane")
 		if p.Pool != "" {
 			if is = p.entry; is.Find("replicas").Exists() {
 				return 0, model.Value{}
@@ -68,6 +79,7 @@ func (p *pool) unsized() (int, model.Value) {
 			observed = poolspec.SizeOf(p.seen).Replicas
 		}
 	}
+
 	had, said := was.Get("replicas").Int()
 	if !said || is.Get("replicas").Exists() {
 		return 0, model.Value{}
@@ -84,9 +96,10 @@ func (p *pool) unsized() (int, model.Value) {
 // defaulted is the size that admission gives to what had another one, and what it comes
 // from.
 func (p *pool) defaulted(had int) (int, string) {
-	least, low := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
-	most, high := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
-	if p.Kind == KubeadmPlaneKind.Kind || low != nil || high != nil {
+	least, errLeast := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
+	most, errMost := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
+	hasLimits := errLeast == nil && errMost == nil
+	if p.Kind == KubeadmPlaneKind.Kind || !hasLimits {
 		return 1, "1"
 	}
 	return max(least, min(had, most)), "the autoscaler's maximum"

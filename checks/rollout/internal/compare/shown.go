@@ -17,8 +17,12 @@ func shown(v model.Value, names ...string) string {
 	if !v.Exists() {
 		return ""
 	}
+	if !v.IsScalar() || mask.Bootstrap(v.Path()) {
+		return changed
+	}
+
 	text := v.Text()
-	if !v.IsScalar() || mask.Bootstrap(v.Path()) || !mask.Printable(strings.Join(append(names, v.Path()), "."), text) {
+	if !mask.Printable(strings.Join(append(names, v.Path()), "."), text) {
 		return changed
 	}
 	return text

@@ -10,8 +10,13 @@ import (
 
 // TooFar reports whether two versions are further apart than Kubernetes supports.
 func TooFar(pool, server version.Version) bool {
+	bothKnown := !pool.IsZero() && !server.IsZero()
+	if !bothKnown || !version.SameMajor(pool, server) {
+		return false
+	}
+
 	skew := version.Skew(server, pool)
-	return !pool.IsZero() && !server.IsZero() && version.SameMajor(pool, server) && (skew < 0 || skew > version.PolicySkew(pool))
+	return skew < 0 || skew > version.PolicySkew(pool)
 }
 
 // sides are the versions of a pool and of its control plane after the change, zero where
@@ -52,6 +57,7 @@ func (m *assessment) asked(p *pool) *model.Object {
 			return o
 		}
 	}
+
 	for _, s := range m.after.layers {
 		for _, o := range s.List(KubeadmPlaneKind, p.Namespace) {
 			if m.clusters.Of(o) == p.Cluster {

@@ -11,10 +11,15 @@ import (
 // the reference's name in both objects.
 func successor(before, after *world, old, changed *model.Object, path string) (source, bool) {
 	at, named := strings.CutSuffix(path, ".name")
-	was, is := before.referred(old.Follow(at), changed.Namespace), after.referred(changed.Follow(at), changed.Namespace)
-	if !named || len(was) == 0 || len(is) == 0 || was[0].GroupKind() != is[0].GroupKind() {
+	was := before.referred(old.Follow(at), changed.Namespace)
+	is := after.referred(changed.Follow(at), changed.Namespace)
+	if len(was) == 0 || len(is) == 0 {
 		return source{}, false
 	}
+	if !named || was[0].GroupKind() != is[0].GroupKind() {
+		return source{}, false
+	}
+
 	s := source{old: InVersionOf(was[0], is[0]), new: is[0], part: []string{"spec"}}
 	var err error
 	s.edits, err = edits(s.old.Get("spec"), s.new.Get("spec"))
@@ -36,7 +41,8 @@ func (t *topology) successors(class source) []source {
 
 // lookInside adds to each template that an object names anew what it says otherwise.
 func (m *assessment) lookInside(p *pool) {
-	old, causes := InVersionOf(p.old, p.new), p.Because
+	old := InVersionOf(p.old, p.new)
+	causes := p.Because
 	p.Because = causes[:0:0]
 	for _, c := range causes {
 		p.Because = append(p.Because, c)
@@ -47,9 +53,11 @@ func (m *assessment) lookInside(p *pool) {
 		if len(s.edits) == 0 {
 			p.renamed++
 		}
+
 		for _, e := range s.edits {
 			cause := s.cause(e)
-			cause.Inside, cause.Via = true, []string{s.new.Kind + " " + s.new.Name}
+			cause.Inside = true
+			cause.Via = []string{s.new.Kind + " " + s.new.Name}
 			p.Because = append(p.Because, cause)
 		}
 	}

@@ -28,6 +28,7 @@ func keyedPath(o *model.Object, path string) string {
 			from = index[1]
 		}
 	}
+
 	if from == 0 {
 		return ""
 	}
@@ -60,17 +61,21 @@ func (r Rollout) Edits() []Cause {
 	hashed := false
 	for i, c := range r.Because {
 		if !c.Inside {
-			hashed = isHashedName(c) && i+1 < len(r.Because) && r.Because[i+1].Inside
+			contentFollows := i+1 < len(r.Because) && r.Because[i+1].Inside
+			hashed = contentFollows && isHashedName(c)
 		}
+
 		switch {
 		case hashed && c.Inside:
 			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ")
-			c.Field, c.Inside = kind+" "+cmp.Or(c.Field, c.Path), false
+			c.Field = kind + " " + cmp.Or(c.Field, c.Path)
+			c.Inside = false
 			edits = append(edits, c)
 		case !hashed && !c.Inside:
 			edits = append(edits, c)
 		}
 	}
+
 	if i := slices.IndexFunc(edits, isVersion); i > 0 && r.How != Deleted {
 		return slices.Concat(edits[i:i+1], edits[:i], edits[i+1:])
 	}
@@ -82,8 +87,12 @@ var hashSuffix = regexp.MustCompile(`^(.*[-.])([0-9a-f]{5,}|[2456789bcdfghkmt]{1
 
 // isHashedName reports whether a cause is a name of which only such an ending changes.
 func isHashedName(c Cause) bool {
-	from, to := hashSuffix.FindStringSubmatch(c.From), hashSuffix.FindStringSubmatch(c.To)
-	return from != nil && to != nil && from[1] == to[1] && len(from[2]) == len(to[2])
+	from := hashSuffix.FindStringSubmatch(c.From)
+	to := hashSuffix.FindStringSubmatch(c.To)
+	if from == nil || to == nil {
+		return false
+	}
+	return from[1] == to[1] && len(from[2]) == len(to[2])
 }
 
 func isVersion(c Cause) bool {
@@ -99,6 +108,7 @@ func (r Rollout) Summary() string {
 	if r.How == Deleted && r.Why != "" {
 		return r.Why
 	}
+
 	switch text := edits[0].Describe(); len(edits) {
 	case 1:
 		return text

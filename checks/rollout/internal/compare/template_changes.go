@@ -34,22 +34,34 @@ func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 		if old["apiVersion"] != updated["apiVersion"] || old["kind"] != updated["kind"] {
 			return
 		}
+
 		kind, _ := updated["kind"].(string)
 		apiVersion, _ := updated["apiVersion"].(string)
 		for _, d := range engine.Differences(path, from, to) {
-			if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.Bootstrap(d.Path) || t.before.masks(d.Path) || t.after.masks(d.Path) {
-				d.From, d.To = maskedText(d.From), maskedText(d.To)
+			if t.masksField(apiVersion, d.Path) {
+				d.From = maskedText(d.From)
+				d.To = maskedText(d.To)
 			}
 			out = append(out, TemplateChange{Kind: kind, Path: d.Path, From: d.From, To: d.To})
 		}
 	}
 	for _, ref := range slices.Sorted(maps.Keys(after.Templates)) {
-		old, updated := before.Templates[ref], after.Templates[ref]
+		old := before.Templates[ref]
+		updated := after.Templates[ref]
 		add(old, updated, "spec", old["spec"], updated["spec"])
 	}
+
 	const config = "kubeadmConfigSpec"
 	add(before.Object, after.Object, "spec."+config, specOf(before.Object)[config], specOf(after.Object)[config])
 	return out
+}
+
+// masksField reports whether the values of a generated field may hold a secret.
+func (t *topology) masksField(apiVersion, path string) bool {
+	if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.Bootstrap(path) {
+		return true
+	}
+	return t.before.masks(path) || t.after.masks(path)
 }
 
 func maskedText(text string) string {
@@ -84,7 +96,10 @@ func (b *blueprint) writesPrivate(field string) bool {
 		}
 		from := op.Get("valueFrom")
 		names := identifiers.FindAllString(from.Get("variable").Text()+" "+from.Get("template").Text(), -1)
-		return !mask.Printable(strings.Join(names, "."), "value") || b.depends.written && dependsOn(from).written
+		if !mask.Printable(strings.Join(names, "."), "value") {
+			return true
+		}
+		return b.depends.written && dependsOn(from).written
 	}
 	for _, patch := range b.class.Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {

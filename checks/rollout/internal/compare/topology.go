@@ -84,7 +84,7 @@ func (t *topology) judge() {
 		t.leave(n)
 		return
 	}
-	if t.old != nil && t.after.blueprint == nil && t.before.blueprint != nil && classOf(t.old) != classOf(t.new) {
+	if t.movesToMissingClass() {
 		class := classOf(t.new)
 		t.leave(model.NotEvaluated{
 			ID: "class-missing", Because: "ClusterClass " + class.namespace + "/" + class.name + ", to which the Cluster moves, is in neither the input nor the base",
@@ -92,20 +92,25 @@ func (t *topology) judge() {
 		})
 		return
 	}
+
 	if n, unsupported := t.unsupported(); unsupported {
 		t.compareInputs(n)
 		return
 	}
+
 	t.pairUp()
 	t.generate()
-	if t.old != nil && (t.before.needsTemplates() || t.after.needsTemplates()) {
-		t.before.unpatched, t.after.unpatched = true, true
+	if t.old != nil && t.needsTemplates() {
+		t.before.unpatched = true
+		t.after.unpatched = true
 		t.generate()
 	}
+
 	if t.new != t.old {
 		t.refusals, t.order = t.admitCluster(t.new, t.base)
 		t.refusals = lists.Distinct(append(t.refusals, t.after.refused...)) // both ask about variables
 	}
+
 	t.list()
 	decided := map[madeKey]*pool{}
 	for _, p := range t.pools {
@@ -116,10 +121,31 @@ func (t *topology) judge() {
 		t.decide(p)
 		decided[p.key] = p
 	}
+
 	t.readNewMachines()
 	t.remove()
-	t.before.desired, t.after.desired, t.tries = nil, nil, nil // large, and done with
-	t.before.twins, t.after.twins, t.unknown, t.runs = nil, nil, nil, nil
+
+	// These are large, and done with.
+	t.before.desired = nil
+	t.after.desired = nil
+	t.tries = nil
+	t.before.twins = nil
+	t.after.twins = nil
+	t.unknown = nil
+	t.runs = nil
+}
+
+// movesToMissingClass reports whether the Cluster leaves a known class for one that neither side has.
+func (t *topology) movesToMissingClass() bool {
+	if t.old == nil || t.before.blueprint == nil {
+		return false
+	}
+	return t.after.blueprint == nil && classOf(t.old) != classOf(t.new)
+}
+
+// needsTemplates reports whether either side does.
+func (t *topology) needsTemplates() bool {
+	return t.before.needsTemplates() || t.after.needsTemplates()
 }
 
 func (t *topology) generate() {
@@ -129,7 +155,9 @@ func (t *topology) generate() {
 	case !shortcut.Allowed():
 		t.before.generate()
 	case t.before.sameSources(&t.after):
-		t.before.desired, t.before.refused, t.before.err = t.after.desired, t.after.refused, t.after.err
+		t.before.desired = t.after.desired
+		t.before.refused = t.after.refused
+		t.before.err = t.after.err
 	case defaulted != nil && t.before.sameVariables(&t.after):
 		t.before.generateFrom(t.before.blueprint, defaulted)
 	default:
@@ -139,7 +167,10 @@ func (t *topology) generate() {
 
 // needsTemplates reports whether a side failed although only templates are missing.
 func (v *view) needsTemplates() bool {
-	return v.err != nil && v.blueprint != nil && v.blueprint.err == nil && len(v.blueprint.Missing) > 0
+	if v.err == nil || v.blueprint == nil {
+		return false
+	}
+	return v.blueprint.err == nil && len(v.blueprint.Missing) > 0
 }
 
 // blank finds what keeps the two sides from being compared, a placeholder or an object
@@ -151,6 +182,7 @@ func (t *topology) blank() (model.NotEvaluated, bool) {
 	if n, split := t.ambiguous(t.new); split {
 		return n, true
 	}
+
 	for _, v := range []*view{&t.before, &t.after} {
 		if v.blueprint == nil {
 			continue
@@ -158,8 +190,10 @@ func (t *topology) blank() (model.NotEvaluated, bool) {
 		if n, split := t.ambiguous(v.blueprint.uses...); split {
 			return n, true
 		}
+
 		for _, o := range v.blueprint.uses {
-			old, changed := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name), t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
+			old := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name)
+			changed := t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
 			if n, blank := model.Incomparable(withOpaqueVersions(old, changed)); blank {
 				return n, true
 			}
@@ -185,6 +219,7 @@ func (v *view) generate() *engine.Defaulted {
 	if v.err = err; cluster == nil {
 		return nil
 	}
+
 	b := v.blueprint
 	cluster = v.reduced(cluster)
 	if b == nil {
@@ -196,14 +231,19 @@ func (v *view) generate() *engine.Defaulted {
 		b.Blueprint, b.err = engine.NewBlueprint(class, engine.Nothing)
 		cluster = bare
 	}
+
 	if v.err = b.err; v.err != nil {
 		return nil
 	}
+
 	defaulted, refused, err := b.Default(cluster)
 	if defaulted == nil {
-		v.desired, v.refused, v.err = nil, refused, err
+		v.desired = nil
+		v.refused = refused
+		v.err = err
 		return nil
 	}
+
 	v.generateFrom(b, defaulted)
 	return defaulted
 }
@@ -252,10 +292,12 @@ func (v *view) made(key madeKey) (engine.Made, bool) {
 	if twin, ok := v.twins[key]; ok {
 		key = twin
 	}
+
 	lane := v.desired.MachinePools
 	if key.kind == DeploymentKind.Kind {
 		lane = v.desired.MachineDeployments
 	}
+
 	made, ok := lane[key.pool]
 	return made, ok
 }
@@ -268,11 +310,14 @@ func (t *topology) list() {
 	if made, ok := t.after.made(madeKey{}); ok && t.after.blueprint != nil {
 		plane.Kind, _ = made.Object["kind"].(string)
 		if !plane.provider(made).HasMachines() {
-			plane.Machines, plane.Hosted = new(int), true
+			plane.Machines = new(int)
+			plane.Hosted = true
 		}
 	} else if plane.seen != nil {
-		plane.Kind, plane.Hosted = plane.seen.Kind, !hasMachines(plane.seen)
+		plane.Kind = plane.seen.Kind
+		plane.Hosted = !hasMachines(plane.seen)
 	}
+
 	for _, lane := range lanes {
 		for _, e := range spec.Get("workers", lane.list).Items() {
 			key := madeKey{lane.kind.Kind, e.Get("name").Text()}
@@ -288,7 +333,9 @@ func (t *topology) pool(key madeKey, entry model.Value, seen *model.Object) *poo
 	if seen != nil {
 		p.Name = seen.Name
 	}
-	p.Machines, p.Most, p.order = wanted(entry, seen), poolspec.SizeIn(entry).Most(), len(t.pools)
+	p.Machines = wanted(entry, seen)
+	p.Most = poolspec.SizeIn(entry).Most()
+	p.order = len(t.pools)
 	t.pools = append(t.pools, p)
 	return p
 }
@@ -323,16 +370,18 @@ func (t *topology) decide(p *pool) {
 		before.Object = runtime.DeepCopyJSON(before.Object)
 		_ = unstructured.SetNestedField(before.Object, running, "spec", "version")
 	}
+
 	after, made := t.after.made(p.key)
 	if made && !t.stopped() {
 		p.admit(before, after)
 	}
+
 	switch {
-	case t.stopped() || len(p.refused) > 0 || t.withheld(after):
+	case t.stopped(), len(p.refused) > 0, t.withheld(after):
 		p.Rolls = Refused
 	case t.old == nil:
 		p.Rolls = No
-	case t.after.err != nil || t.before.err != nil || len(t.before.refused) > 0:
+	case t.after.err != nil, t.before.err != nil, len(t.before.refused) > 0:
 		p.lack(t.broken())
 	case !existed:
 		p.Rolls = No // a new entry: its machines are made, none is replaced
@@ -340,29 +389,42 @@ func (t *topology) decide(p *pool) {
 		p.Rolls = No
 	default:
 		t.compare(p, before, after)
-		if p.Rolls == No {
-			if n, edited := t.unknownEdit(p, before, after); edited {
-				p.lack(n)
-			}
+		t.raiseDoubts(p, before, after)
+	}
+}
+
+// raiseDoubts makes a verdict unknown where something that the comparison does not see could overturn it.
+func (t *topology) raiseDoubts(p *pool, before, after engine.Made) {
+	if p.Rolls == No {
+		if n, edited := t.unknownEdit(p, before, after); edited {
+			p.lack(n)
 		}
-		if why := generatedRemediation(before, after); why != "" && p.Rolls == No && !p.Hosted {
-			p.lack(remediated(p.title(), why))
-		}
-		i := slices.IndexFunc(t.doubtful, func(o *model.Object) bool { return t.from(after, o) })
-		if i >= 0 && p.Replaces() && !versionsDiffer(before.Object, after.Object) {
-			o := t.doubtful[i]
-			p.lack(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
-		}
-		if t.waits[p.key] == Unknown && p.Replaces() {
-			p.Due = time.Time{}
-			p.lack(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
-		}
+	}
+
+	keepsMachines := p.Rolls == No && !p.Hosted
+	if why := generatedRemediation(before, after); why != "" && keepsMachines {
+		p.lack(remediated(p.title(), why))
+	}
+
+	i := slices.IndexFunc(t.doubtful, func(o *model.Object) bool { return t.from(after, o) })
+	rollsByDoubtfulEdit := i >= 0 && p.Replaces()
+	if rollsByDoubtfulEdit && !versionsDiffer(before.Object, after.Object) {
+		o := t.doubtful[i]
+		p.lack(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
+	}
+
+	if t.waits[p.key] == Unknown && p.Replaces() {
+		p.Due = time.Time{}
+		p.lack(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	}
 }
 
 // stopped reports whether the change is refused as a whole.
 func (t *topology) stopped() bool {
-	return len(t.refusals)+len(t.after.refused) > 0 || t.refusedClass(classOf(t.new)) || t.Refused != nil && t.Refused(t.new)
+	if len(t.refusals)+len(t.after.refused) > 0 || t.refusedClass(classOf(t.new)) {
+		return true
+	}
+	return t.Refused != nil && t.Refused(t.new)
 }
 
 // compare is certain about what stands in the object itself. Where the content
@@ -373,6 +435,7 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 		p.lack(model.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
 		return
 	}
+
 	gap, missing := t.gap()
 	k := p.provider(after)
 	image := k.FixedImage(infrastructureOf(before), infrastructureOf(after))
@@ -382,23 +445,30 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 		return
 	case p.Pool != "" && k.Described():
 		raised := versionsDiffer(before.Object, after.Object)
-		missing = missing && (!t.proven(p) || raised && k.Image != "" && len(specOf(infrastructureOf(after))) == 0)
-		if p.ByImage = missing || image != ""; raised {
+		if missing {
+			needsImage := raised && k.Image != ""
+			lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
+			missing = !t.proven(p) || lacksImage
+		}
+		p.ByImage = missing || image != ""
+		if raised {
 			p.image = image
 		}
 	case missing && reasons.Replace != "":
-		own, err := p.replaces(before, engine.Made{Object: after.Object, Templates: before.Templates})
-		missing = err != nil || own.Replace == "" || t.oneSided() && !versionsDiffer(before.Object, after.Object)
+		missing = !t.rollsWhateverTemplates(p, before, after)
 	case missing:
-		missing = p.Pool != "" && reasons.Unsure != "" || !t.proven(p)
+		unsureOfWorkers := p.Pool != "" && reasons.Unsure != ""
+		missing = unsureOfWorkers || !t.proven(p)
 	}
+
 	switch {
 	case missing:
 		p.lack(gap)
 	case reasons.manual != "":
 		p.lack(manualRollout(p.title(), reasons.manual))
 	case reasons.Replace != "":
-		p.Rolls, p.How = Yes, reasons.how
+		p.Rolls = Yes
+		p.How = reasons.how
 	case reasons.Unsure != "":
 		p.lack(unknownEffect(p.title(), "these settings"))
 	case t.released[p.key] && image == "":
@@ -412,7 +482,9 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 			return
 		}
 	}
-	if p.Due = reasons.Due; !p.Due.IsZero() {
+
+	p.Due = reasons.Due
+	if !p.Due.IsZero() {
 		p.How = reasons.how
 	}
 	p.Because = t.causes(p)
@@ -420,6 +492,16 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 		p.TemplateChanges = t.templateChanges(before, after)
 		p.reordered = p.generatedOrderRemedy(before, after)
 	}
+}
+
+// rollsWhateverTemplates reports whether the generated object itself replaces the machines, so
+// that the content of its templates does not matter.
+func (t *topology) rollsWhateverTemplates(p *pool, before, after engine.Made) bool {
+	own, err := p.replaces(before, engine.Made{Object: after.Object, Templates: before.Templates})
+	if err != nil || own.Replace == "" {
+		return false
+	}
+	return !t.oneSided() || versionsDiffer(before.Object, after.Object)
 }
 
 func (p *pool) title() string {

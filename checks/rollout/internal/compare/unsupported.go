@@ -18,13 +18,17 @@ import (
 // retired reports whether an object has an API version that Cluster API no longer converts.
 func retired(o *model.Object) bool {
 	own := o.Group() == ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
-	return own && (o.Version() == "v1alpha3" || o.Version() == "v1alpha4")
+	alpha := o.Version() == "v1alpha3" || o.Version() == "v1alpha4"
+	return own && alpha
 }
 
 // legacy reports whether a change is meant for an older Cluster API. Going back from a
 // served API version to a retired one is a mistake instead.
 func legacy(old, changed *model.Object) bool {
-	return retired(changed) && (old == nil || retired(old))
+	if !retired(changed) {
+		return false
+	}
+	return old == nil || retired(old)
 }
 
 // onlyScaled reports whether the specs differ in nothing but replicas. Like an object's own
@@ -61,6 +65,7 @@ func (t *topology) unsupported() (model.NotEvaluated, bool) {
 	if n, blank := model.Incomparable(t.old, t.new); blank {
 		return n, true // patches can depend on the unresolved version
 	}
+
 	for _, b := range []*blueprint{t.after.blueprint, t.before.blueprint} {
 		if b != nil && b.inline {
 			return model.NotEvaluated{
@@ -76,7 +81,8 @@ func (t *topology) unsupported() (model.NotEvaluated, bool) {
 // is generated from changes.
 func (t *topology) compareInputs(n model.NotEvaluated) {
 	// Changing the class makes the webhook compare template references.
-	if t.new != t.old && (t.old == nil || classOf(t.old) == classOf(t.new)) {
+	changesClass := t.old != nil && classOf(t.old) != classOf(t.new)
+	if t.new != t.old && !changesClass {
 		t.refusals, t.order = t.admitCluster(t.new, t.base)
 	}
 	t.list()
@@ -86,13 +92,22 @@ func (t *topology) compareInputs(n model.NotEvaluated) {
 			p.Rolls = Refused
 		case t.old == nil, p.Pool != "" && !entries(t.old)[p.key].Present():
 			p.Rolls = No
-		case t.sameInputs(p) && !t.relabelled() && !t.released[p.key] && t.resumed(p) == "":
+		case t.untouched(p):
 			p.Rolls = No
 		default:
 			p.lack(n)
 		}
 	}
 	t.remove()
+}
+
+// untouched reports whether the change neither edits what a pool is generated from, nor lets an
+// earlier edit through.
+func (t *topology) untouched(p *pool) bool {
+	if !t.sameInputs(p) || t.relabelled() {
+		return false
+	}
+	return !t.released[p.key] && t.resumed(p) == ""
 }
 
 // unknownValues are the fields that the linked Cluster API does not have, by kind and path.
@@ -138,10 +153,13 @@ func (t *topology) unknownEdit(p *pool, before, after engine.Made) (model.NotEva
 		types := FieldNames{}
 		t.unknown = map[*model.Object]unknownValues{}
 		if t.old != t.new && !t.repeated() {
-			t.unknown[t.old], t.unknown[t.new] = unknownValues{}.add(t.old, types), unknownValues{}.add(t.new, types)
+			t.unknown[t.old] = unknownValues{}.add(t.old, types)
+			t.unknown[t.new] = unknownValues{}.add(t.new, types)
 		}
 	}
-	old, changed := t.unknownInputs(&t.before, p.key, before), t.unknownInputs(&t.after, p.key, after)
+
+	old := t.unknownInputs(&t.before, p.key, before)
+	changed := t.unknownInputs(&t.after, p.key, after)
 	// Patches can write unknown fields, too.
 	if was, is := kubeadmConfigOf(before), kubeadmConfigOf(after); !reflect.DeepEqual(was["spec"], is["spec"]) {
 		old.addGenerated(was)
@@ -157,10 +175,11 @@ func (t *topology) unknownInputs(side *view, key madeKey, made engine.Made) unkn
 		own := cmp.Or(entries(side.cluster)[key].Path(), "spec.topology.controlPlane")
 		if rest, ok := strings.CutPrefix(field[1], own+"."); ok {
 			out[[2]string{"topology entry", rest}] = value
-		} else if !strings.HasPrefix(field[1], "spec.topology.controlPlane.") && !strings.Contains(field[1], "Deployments[") && !strings.Contains(field[1], "Pools[") {
+		} else if !inSomeEntry(field[1]) {
 			out[field] = value
 		}
 	}
+
 	if b := side.blueprint; b != nil {
 		for o, fields := range b.unknown() {
 			if o == b.class || generatedFrom(made, o) {
@@ -171,9 +190,16 @@ func (t *topology) unknownInputs(side *view, key madeKey, made engine.Made) unkn
 	return out
 }
 
+// inSomeEntry reports whether a path of a Cluster lies in the entry of its control plane or of a worker pool.
+func inSomeEntry(path string) bool {
+	ofWorkers := strings.Contains(path, "Deployments[") || strings.Contains(path, "Pools[")
+	return ofWorkers || strings.HasPrefix(path, "spec.topology.controlPlane.")
+}
+
 // unknownFields lists those of the class and of each of its templates that has any.
 func (b *blueprint) unknownFields() map[*model.Object]unknownValues {
-	out, types := map[*model.Object]unknownValues{}, FieldNames{}
+	out := map[*model.Object]unknownValues{}
+	types := FieldNames{}
 	for _, o := range b.uses {
 		if fields := (unknownValues{}).add(o, types); len(fields) > 0 {
 			out[o] = fields

@@ -99,10 +99,12 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	if r.Pool == "" {
 		return topology.Get("controlPlane")
 	}
+
 	list := "machineDeployments"
 	if r.Kind == "MachinePool" {
 		list = "machinePools"
 	}
+
 	for _, entry := range topology.Get("workers", list).Items() {
 		if entry.Find("name").Text() == r.Pool {
 			return entry
@@ -114,7 +116,10 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 // Empty reports whether a pool has no machine that could be replaced. Of one that an
 // autoscaler fills nobody knows.
 func (r Rollout) Empty() bool {
-	return r.Machines != nil && *r.Machines == 0 && r.Most == 0 && !strings.HasSuffix(r.Kind, "ControlPlane")
+	if r.Machines == nil || strings.HasSuffix(r.Kind, "ControlPlane") {
+		return false
+	}
+	return *r.Machines == 0 && r.Most == 0
 }
 
 // Cause is one difference that replaces machines, or that could not be judged.
@@ -146,10 +151,12 @@ func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	if on, said := gates["InPlaceUpdates"]; said && !on {
 		return
 	}
+
 	for i := range list {
 		if list[i].How != Replace {
 			continue
 		}
+
 		hook, builtin := updateHooks[list[i].Kind]
 		if !builtin {
 			hook = provider.ControlPlane(KubeadmPlaneKind.Group, list[i].Kind).UpdateHook

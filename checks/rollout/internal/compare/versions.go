@@ -27,12 +27,16 @@ const (
 // hold finds the pools that do not follow the version of the topology: those that
 // a pin or an annotation keeps, and on the old side those that have not arrived.
 func (t *topology) hold() {
-	t.runs, t.released, t.waits = map[madeKey]string{}, map[madeKey]bool{}, map[madeKey]Answer{}
+	t.runs = map[madeKey]string{}
+	t.released = map[madeKey]bool{}
+	t.waits = map[madeKey]Answer{}
 	if t.old != nil {
-		held, before := deferred(t.new), deferred(t.old)
+		held := deferred(t.new)
+		before := deferred(t.old)
 		for key, e := range entries(t.old) {
 			known := cmp.Or(t.running(key), t.pin(e))
-			if known == "" && before[key] && !held[key] {
+			mayLag := known == "" && before[key]
+			if mayLag && !held[key] {
 				t.released[key] = true
 			}
 			t.runs[key] = cmp.Or(known, topologyVersion(t.old))
@@ -40,7 +44,7 @@ func (t *topology) hold() {
 				t.before.versions[key.String()] = t.runs[key]
 			}
 			if held[key] && t.pin(e) == "" {
-				t.waits[key] = t.behind(key, known == "" && before[key])
+				t.waits[key] = t.behind(key, mayLag)
 			}
 		}
 	}
@@ -62,10 +66,12 @@ func (t *topology) behind(key madeKey, hidden bool) Answer {
 
 // kept are the versions of the pools of a new side that do not follow its topology.
 func (t *topology) kept(c *model.Object) map[string]string {
-	out, held := map[string]string{}, map[madeKey]bool(nil)
+	out := map[string]string{}
+	held := map[madeKey]bool(nil)
 	if len(t.runs) > 0 {
 		held = deferred(c)
 	}
+
 	for key, e := range entries(c) {
 		version := t.pin(e)
 		if version == "" && held[key] {

@@ -89,6 +89,7 @@ func (p Part) Field(path ...string) any {
 	if !v.Exists() {
 		return nil
 	}
+
 	data, _ := poolspec.Plain(v) // admission reports what cannot be read
 	return data
 }

@@ -35,7 +35,8 @@ const underWay = "a rollout is already under way or due: the change adds nothing
 
 // Cause is the first cause in a few words, with the number of further ones.
 func (r Rollout) Cause() string {
-	if len(r.Because) == 0 || r.How == Deleted && r.Why != "" {
+	explainedDeletion := r.How == Deleted && r.Why != ""
+	if len(r.Because) == 0 || explainedDeletion {
 		return r.Why
 	}
 	text := r.Because[0].String()

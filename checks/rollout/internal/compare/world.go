@@ -134,13 +134,16 @@ func (w *world) read(name className) *blueprint {
 	if class == nil {
 		return nil
 	}
+
 	b := &blueprint{class: class, uses: []*model.Object{class}, depends: dependsOn(class.Get("spec", "patches")), naming: naming(class.Get("spec")), personal: personal(class.Get("spec"))}
-	b.inline, b.unknown = hasInlineTemplates(class), sync.OnceValue(b.unknownFields)
+	b.inline = hasInlineTemplates(class)
+	b.unknown = sync.OnceValue(b.unknownFields)
 	b.literals = sync.OnceValue(b.classLiterals)
 	content, unread := w.content(class)
 	if b.err = unread; unread != nil {
 		return b
 	}
+
 	b.Blueprint, b.err = engine.NewBlueprint(content, func(kind schema.GroupKind, template string) engine.Object {
 		o := w.find(model.GroupKind(kind), name.namespace, template)
 		if o != nil {

@@ -31,6 +31,7 @@ var allPoolsAtOnce = Rule{Meta: model.Meta{
 			out.Report(atOnce(t.Cluster, t.Cluster.Get("spec", "topology"), fmt.Sprintf("%d pools start replacing their machines at the same time: %s", len(names), few(names))))
 		}
 	}
+
 	for class, clusters := range byClass {
 		out.Report(atOnce(class, class.Get("spec"), fmt.Sprintf("all affected pools start replacing their machines at the same time, in %d Clusters: %s", len(clusters), few(clusters))))
 	}

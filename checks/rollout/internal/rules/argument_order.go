@@ -22,10 +22,12 @@ var argumentOrder = Rule{Meta: model.Meta{
 		}
 		f := p.Finding(p.Object.Get("spec"), "only the order of extraArgs replaces the machines of "+p.Title()+": "+string(p.OrderRemedy()))
 		if len(p.Because) > 0 {
-			f.Field, f.Position = p.Because[0].Path, p.Because[0].Position
+			f.Field = p.Because[0].Path
+			f.Position = p.Because[0].Position
 		}
 		out.Report(f)
 	}
+
 	for _, r := range change.Refusals() {
 		if remedy := change.RefusedOrderRemedy(r.Object); remedy != "" {
 			f := refusalFinding(r)

@@ -66,7 +66,8 @@ func reportConflict(p compare.Pool, c conflict, out *model.Sink) {
 // namedAfterVariable reports whether a name only stands in for a variable without a value.
 func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
 	return slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
-		return v.Use == model.Named && v.Field == at.Path() && strings.Contains(name, model.NameOf(v.Name))
+		namesField := v.Use == model.Named && v.Field == at.Path()
+		return namesField && strings.Contains(name, model.NameOf(v.Name))
 	})
 }
 
@@ -167,11 +168,14 @@ func introduces(p compare.Pool, c conflict) bool {
 	}
 
 	// If the base may have had the argument, only the version can tell.
-	if !before.Bootstrap.Known() || before.Partial || len(old.Unread) > 0 {
+	if !knowsBootstrap(before) || len(old.Unread) > 0 {
 		return before.Version.Minor() < c.Since
 	}
 	return true
 }
+
+// knowsBootstrap reports whether the input has all that makes a machine's bootstrap configuration.
+func knowsBootstrap(spec *compare.MachineSpec) bool { return spec.Bootstrap.Known() && !spec.Partial }
 
 // writtenAt finds the line with a flag or gate; nil if a patch puts its name together.
 func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
@@ -192,6 +196,7 @@ func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
 			return template, at
 		}
 	}
+
 	for _, patch := range p.Class().Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {
 			for _, op := range definition.Get("jsonPatches").Items() {
@@ -201,6 +206,7 @@ func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
 			}
 		}
 	}
+
 	if at := mention(p.Object.Get("spec", "topology"), name); at.Present() {
 		return p.Object, at
 	}
@@ -211,7 +217,8 @@ func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
 func mayWrite(op model.Value, field string) bool {
 	path := op.Get("path").Text()
 	target := "/spec/template/spec/" + strings.ReplaceAll(field, ".", "/")
-	return op.Get("op").Text() != "remove" && (strings.HasPrefix(path, target) || strings.HasPrefix(target, path))
+	overlaps := strings.HasPrefix(path, target) || strings.HasPrefix(target, path)
+	return overlaps && op.Get("op").Text() != "remove"
 }
 
 // mention finds the first key or text with a name.
@@ -219,6 +226,7 @@ func mention(v model.Value, name *regexp.Regexp) model.Value {
 	if v.IsScalar() && name.MatchString(v.Text()) {
 		return v
 	}
+
 	children := v.Items()
 	for key, field := range v.Fields() {
 		if name.MatchString(key) {
@@ -226,6 +234,7 @@ func mention(v model.Value, name *regexp.Regexp) model.Value {
 		}
 		children = append(children, field)
 	}
+
 	for _, child := range children {
 		if found := mention(child, name); found.Present() {
 			return found

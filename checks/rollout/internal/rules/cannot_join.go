@@ -81,8 +81,9 @@ func obstacleSeverity(p compare.Pool, found provider.Match, old *provider.NewMac
 		return model.Warning, before < provider.Likely
 	}
 
-	oldIsKnown := p.Before().Bootstrap.Known() && !p.Before().Partial && len(old.Arguments.Unread) == 0
-	if p.Created() || oldIsKnown && before == provider.Absent {
+	oldIsKnown := knowsBootstrap(p.Before()) && len(old.Arguments.Unread) == 0
+	introduced := oldIsKnown && before == provider.Absent
+	if p.Created() || introduced {
 		return model.Error, true
 	}
 	return model.Warning, true
@@ -121,6 +122,7 @@ func obstacleOutcome(p compare.Pool, step int, found provider.Match) string {
 	if spec.Version.IsZero() {
 		pool = p.Title()
 	}
+
 	machines := newReplicas(spec) + " of " + pool
 
 	verb := "join"

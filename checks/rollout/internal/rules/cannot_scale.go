@@ -21,20 +21,26 @@ var cannotScale = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
 }, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Stuck || p.Rolls == compare.Refused || p.Empty() {
+	hasOwnFinding := p.Stuck || p.Rolls == compare.Refused
+	if hasOwnFinding || p.Empty() {
 		return
 	}
+
 	check := p.FailingPreflight()
 	if _, told := skewed(change, p); told || check == "" {
 		return
 	}
+
 	pool, server := p.SkewVersions()
 	why := fmt.Sprintf("its version is %s and the control plane's is %s, so preflight check %s blocks new machines", pool, server, check)
 	if at, grows := growth(p); grows {
 		out.Report(p.Finding(at, p.Title()+" cannot scale up: "+why))
 		return
 	}
-	if plane := p.ControlPlane(); p.Most > 0 && plane != nil && change.Moved(plane) {
+
+	plane := p.ControlPlane()
+	planeMoves := plane != nil && change.Moved(plane)
+	if p.Most > 0 && planeMoves {
 		f := p.Finding(compare.VersionOf(p.Object), "the autoscaler cannot add machines to "+p.Title()+" until it is upgraded too: "+why)
 		f.Severity = model.Info
 		out.Report(f)
@@ -47,10 +53,13 @@ func growth(p compare.Pool) (model.Value, bool) {
 	if p.Old == nil {
 		return replicas, p.Rolls == compare.No // otherwise the base may just lack the pool
 	}
+
 	before := compare.WantedMachines(p.Old, nil)
-	if p.Machines != nil && before != nil && *p.Machines > *before {
+	bothCounted := p.Machines != nil && before != nil
+	if bothCounted && *p.Machines > *before {
 		return replicas, true
 	}
+
 	for _, key := range []string{poolspec.AutoscalerMin, poolspec.AutoscalerMax} {
 		now := p.Object.Get("metadata", "annotations", key)
 		if annotatedSize(now) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {

@@ -21,10 +21,15 @@ var defaultKept = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	told := map[model.Position]bool{}
 	for p := range change.Pools() {
+		if !p.InTopology() {
+			continue
+		}
+
 		for _, c := range p.Because {
-			if !p.InTopology() || !defaulted.MatchString(c.Path) || told[c.Position] {
+			if !defaulted.MatchString(c.Path) || told[c.Position] {
 				continue
 			}
+
 			told[c.Position] = true
 			class := p.Class()
 			name := compare.VariableAt(class, c.Path)

@@ -19,9 +19,11 @@ var definedTwice = Rule{Meta: model.Meta{
 	for o, others := range change.Rivals() {
 		gk := o.GroupKind()
 		judged := compare.Reads(gk) || gk.Group == compare.NodePoolKind.Group
-		if len(others) == 0 || !judged || !change.Selects(o) {
+		definedAgain := judged && len(others) > 0
+		if !definedAgain || !change.Selects(o) {
 			continue
 		}
+
 		name := o.Get("metadata", "name")
 		out.Report(model.Finding{
 			Fix:     &model.Fix{Description: model.Apart(o, others)},

@@ -27,13 +27,16 @@ var imageVersion = Rule{Meta: model.Meta{
 		if keepsImage(p) {
 			continue
 		}
+
 		for step, spec := range p.Steps() {
 			image := imageOf(spec)
 			if image.namedVersion != "" && kubeletSource(spec) != provider.KubeletInstalled {
 				out.Report(misnamedImageFinding(p, step, image))
 				break
 			}
-			if changesMinorAt(p, spec) && image.fixed == imageOf(p.Before()).fixed && holdsOldKubelet(p, spec, image.fixed) {
+
+			newMinorOnOldImage := changesMinorAt(p, spec) && image.fixed == imageOf(p.Before()).fixed
+			if newMinorOnOldImage && holdsOldKubelet(p, spec, image.fixed) {
 				out.Report(sameImageFinding(p, step, image.fixed))
 				break
 			}
@@ -61,12 +64,14 @@ func kubeletSource(spec *compare.MachineSpec) provider.KubeletSource {
 
 func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
 	before := p.Before().Version
-	return !before.IsZero() && !spec.Version.IsZero() && before.Minor() != spec.Version.Minor()
+	bothKnown := !before.IsZero() && !spec.Version.IsZero()
+	return bothKnown && before.Minor() != spec.Version.Minor()
 }
 
 // holdsOldKubelet is for an image that both sides select in the same way.
 func holdsOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
-	if image.Field == "" || spec.Partial || hasUnsetVariable(spec.Infrastructure.Written, image.Field) {
+	imageKnown := image.Field != "" && !spec.Partial
+	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Written, image.Field) {
 		return false
 	}
 

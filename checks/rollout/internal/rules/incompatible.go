@@ -28,6 +28,7 @@ func eachControllerConflict(rule string, check func(controllerConflict, *model.S
 			if row.Rule != rule {
 				continue
 			}
+
 			c := controllerConflict{Incompatibility: row}
 			c.oldRelease, c.release = change.ControllerRelease(row.Controller)
 			if c.releaseKnown() && !row.CoversRelease(c.release.Version) {

@@ -21,16 +21,26 @@ var minorSkipped = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.HostedPlane("v1.32.4")}, []string{sample.HostedPlane("v1.30.1")}),
 	Passes: sample.Update([]string{sample.HostedPlane("v1.31.4")}, []string{sample.HostedPlane("v1.30.1")}),
 }, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Group == compare.ClusterGroup || p.Old == nil || p.Rolls == compare.Refused || !change.Moved(p.Object) {
+	if p.Group == compare.ClusterGroup || p.Old == nil {
 		return
 	}
-	from, to := compare.VersionOf(p.Old), compare.VersionOf(p.Object)
+	if p.Rolls == compare.Refused || !change.Moved(p.Object) {
+		return
+	}
+
+	from := compare.VersionOf(p.Old)
+	to := compare.VersionOf(p.Object)
 	// An earlier upgrade may not have finished.
 	if running := p.Old.Get("status", "version"); !compare.ParseVersion(running).IsZero() && version.Older(compare.ParseVersion(running), compare.ParseVersion(from), version.Plain) {
 		from = running
 	}
-	a, b := compare.NotBelow(compare.ParseVersion(from), change.AutoUpgraded(p.Object)), compare.ParseVersion(to)
-	if a.IsZero() || b.IsZero() || !version.SameMajor(a, b) || version.Skew(b, a) < 2 {
+
+	a := compare.NotBelow(compare.ParseVersion(from), change.AutoUpgraded(p.Object))
+	b := compare.ParseVersion(to)
+	if a.IsZero() || b.IsZero() {
+		return
+	}
+	if !version.SameMajor(a, b) || version.Skew(b, a) < 2 {
 		return
 	}
 	out.Report(p.Finding(to, fmt.Sprintf("%s goes from %s to %s: upgrade it to %d.%d first", p.Title(), a, to.Text(), a.Major(), a.Minor()+1)))

@@ -46,6 +46,7 @@ var missingSecret = Rule{Meta: model.Meta{
 			losses = append(losses, lists.Filter(s.shortfalls(p), func(found shortfall) bool { return found.lost })...)
 		}
 	}
+
 	for _, readers := range lists.Groups(losses, func(found shortfall) content { return found.content }) {
 		if f, wanted := s.lossFinding(readers); wanted {
 			out.Report(f)
@@ -69,7 +70,10 @@ type holder struct {
 }
 
 func (h holder) lacks(key string) bool {
-	return key != "" && h.complete && !slices.Contains(h.keys, key)
+	if key == "" || !h.complete {
+		return false
+	}
+	return !slices.Contains(h.keys, key)
 }
 
 // dataOf finds the Secrets and ConfigMaps of one side.
@@ -142,13 +146,16 @@ func (s secrets) shortfalls(p compare.Pool) []shortfall {
 			old, existed := s.before[wanted.Reference]
 			current, exists := s.after[wanted.Reference]
 
+			lacksKey := exists && current.lacks(wanted.key)
+			removed := existed && !exists
+
 			found := shortfall{content: wanted, pool: p, field: ref.Field}
 			switch {
 			case model.HoldsPlaceholder(wanted.key):
 				continue
-			case exists && current.lacks(wanted.key) && !s.definedTwice(current):
+			case lacksKey && !s.definedTwice(current):
 				found.lost = existed && slices.Contains(old.keys, wanted.key)
-			case !exists && existed && !kinds.SecretOutlives(old.object):
+			case removed && !kinds.SecretOutlives(old.object):
 				found.key = ""
 				found.lost = true
 			default:
@@ -194,6 +201,7 @@ func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool)
 		certain = certain || !p.HasExternalPatches()
 		names = append(names, p.Cluster+"/"+p.Label())
 	}
+
 	slices.Sort(names)
 
 	f := model.Finding{
@@ -205,7 +213,8 @@ func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool)
 	}
 
 	// Applying a manifest keeps the keys that others wrote into the live object.
-	mayStay := lost.key != "" && ownership.Stored(old) && !kinds.MakesSecret(o.GroupKind())
+	keyOfLiveObject := lost.key != "" && ownership.Stored(old)
+	mayStay := keyOfLiveObject && !kinds.MakesSecret(o.GroupKind())
 	if mayStay || !certain {
 		f.Severity = model.Warning
 	}
@@ -230,6 +239,7 @@ func (s secrets) referenceFinding(found shortfall) model.Finding {
 			f.Field = at.Path()
 		}
 	}
+
 	if !s.introduces(found) {
 		f.Severity = model.Warning
 	}

@@ -56,11 +56,16 @@ func findMissingImage(spec *compare.MachineSpec, at version.Version) missingImag
 	}
 
 	for _, row := range provider.Incompatibilities() {
-		if row.Rule != provider.NoImageForVersion || !row.CoversKinds(spec.Bootstrap.Kind, infrastructure.Kind) || !row.CoversKubernetes(at) {
+		if row.Rule != provider.NoImageForVersion {
 			continue
 		}
+		if !row.CoversKinds(spec.Bootstrap.Kind, infrastructure.Kind) || !row.CoversKubernetes(at) {
+			continue
+		}
+
 		holds, err := row.Holds(settingsOf(infrastructure), settingsOf(spec.Cluster))
-		if holds || err != nil && !spec.Cluster.Known() {
+		needsControlPlane := err != nil && !spec.Cluster.Known()
+		if holds || needsControlPlane {
 			return missingImage{row: row, certain: holds}
 		}
 	}
@@ -81,7 +86,8 @@ func settingsOf(part compare.Part) provider.Object {
 // inheritedVersion is that of the managed control plane for a new pool that names none.
 // Such a pool does not follow later upgrades.
 func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version {
-	if p.InTopology() || p.Old != nil || p.VersionField().Exists() {
+	newPlainPool := !p.InTopology() && p.Old == nil
+	if !newPlainPool || p.VersionField().Exists() {
 		return version.Version{}
 	}
 	text, _ := spec.Cluster.Field("spec", "version").(string)
@@ -128,8 +134,10 @@ func losesImage(p compare.Pool, row *provider.Incompatibility) bool {
 		return false
 	case !row.CoversKubernetes(before.Version):
 		return true
+	case !before.Infrastructure.Known(), before.Partial:
+		return false
 	}
-	return before.Infrastructure.Known() && !before.Partial && findMissingImage(before, before.Version).row == nil
+	return findMissingImage(before, before.Version).row == nil
 }
 
 // nodeGroup is a MachinePool on EKS, with its infrastructure.

@@ -26,10 +26,14 @@ var noRoom = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	var claiming []compare.Pool
 	for p := range change.Pools() {
-		if stock.MayClaim(p) && (replacesMachines(p) || stock.Grows(p)) {
+		if !stock.MayClaim(p) {
+			continue
+		}
+		if replacesMachines(p) || stock.Grows(p) {
 			claiming = append(claiming, p)
 		}
 	}
+
 	if len(claiming) == 0 {
 		return
 	}

@@ -37,15 +37,23 @@ func skewed(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	if p.InTopology() || p.Rolls == compare.Refused {
 		return model.Finding{}, false
 	}
+
 	pool, server := p.SkewVersions()
 	plane := p.ControlPlane()
-	if plane == nil || !compare.TooFar(pool, server) || p.Old != nil && !change.Moved(p.Object) && !change.Moved(plane) {
+	if plane == nil || !compare.TooFar(pool, server) {
 		return model.Finding{}, false
 	}
-	asks, whose := "asks for", "the control plane"
-	if change.Refuses(plane) {
-		asks, whose = "stays at", "the control plane, whose change is refused"
+	if keepsBothVersions(change, p, plane) {
+		return model.Finding{}, false
 	}
+
+	asks := "asks for"
+	whose := "the control plane"
+	if change.Refuses(plane) {
+		asks = "stays at"
+		whose = "the control plane, whose change is refused"
+	}
+
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s asks for %s while its control plane %s %s", p.Kind, p.Name, pool, asks, server))
 	f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: whose}}
 	if p.Old != nil && !change.Moved(p.Object) {
@@ -58,24 +66,35 @@ func skewed(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	return f, true
 }
 
+// keepsBothVersions reports whether a pool exists, and neither it nor its control plane gets a new version.
+func keepsBothVersions(change *compare.Change, p compare.Pool, plane *model.Object) bool {
+	poolStays := p.Old != nil && !change.Moved(p.Object)
+	return poolStays && !change.Moved(plane)
+}
+
 // patchAboveAKS finds an AKS pool with a higher patch version than its control plane.
 // Kubernetes allows that, and AKS does not.
 func patchAboveAKS(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	kind := poolInfrastructure(p)
-	if p.Rolls == compare.Refused || (kind != "AzureManagedMachinePool" && kind != "AzureASOManagedMachinePool") {
+	onAKS := kind == "AzureManagedMachinePool" || kind == "AzureASOManagedMachinePool"
+	if p.Rolls == compare.Refused || !onAKS {
 		return model.Finding{}, false
 	}
+
 	plane := p.ControlPlane()
 	if plane == nil || strings.Count(compare.VersionOf(plane).Text(), ".") < 2 { // without a patch, AKS takes the latest
 		return model.Finding{}, false
 	}
-	if p.Old != nil && !change.Moved(p.Object) && !change.Moved(plane) {
+	if keepsBothVersions(change, p, plane) {
 		return model.Finding{}, false
 	}
+
 	pool, server := p.SkewVersions()
-	if server.IsZero() || pool.MinorString() != server.MinorString() || pool.Patch() <= server.Patch() {
+	sameMinor := !server.IsZero() && pool.MinorString() == server.MinorString()
+	if !sameMinor || pool.Patch() <= server.Patch() {
 		return model.Finding{}, false
 	}
+
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s asks for %s while its control plane is at %s: AKS refuses a pool that is newer, even by a patch", p.Kind, p.Name, pool, server))
 	f.Severity = model.Warning // an upgrade channel may have moved the control plane on
 	f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "the control plane"}}
@@ -106,14 +125,19 @@ func outsideROSARange(change *compare.Change, p compare.Pool) (model.Finding, bo
 	if poolInfrastructure(p) != "ROSAMachinePool" || p.Rolls == compare.Refused {
 		return model.Finding{}, false
 	}
-	infra, plane := change.After.Resolve(p.Object, compare.InfrastructurePath...), p.ControlPlane()
+
+	infra := change.After.Resolve(p.Object, compare.InfrastructurePath...)
+	plane := p.ControlPlane()
 	if infra == nil || plane == nil {
 		return model.Finding{}, false
 	}
-	pool, server := compare.ParseVersion(compare.VersionOf(infra)), compare.ParseVersion(compare.VersionOf(plane))
+
+	pool := compare.ParseVersion(compare.VersionOf(infra))
+	server := compare.ParseVersion(compare.VersionOf(plane))
 	if pool.IsZero() || server.IsZero() {
 		return model.Finding{}, false
 	}
+
 	var limit string
 	switch {
 	case version.Newer(pool, server, version.Plain):
@@ -123,10 +147,12 @@ func outsideROSARange(change *compare.Change, p compare.Pool) (model.Finding, bo
 	default:
 		return model.Finding{}, false
 	}
+
 	asks := p.Old == nil || change.Moved(infra)
 	if !asks && !change.Moved(plane) {
 		return model.Finding{}, false
 	}
+
 	at := compare.VersionOf(infra)
 	f := model.Finding{
 		Message: fmt.Sprintf("%s %s asks for %s while its control plane asks for %s: ROSA does not reconcile a pool that is %s", infra.Kind, infra.Name, pool, server, limit),

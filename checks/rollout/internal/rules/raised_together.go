@@ -22,17 +22,23 @@ var raisedTogether = Rule{Meta: model.Meta{
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}),
 }, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	plane := p.ControlPlane()
-	if plane == nil || !change.Moved(p.Object) || !change.Moved(plane) {
+	if plane == nil {
 		return
 	}
+	if !change.Moved(p.Object) || !change.Moved(plane) {
+		return
+	}
+
 	var f model.Finding
 	found := false
 	switch p.Kind {
 	case compare.DeploymentKind.Kind:
-		f, found = waitsFor(p, plane), p.Rolls == compare.Yes
+		f = waitsFor(p, plane)
+		found = p.Rolls == compare.Yes
 	case compare.MachinePoolKind.Kind:
 		f, found = overtakes(change, p, plane)
 	}
+
 	if found {
 		f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "changes too"}}
 		out.Report(f)
@@ -47,11 +53,16 @@ var raisedTogether = Rule{Meta: model.Meta{
 func overtakes(change *compare.Change, p compare.Pool, plane *model.Object) (model.Finding, bool) {
 	oldPlane := change.Before.Find(plane.GroupKind(), plane.Namespace, plane.Name)
 	pool, server := p.SkewVersions()
-	if oldPlane == nil || p.Rolls == compare.Refused || p.Empty() || compare.TooFar(pool, server) {
+	if oldPlane == nil || p.Rolls == compare.Refused {
 		return model.Finding{}, false
 	}
+	if p.Empty() || compare.TooFar(pool, server) {
+		return model.Finding{}, false
+	}
+
 	running := compare.NotBelow(compare.ParseVersion(compare.VersionOf(oldPlane)), change.AutoUpgraded(plane))
-	if running.IsZero() || pool.IsZero() || version.Skew(running, pool) >= 0 {
+	bothKnown := !running.IsZero() && !pool.IsZero()
+	if !bothKnown || version.Skew(running, pool) >= 0 {
 		return model.Finding{}, false
 	}
 	if kind := poolInfrastructure(p); strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") {
@@ -59,6 +70,7 @@ func overtakes(change *compare.Change, p compare.Pool, plane *model.Object) (mod
 		f.Severity = model.Info
 		return f, true
 	}
+
 	return p.Finding(compare.VersionOf(p.Object), fmt.Sprintf(
 		"nothing makes %s wait for its control plane: nodes at %s may start while the API server is still at %s, and fail to join", p.Title(), pool, running)), true
 }

@@ -47,18 +47,21 @@ func nearest(o *model.Object, path string) model.Value {
 	if v := o.Follow(path); v.Present() {
 		return v
 	}
+
 	v := o.Value
 	steps := strings.Split(index.ReplaceAllString(path, ".[$1]"), ".")
 	for i, step := range steps {
 		if key := v.Get(strings.Join(steps[i:], ".")); key.Present() {
 			return key // also the key of an annotation, which has dots
 		}
+
 		next := v.Get(step)
 		if name, item := strings.CutPrefix(step, "["); item {
 			next = compare.NamedItem(v, strings.TrimSuffix(name, "]"))
 		} else if step == "class" && !next.Present() {
 			next = v.Get("classRef")
 		}
+
 		if !next.Present() {
 			if all := fields(v, steps[len(steps)-1]); len(all) == 1 {
 				return all[0]
@@ -79,6 +82,7 @@ func fields(v model.Value, name string) []model.Value {
 		}
 		out = append(out, fields(field, name)...)
 	}
+
 	for _, item := range v.Items() {
 		out = append(out, fields(item, name)...)
 	}

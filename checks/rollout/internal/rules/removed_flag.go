@@ -28,9 +28,11 @@ var removedFlag = Rule{Meta: model.Meta{
 
 // skipNewerVersions lists the machines that may refuse more than the tables know.
 func skipNewerVersions(p compare.Pool, out *model.Sink) {
-	if p.Rolls == compare.No && !p.Before().Version.IsZero() && !changesMinor(p) {
+	keepsKnownMachines := p.Rolls == compare.No && !p.Before().Version.IsZero()
+	if keepsKnownMachines && !changesMinor(p) {
 		return
 	}
+
 	for _, spec := range p.Steps() {
 		for _, process := range spec.Arguments().Processes {
 			if process.Version.IsZero() || kubeflags.Covers(process.Version) {
@@ -68,13 +70,14 @@ func unreadArguments(p compare.Pool) (why, how string) {
 	const byHand = "compare the arguments with the changelog of Kubernetes"
 	spec := p.After()
 	kind := spec.Bootstrap.Kind
+	incomplete := spec.Partial || !spec.Owner.Known()
 
 	switch {
 	case provider.IsManaged(kind):
 		return "", ""
 	case p.HasExternalPatches():
 		return "an external patch may add arguments", byHand
-	case p.InTopology() && (spec.Partial || !spec.Owner.Known()):
+	case p.InTopology() && incomplete:
 		return "the ClusterClass or one of its templates is missing", "add the class with its templates, or use --base live"
 	case kind == "" && bootsFromSecret(spec):
 		return "the bootstrap data is in a Secret", byHand
@@ -96,5 +99,6 @@ func unreadArguments(p compare.Pool) (why, how string) {
 // bootsFromSecret is false for the pools of cloud services, which name a Secret only because they must.
 func bootsFromSecret(spec *compare.MachineSpec) bool {
 	name, _ := spec.Owner.Field("spec", "template", "spec", "bootstrap", "dataSecretName").(string)
-	return name != "" && !strings.Contains(spec.Infrastructure.Kind, "Managed") && !provider.IsManaged(spec.Cluster.Kind)
+	managed := strings.Contains(spec.Infrastructure.Kind, "Managed") || provider.IsManaged(spec.Cluster.Kind)
+	return name != "" && !managed
 }

@@ -26,18 +26,22 @@ var replicasReset = Rule{Meta: model.Meta{
 		out.Report(p.Finding(wanted, fmt.Sprintf("%s has %d machines, set by the autoscaler: applying replicas: %s deletes some of them", p.Title(), had, wanted.Text())))
 		return
 	}
+
 	had, why := p.DroppedReplicas()
 	if !why.Present() {
 		return
 	}
+
 	left, by := p.DefaultReplicas(had)
 	if left >= had {
 		return
 	}
+
 	f := p.Finding(why, fmt.Sprintf("replicas is removed and defaults to %s: %d of %d machines of %s are deleted", by, had-left, had, p.Title()))
 	if p.InTopology() && p.Class() == nil {
 		unless := map[bool]string{true: ", if it is a KubeadmControlPlane", false: ", unless its class has the autoscaler annotations"}
-		f.Message, f.Assumed = f.Message+unless[p.Pool == ""], true
+		f.Message = f.Message + unless[p.Pool == ""]
+		f.Assumed = true
 	}
 	out.Report(f)
 })}
@@ -46,12 +50,18 @@ var replicasReset = Rule{Meta: model.Meta{
 // number that the manifest asks for; absent when there is none. Those of topologies cannot
 // have both.
 func undone(p compare.Pool) (int, model.Value) {
-	if p.Kind != compare.DeploymentKind.Kind || p.InTopology() || p.Old == nil || p.Old.Rendered() || p.Annotation(poolspec.AutoscalerMax) == "" {
+	plainDeployment := p.Kind == compare.DeploymentKind.Kind && !p.InTopology()
+	live := p.Old != nil && !p.Old.Rendered()
+	if !plainDeployment || !live {
 		return 0, model.Value{}
 	}
+	if p.Rolls == compare.Refused || p.Annotation(poolspec.AutoscalerMax) == "" {
+		return 0, model.Value{}
+	}
+
 	wanted := poolspec.SizeOf(p.Object).Replicas
 	had, _ := poolspec.SizeOf(p.Old).Replicas.Int()
-	if n, said := wanted.Int(); !said || n >= had || p.Rolls == compare.Refused {
+	if n, said := wanted.Int(); !said || n >= had {
 		return 0, model.Value{}
 	}
 	return had, wanted

@@ -18,9 +18,11 @@ var selectorOverwritten = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{selectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{selectingName("prod-md-0")}, []string{sample.Workers{}.YAML()}),
 }, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Kind != compare.DeploymentKind.Kind || p.Rolls == compare.Refused || change.Generated(p.Object) {
+	acceptedDeployment := p.Kind == compare.DeploymentKind.Kind && p.Rolls != compare.Refused
+	if !acceptedDeployment || change.Generated(p.Object) {
 		return
 	}
+
 	v, label := overwrittenLabel(p.Object)
 	if !v.Exists() {
 		return
@@ -39,7 +41,8 @@ const machineSetLabel = "cluster.x-k8s.io/set-name"
 func overwrittenLabel(deployment *model.Object) (value model.Value, label string) {
 	labels := deployment.Get("spec", "selector", "matchLabels")
 	name := labels.Get(compare.DeploymentLabel)
-	if name.Exists() && name.Text() != deployment.Name && !hasPlaceholderAt(deployment, name) {
+	namesAnother := name.Exists() && name.Text() != deployment.Name
+	if namesAnother && !hasPlaceholderAt(deployment, name) {
 		return name, compare.DeploymentLabel
 	}
 	return labels.Get(machineSetLabel), machineSetLabel // the name of a MachineSet is random
@@ -49,7 +52,8 @@ func overwrittenLabel(deployment *model.Object) (value model.Value, label string
 func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 	for _, p := range o.Placeholders {
 		unset := p.Use == model.Open || p.Use == model.Named
-		if unset && (p.Field == v.Path() || p.Field == "metadata.name") {
+		inValueOrName := p.Field == v.Path() || p.Field == "metadata.name"
+		if unset && inValueOrName {
 			return true
 		}
 	}

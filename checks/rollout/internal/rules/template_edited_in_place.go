@@ -26,6 +26,7 @@ var templateEdited = Rule{Meta: model.Meta{
 			edited(change, o, ref, out)
 		}
 	}
+
 	otherImages(change, out)
 	for _, o := range classTemplates(change) {
 		if f, ok := newContent(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
@@ -45,12 +46,18 @@ func plainOwners(change *compare.Change) []*model.Object {
 		out = append(out, p.Object)
 		judged[p.Object] = true
 	}
+
 	for _, gk := range change.Base.Kinds() {
-		if gk != compare.DeploymentKind && gk != compare.MachinePoolKind && !change.IsControlPlane(gk) {
+		isWorker := gk == compare.DeploymentKind || gk == compare.MachinePoolKind
+		if !isWorker && !change.IsControlPlane(gk) {
 			continue
 		}
+
 		for _, o := range change.Base.List(gk, "") {
-			if _, changed := change.New.Get(gk, o.Namespace, o.Name); !changed && change.Selects(o) && !change.Generated(o) && !judged[o] {
+			if _, inInput := change.New.Get(gk, o.Namespace, o.Name); inInput || judged[o] {
+				continue
+			}
+			if change.Selects(o) && !change.Generated(o) {
 				out = append(out, o)
 			}
 		}
@@ -74,15 +81,19 @@ func classTemplates(change *compare.Change) []*model.Object {
 // edited reports what a pool keeps referring to while its content changes: a
 // template, or the bootstrap configuration of a MachinePool.
 func edited(change *compare.Change, owner *model.Object, ref model.Value, out *model.Sink) {
-	gk, name := model.RefKind(ref), ref.Get("name").Text()
+	gk := model.RefKind(ref)
+	name := ref.Get("name").Text()
 	changed, inNew := change.New.Get(gk, owner.Namespace, name)
-	if !inNew || !strings.HasSuffix(gk.Kind, "Template") && !strings.HasPrefix(gk.Group, "bootstrap.") {
+	templateOrConfig := strings.HasSuffix(gk.Kind, "Template") || strings.HasPrefix(gk.Group, "bootstrap.")
+	if !inNew || !templateOrConfig {
 		return
 	}
+
 	f, ok := newContent(change, changed)
 	if !ok || change.FollowsBootstrapConfig(owner) {
 		return
 	}
+
 	f.Message = "the content of " + gk.Kind + " " + name + " is edited in place: the machines of " + owner.Kind + " " + owner.Name + " keep the old content, and only new machines get the change"
 	f.Related = []model.Related{{Subject: owner.Kind + "/" + owner.Name, Position: owner.At(ref), Message: "uses the template"}}
 	if why := compare.RefusalRisk(gk); why != "" {
@@ -99,11 +110,13 @@ func otherImages(change *compare.Change, out *model.Sink) {
 		if !described || len(k.NewMachinesOnly) == 0 {
 			continue
 		}
+
 		for _, o := range change.New.List(gk, "") {
 			old, _ := change.Base.Get(gk, o.Namespace, o.Name)
 			if old == nil || !change.Selects(o) {
 				continue
 			}
+
 			for _, c := range compare.SpecEdits(old, o) {
 				if field := strings.TrimPrefix(c.Path, "spec."); slices.Contains(k.NewMachinesOnly, field) {
 					out.Report(model.Finding{
@@ -123,15 +136,20 @@ func sameMetadata(old, template *model.Object) bool {
 // newContent is a finding at the first change of an object that exists.
 func newContent(change *compare.Change, o *model.Object) (model.Finding, bool) {
 	old, inBase := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	if !inBase || old == o || change.Refuses(o) {
+	mayChange := inBase && old != o
+	if !mayChange || change.Refuses(o) {
 		return model.Finding{}, false
 	}
 	if change.Renamed != nil && change.Renamed(o) {
 		return model.Finding{}, false
 	}
-	if k, ok := provider.Lookup(o.Group(), o.Kind); ok && k.Equivalent(change.Before.Content(old), change.After.Content(o)) && sameMetadata(old, o) {
+
+	k, described := provider.Lookup(o.Group(), o.Kind)
+	equivalent := described && k.Equivalent(change.Before.Content(old), change.After.Content(o))
+	if equivalent && sameMetadata(old, o) {
 		return model.Finding{}, false
 	}
+
 	field, at, edited := compare.FirstEdit(compare.InVersionOf(old, o).Get("spec"), o.Get("spec"))
 	if !edited {
 		return model.Finding{}, false

@@ -24,9 +24,13 @@ var unknownField = Rule{Meta: model.Meta{
 	mayBeNew := controllersAreNewer(change)
 	known := compare.FieldNames{}
 	for _, o := range change.New.All() {
-		if !compare.Reads(o.GroupKind()) || strings.HasPrefix(o.Group(), "infrastructure.") || len(o.Duplicates) > 0 || !change.Selects(o) {
+		if !compare.Reads(o.GroupKind()) || strings.HasPrefix(o.Group(), "infrastructure.") {
 			continue
 		}
+		if len(o.Duplicates) > 0 || !change.Selects(o) {
+			continue
+		}
+
 		for _, v := range unknownFields(change, o, known) {
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ": unless you run a newer release that has it, the API server refuses the object or drops the field"
@@ -56,6 +60,7 @@ func unknownFields(change *compare.Change, o *model.Object, types compare.FieldN
 	if len(unknown) == 0 {
 		return nil
 	}
+
 	known := map[string]bool{}
 	if old, exists := change.Base.Get(o.GroupKind(), o.Namespace, o.Name); exists {
 		for _, v := range types.Unknown(old) {

@@ -43,6 +43,7 @@ func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
 	if core.Version.IsZero() {
 		core = oldCore
 	}
+
 	ofCore := releaseChange{clusterAPIRelease(oldCore), clusterAPIRelease(core)}
 	ofPlanes := controllerReleases(change, install.KubeadmControlPlane)
 	ofWorkers := controllerReleases(change, "bootstrap-kubeadm")
@@ -78,7 +79,10 @@ func clusterAPIRelease(r install.Release) productRelease {
 func withControllerConflict(change *compare.Change) map[*model.Object]bool {
 	objects := map[*model.Object]bool{}
 	note := func(c controllerConflict, _ *model.Sink) {
-		harmless := c.Stops == provider.Upgrade && (c.pool.Created() || c.alreadyUpgraded())
+		harmless := false
+		if c.Stops == provider.Upgrade {
+			harmless = c.pool.Created() || c.alreadyUpgraded()
+		}
 		if c.releaseKnown() && !harmless {
 			objects[c.pool.Object] = true
 		}
@@ -106,7 +110,8 @@ func checkTalosSupport(change *compare.Change, out *model.Sink) {
 
 		before := releaseOf(p.Before())
 		releases := releaseChange{talosRelease(before), talosRelease(after)}
-		if after.AtLeast && version.SameString(before.Version, after.Version) && changesImage(p) {
+		sameLowerBound := after.AtLeast && version.SameString(before.Version, after.Version)
+		if sameLowerBound && changesImage(p) {
 			releases.after.Newest = 0 // the new image may be a later Talos
 		}
 		if releases.leavesRange(p) {
@@ -146,6 +151,7 @@ func (r productRelease) finding(p compare.Pool) model.Finding {
 	} else if first := r.product.FirstToSupport(reached); first != "" {
 		advice += ", to at least " + first
 	}
+
 	f.Fix = &model.Fix{Description: advice}
 	return f
 }

@@ -21,10 +21,13 @@ var versionLowered = Rule{Meta: model.Meta{
 	if p.Old == nil || p.Rolls != compare.Yes {
 		return
 	}
-	from, to := compare.VersionOf(p.Old), compare.VersionOf(p.Object)
+
+	from := compare.VersionOf(p.Old)
+	to := compare.VersionOf(p.Object)
 	if !to.Exists() || !version.Older(compare.ParseVersion(to), compare.ParseVersion(from), version.BuildTags) {
 		return
 	}
+
 	out.Report(model.Finding{
 		Message: p.Kind + " " + p.Name + " is downgraded from " + from.Text() + " to " + to.Text(),
 		Object:  p.Object.Ref(), Field: to.Path(), Position: p.Object.At(to),

@@ -39,6 +39,7 @@ func (s *addressStock) usedBy(p compare.Pool) []Use {
 	if len(claims) == 0 {
 		return nil
 	}
+
 	oldClaims := s.claimsOf(p, oldSpec(p), s.change.Before)
 
 	var out []Use
@@ -74,6 +75,7 @@ func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side 
 	for _, ref := range claims.PoolReferences(template.Field) {
 		out = append(out, s.named(ref.Kind, p.Namespace, p.OwnName(spec, ref.Name)))
 	}
+
 	for _, addresses := range claims.OfCluster {
 		out = append(out, s.ofCluster(p, addresses))
 	}
@@ -108,6 +110,7 @@ func (s *addressStock) named(kind, namespace, name string) *ipPool {
 			pool.used = capacity.Used(find(s.change.Before, ref))
 		}
 	}
+
 	s.pools[ref] = pool
 	return pool
 }
@@ -136,6 +139,7 @@ func (s *addressStock) ofCluster(p compare.Pool, addresses provider.ClusterAddre
 	if cluster.Written != nil {
 		owner = cluster.Written.Name
 	}
+
 	ref := model.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
 	if pool := s.pools[ref]; pool != nil {
 		return pool
@@ -145,6 +149,7 @@ func (s *addressStock) ofCluster(p compare.Pool, addresses provider.ClusterAddre
 	if !known {
 		return nil
 	}
+
 	s.pools[ref] = &ipPool{
 		name: addresses.Field, what: "addresses from " + addresses.Field + " of its " + addresses.Kind,
 		definition: cluster.Written, size: size, used: capacity.Used(find(s.change.Before, ref)),

@@ -168,7 +168,8 @@ func (s *hostStock) wantedByOthers(p compare.Pool, own *selection) int {
 
 // heldByOthers counts the hosts in use that cannot be those of the pool's old machines.
 func heldByOthers(own, old *selection, oldMachines int) int {
-	inUse, mayBeOwn := 0, 0
+	inUse := 0
+	mayBeOwn := 0
 	for host := range own.hosts {
 		if !host.InUse {
 			continue

@@ -51,6 +51,7 @@ func Count(change *compare.Change, pools []compare.Pool) Stocks {
 			namespaces[p.Namespace] = true
 		}
 	}
+
 	if len(namespaces) == 0 {
 		return s
 	}
