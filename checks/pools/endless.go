@@ -97,13 +97,5 @@ func (p *Pool) rolloutBegan() time.Time {
 	return time.Time{}
 }
 
-// latest is the object that was created last, nil when there is none.
-func latest(objects []*model.Object) *model.Object {
-	if len(objects) == 0 {
-		return nil
-	}
-	return slices.MaxFunc(objects, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
-}
-
 // newFor is how long after its creation an object may still get its first conditions.
 const newFor = 10 * time.Minute

@@ -178,3 +178,11 @@ func (p *Pool) lack(id, because, how string) {
 func (p *Pool) lackMachines(because string) {
 	p.lack("pool-machines", because, "add the Machines of namespace "+p.Namespace+" to the input: kubectl get machines -n "+p.Namespace+" -o yaml")
 }
+
+// latest is the object that was created last, nil when there is none.
+func latest(objects []*model.Object) *model.Object {
+	if len(objects) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(objects, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
+}

@@ -139,23 +139,6 @@ func mergeParts(a, b []string, merge func(a, b string) string) []string {
 	return slices.Concat(a[:head], []string{differs}, a[len(a)-tail:])
 }
 
-func checkFilesUnpinned(c *Comparison, out *model.Sink) {
-	if c.Pinned == nil || c.Pinned.allFiles {
-		return
-	}
-	var names []string
-	for _, o := range c.Head.Outputs {
-		for _, doc := range o.Documents {
-			if doc.file {
-				names = append(names, inCase(o.Case, doc.Label))
-			}
-		}
-	}
-	if len(names) > 0 {
-		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
-	}
-}
-
 // skipUnread names the files in which a change may go unnoticed.
 func skipUnread(c *Comparison, out *model.Sink) {
 	var names []string

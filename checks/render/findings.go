@@ -1,7 +1,6 @@
 package render
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -80,99 +79,4 @@ func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, 
 			out.Report(c.finding(message(c)))
 		}
 	}
-}
-
-// skipDropped tells which documents inside strings drop out as a whole for a secret in
-// them, so that an output which changed there does not pass for the same.
-func skipDropped(c *Comparison, out *model.Sink) {
-	var dropped []string
-	for _, o := range c.Head.Outputs {
-		for _, d := range o.Documents {
-			for _, e := range d.Entries {
-				if e.Document {
-					dropped = append(dropped, e.Path+" of "+inCase(o.Case, d.Label))
-				}
-			}
-		}
-	}
-	if len(dropped) > 0 {
-		out.Skip(model.NotEvaluated{
-			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.Few(dropped, fewMoved),
-			How: "set spec.openEmbedded: true in the pin, or use --open-embedded",
-		})
-	}
-}
-
-func checkMissingBump(c *Comparison, out *model.Sink) {
-	skipDropped(c, out)
-	skipNewCases(c, out)
-	if c.Verdict() != MissingBump {
-		return
-	}
-
-	base, what := c.before()
-	out.Report(c.finding(fmt.Sprintf("the output%s differs from %s but the render version is %s on both sides, so machines may not get the change; raise it%s",
-		c.moved(base), what, base.Version.Text(), c.Head.Version.place())))
-}
-
-// skipNewCases names the cases for which nothing shows whether they need a bump.
-func skipNewCases(c *Comparison, out *model.Sink) {
-	if c.Base == nil || c.Head.Version.since(c.Base.Version) != unbumped {
-		return
-	}
-	if added := c.Head.casesAddedSince(c.Base); len(added) > 0 && c.Verdict() != MissingBump {
-		out.Skip(model.NotEvaluated{
-			ID: "base", Because: "the base has no output for these new cases: " + lists.Few(added, fewMoved),
-			How: "raise the version if the change alters what their inputs render",
-		})
-	}
-}
-
-func stalePinMessage(c *Comparison) string {
-	pin := c.Pinned.Side()
-	if c.outputSince(pin) == inputsWidened {
-		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.Few(c.Head.casesAddedSince(pin), fewMoved), c.PinCommand)
-	}
-	return fmt.Sprintf("the version was raised from %s to %s and the output%s changed, but the pin was not updated: run %s",
-		pin.Version.Text(), c.Head.Version.Text(), c.moved(pin), c.PinCommand)
-}
-
-func checkNeedlessBump(c *Comparison, out *model.Sink) {
-	if c.Verdict() != NeedlessBump {
-		return
-	}
-
-	base, what := c.before()
-	f := c.finding(fmt.Sprintf("the version was raised from %s to %s but the output equals that of %s", base.Version.Text(), c.Head.Version.Text(), what))
-	out.Report(withFix(f, "revert the bump, unless it is for a change that this output does not show"))
-}
-
-func checkSingleBundle(c *Comparison, out *model.Sink) {
-	reported := map[string]bool{}
-	for _, side := range []*Side{c.Head, c.Base} {
-		if side == nil {
-			continue
-		}
-		for i, o := range side.Outputs {
-			if !o.Single || reported[o.Case] {
-				continue
-			}
-			reported[o.Case] = true
-			f := c.finding("there is only one render, so secrets cannot be detected and are part of the fingerprint")
-			f.Subject = o.Case
-			f.Order = i
-			out.Report(withFix(f, c.singleRenderAction(side, o)))
-		}
-	}
-}
-
-// singleRenderAction depends on where the render comes from: only a case can have a second one.
-func (c *Comparison) singleRenderAction(side *Side, o Output) string {
-	switch {
-	case side != c.Head:
-		return "none is needed: only the base lacks a second render"
-	case c.HasPin, o.Case != "":
-		return "render the case again with other secrets, and add the result to its renders in the pin"
-	}
-	return "if the output has secrets, leave each out with --ignore-path, such as --ignore-path /data/token; otherwise ignore this warning"
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/firstline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -58,13 +57,4 @@ func (s *Side) documentsWithFirstLine() []string {
 // onlyFirstLinesDiffer reports a change that a pin without first lines cannot have accepted.
 func (c *Comparison) onlyFirstLinesDiffer() bool {
 	return c.Base.withoutFirstLines().sameFingerprint(c.HeadAgainst(c.Base).withoutFirstLines())
-}
-
-func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
-	if c.Pinned == nil || c.Pinned.firstLines {
-		return
-	}
-	if names := c.Head.documentsWithFirstLine(); len(names) > 0 {
-		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
-	}
 }

@@ -5,9 +5,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -22,41 +20,10 @@ func messages(t *testing.T, changed, base []string) ([]Rollout, string) {
 	return list, strings.Join(out, "\n")
 }
 
-func TestTemplateOfTheControlPlaneCannotChange(t *testing.T) {
-	edited := strings.Replace(sample.Classes, "kubeadmConfigSpec: {}", "kubeadmConfigSpec: {preKubeadmCommands: [login hunter2]}", 1)
-	edited = strings.Replace(edited, "node:1", "node:2", 1)
-	list, said := messages(t, strings.Split(edited, "---\n"), append(strings.Split(sample.Classes, "---\n"), sample.Cluster{}.YAML()))
-	require.Len(t, list, 3)
-	assert.Equal(t, Refused, list[0].Rolls, "its template stays")
-	assert.Equal(t, Yes, list[1].Rolls, "other templates are another object")
-	assert.Contains(t, said, "admission/refused KubeadmControlPlaneTemplate spec.template.spec: ")
-	assert.Contains(t, said, "immutable")
-	assert.NotContains(t, said, "hunter2", "the webhook quotes both sides")
-}
-
 func TestMisspeltVariableIsRefusedOnce(t *testing.T) {
 	misspelt := strings.Replace(sample.Cluster{}.YAML(), "name: registry", "name: registri", 1)
 	_, said := messages(t, []string{misspelt}, append(strings.Split(sample.Classes, "---\n"), sample.Cluster{}.YAML()))
 	assert.Equal(t, 1, strings.Count(said, "variables[registri]: "), said)
-}
-
-func TestObjectsWithoutMachinesOfTheirOwnAreAdmittedToo(t *testing.T) {
-	object := func(kind, name, more string) string {
-		return "apiVersion: cluster.x-k8s.io/v1beta2\nkind: " + kind + "\nmetadata: {name: a, namespace: default}\nspec: {clusterName: " + name + ", " + more + "}\n"
-	}
-	for kind, more := range map[string]string{
-		"Machine":            "bootstrap: {dataSecretName: a}",
-		"MachineHealthCheck": "selector: {matchLabels: {a: b}}",
-	} {
-		_, said := messages(t, []string{object(kind, "b", more)}, []string{object(kind, "a", more)})
-		assert.Contains(t, said, "admission/refused "+kind+" spec.clusterName: ")
-		_, said = messages(t, []string{object(kind, "a", more+", x: y")}, []string{object(kind, "a", more)})
-		assert.NotContains(t, said, rules.RefusedID)
-		_, result := Evaluate(Input{
-			New: snapshot(t, object(kind, "b", more)), Base: snapshot(t, object(kind, "a", more)), Now: now, Selects: func(*model.Object) bool { return false },
-		})
-		assert.Empty(t, result.Findings, "nobody asked about it")
-	}
 }
 
 // The server compares both sides in one API version.
@@ -93,31 +60,6 @@ func TestVersionsThatNoServerHas(t *testing.T) {
 	assert.Contains(t, text, "does not serve", "and not that a field has another type than in v1beta2")
 }
 
-func TestContentBehindObjectsOfTheBase(t *testing.T) {
-	config := func(kind, command string) string {
-		return "apiVersion: bootstrap.cluster.x-k8s.io/v1beta2\nkind: " + kind + "\nmetadata: {name: prod-mp-0, namespace: default}\nspec: {preKubeadmCommands: [" + command + "]}\n"
-	}
-	pool, _, _ := strings.Cut(sample.ScaleSet("v1.32.1", ""), "---\n")
-	_, said := messages(t, []string{config("KubeadmConfig", "b")}, []string{pool, config("KubeadmConfig", "a")})
-	assert.Contains(t, said, "rollout/template-edited-in-place KubeadmConfig ")
-
-	before := append(documents(sample.Classes), sample.Cluster{}.YAML())
-	_, said = messages(t, []string{sample.MachineTemplate("general", "node:2")}, before)
-	assert.Contains(t, said, "rollout/template-edited-in-place DockerMachineTemplate ")
-}
-
-func TestWhatNoServerTakes(t *testing.T) {
-	for name, changed := range map[string]string{
-		"a name with capitals": strings.Replace(sample.Workers{}.YAML(), "name: prod-md-0", "name: Prod_MD", 1),
-		"too many digits":      strings.Replace(sample.Workers{}.YAML(), "replicas: 4", "replicas: 99999999999999999999", 1),
-		"an own selector":      strings.Replace(sample.Workers{}.YAML(), "selector: {}", "selector: {matchLabels: {a: b}}", 1), // strands no machine
-	} {
-		_, result := evaluate(t, []string{changed}, []string{sample.Workers{}.YAML()})
-		require.Len(t, result.Findings, 1, name)
-		assert.Equal(t, "admission/refused", result.Findings[0].Rule, name)
-	}
-}
-
 func TestRefusalsOfOneCause(t *testing.T) {
 	o := &model.ObjectRef{Kind: "Cluster", Name: "prod"}
 	ours := model.Finding{Severity: model.Error, Object: o, Field: "spec.topology.version"}
@@ -125,21 +67,6 @@ func TestRefusalsOfOneCause(t *testing.T) {
 	assert.False(t, sameCause(ours, model.Finding{Object: o, Field: "spec.paused"}), "neither has a position")
 	ours.Position = model.Position{File: "f.yaml", Line: 3}
 	assert.True(t, sameCause(ours, model.Finding{Object: o, Position: ours.Position}))
-}
-
-func TestWorkersWaitOnlyForAVersionOfTheirOwn(t *testing.T) {
-	base := []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}
-	for _, v := range []struct {
-		changed []string
-		waits   bool
-	}{
-		{[]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, true},
-		{[]string{sample.Workers{Infra: "b"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, false},
-		{[]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Infra: "b"}.YAML()}, false},
-	} {
-		_, said := messages(t, v.changed, base)
-		assert.Equal(t, v.waits, strings.Contains(said, "rollout/raised-together"), said)
-	}
 }
 
 // A class may drop what its Clusters leave in the same change, once they have left it.

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // edited is a change of one text in documents of the base.
@@ -191,4 +193,24 @@ func topologyOn(kind, spec string) []string {
 	templates = strings.TrimSuffix(templates, "spec: {}\n") + "spec: {preKubeadmCommands: [a]}\n"
 	return documents(strings.Replace(sample.Cluster{}.YAML(), "machineDeployments:", "machinePools:", 1), head, templates,
 		"apiVersion: infrastructure.cluster.x-k8s.io/v1beta2\nkind: "+kind+"Template\nmetadata: {name: general, namespace: default}\nspec: {template: {spec: "+spec+"}}\n")
+}
+
+// findingsOf lists "severity message" of one rule.
+func findingsOf(t *testing.T, rule string, changed, base []string) string {
+	t.Helper()
+	_, result := evaluate(t, changed, base)
+	var out []string
+	for _, f := range result.Findings {
+		if f.Rule == rule {
+			out = append(out, string(f.Severity)+" "+f.Message)
+		}
+	}
+	return strings.Join(out, "\n")
+}
+
+// newFindings is findingsOf for objects that a whole base lacks.
+func newFindings(t *testing.T, rule string, changed []string) string {
+	t.Helper()
+	found := ofRule(rule, Input{New: snapshot(t, changed...), Base: snapshot(t), Whole: true})
+	return strings.Join(lists.Map(found, func(f model.Finding) string { return string(f.Severity) + " " + f.Message }), "\n")
 }

@@ -79,3 +79,11 @@ func rewrite(f model.Finding, v model.Value, text string) model.Finding {
 	}}
 	return f
 }
+
+// atClass moves a finding to the list of the class, for clusters of which the
+// input holds nothing but the class.
+func (c *Change) atClass(f model.Finding) model.Finding {
+	f.Related = append(f.Related, model.Related{Position: f.Position, Message: "the Cluster's version"})
+	f.Position, f.Field = c.class.At(c.class.list), c.class.list.Path()
+	return f
+}

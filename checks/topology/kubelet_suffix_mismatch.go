@@ -2,45 +2,6 @@ package topology
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var controlPlaneNotSettled = Rule{Meta: model.Meta{
-	ID: planeSettledID, Severity: model.Error,
-	Title:  "The control plane has not finished the previous upgrade",
-	Why:    "The webhook refuses a new version while the control plane is provisioning, or its spec or any member is not at the current topology version.",
-	Fix:    "Wait until the control plane runs the current topology version.",
-	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.31.4")),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.32.0")),
-}, Check: reportRefusals(planeSettledID, "wait until the control plane runs the current topology version", (*Change).skipControlPlane, (*Change).skipStability)}
-
-var machineDeploymentNotSettled = Rule{Meta: model.Meta{
-	ID: deployedID, Severity: model.Error,
-	Title:  "A MachineDeployment has not finished the previous upgrade",
-	Why:    "The webhook refuses a new version while a MachineDeployment of the topology, or one of its Machines, is not at the current topology version. This includes deferred pools.",
-	Fix:    "Wait for the pool. If an annotation defers it, remove that first.",
-	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.32.3", "md-0"), cluster("v1.32.1", "md-0"), runs("md-0", "v1.31.4")),
-	Passes: update(cluster("v1.32.3", "md-0"), cluster("v1.32.1", "md-0"), runs("md-0", "v1.32.1")),
-}, Check: reportRefusals(deployedID, "wait until the pool runs the current topology version; if an annotation defers it, remove that first", func(c *Change, out *model.Sink) {
-	if c.has(MachineDeployment) {
-		c.skipStability(out)
-	}
-})}
-
-var machinePoolNotSettled = Rule{Meta: model.Meta{
-	ID: poolSettledID, Severity: model.Error,
-	Title:  "A MachinePool has not finished the previous upgrade",
-	Why:    "The webhook refuses a new version while a MachinePool of the topology, or a kubelet of its Nodes, is not at the current topology version. It asks the workload cluster; this program reads the Nodes from the base.",
-	Fix:    "Wait for the pool.",
-	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.32.3", "mp-0"), cluster("v1.32.1", "mp-0"), runs("mp-0", "v1.31.4")),
-	Passes: update(cluster("v1.32.3", "mp-0"), cluster("v1.32.1", "mp-0"), runs("mp-0", "v1.32.1")),
-}, Check: reportRefusals(poolSettledID, "wait until the pool runs the current topology version", func(c *Change, out *model.Sink) {
-	if c.has(MachinePool) {
-		c.skipStability(out)
-		c.skipKubelets(out)
-	}
-})}
-
 var kubeletSuffix = Rule{Meta: model.Meta{
 	ID: "topology/kubelet-suffix-mismatch", Severity: model.Warning,
 	Title: "The kubelet's version suffix differs from the pool's",

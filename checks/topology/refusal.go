@@ -1,12 +1,6 @@
 package topology
 
-import (
-	"fmt"
-	"strconv"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // The rules about a new topology version, in the order of the webhook.
 const (
@@ -41,45 +35,6 @@ func (c *Change) refusals() []refusal {
 		}
 	}
 	return c.unsettled()
-}
-
-func (c *Change) downgrades() *refusal {
-	if !version.Older(c.To(), c.From(), version.CoreOnly) {
-		return nil
-	}
-	return &refusal{rule: downgradeID, text: fmt.Sprintf("the topology version cannot be downgraded from %s to %s", c.From(), c.To())}
-}
-
-// overCeiling applies when nothing else decides how far a version may go. With an
-// unknown class classDecides speaks, but for another major version, to which no
-// class leads.
-func (c *Change) overCeiling() *refusal {
-	switch {
-	case !c.beyondNextMinor():
-		return nil
-	case c.class == nil && !version.SameMajor(c.From(), c.To()):
-		return &refusal{rule: ceilingID, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
-	case c.newestRelease.LacksChains():
-		return &refusal{rule: ceilingID, text: fmt.Sprintf(
-			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestRelease)}
-	case c.class == nil, len(c.class.versions) > 0, c.class.extension:
-		return nil
-	}
-	return &refusal{rule: ceilingID, text: fmt.Sprintf(
-		"%s is more than one minor above %s, and ClusterClass %s lists no kubernetesVersions to get there in steps", c.To(), c.From(), c.class.Name)}
-}
-
-func (c *Change) beyondNextMinor() bool {
-	ceiling, err := version.ParseStrict("v" + strconv.Itoa(c.From().Major()) + "." + strconv.Itoa(c.From().Minor()+2) + ".0")
-	return err == nil && !version.Older(c.To(), ceiling, version.CoreOnly)
-}
-
-func (c *Change) hookPending() *refusal {
-	if !c.New.pendingHook(afterClusterUpgrade) {
-		return nil
-	}
-	return &refusal{rule: hookPendingID, text: fmt.Sprintf(
-		"the version cannot change from %s while the hook %s of the previous upgrade is pending", c.From(), afterClusterUpgrade)}
 }
 
 func (c *Change) unsettled() []refusal {

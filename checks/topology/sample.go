@@ -219,3 +219,18 @@ spec:
 	}
 	return b.String()
 }
+
+var unmanaged = model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", `  resourceVersion: "4711"
+spec:
+  paused: false
+`)
+
+func coreProviderYAML(release string) string {
+	return model.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: "+release+"\n")
+}
+
+// drafted pins a pool that an annotation kept back, with the update checks disabled.
+func drafted(to sample) model.Example {
+	kept := update(to.annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlane("v1.32.0", "v1.32.0"), runs("md-0", "v1.31.0"))
+	return flagged(kept, "--profile "+string(DraftImpl))
+}

@@ -33,6 +33,12 @@ var pinSkew = Rule{Meta: model.Meta{
 	}
 }}
 
+// pair is a version of the control plane and one of the pool that coexist.
+type pair struct {
+	plane, worker version.Version
+	what          string // the worker's version in words
+}
+
 // excess is how far the pair is outside of the policy: 0 inside; the number of
 // minors beyond it otherwise, and the most for different majors.
 func (p pair) excess() int {
@@ -94,4 +100,9 @@ func (c *Change) tooFar(p *Pool, worst pair) model.Finding {
 	}
 	f := c.findPin(p, "%s would be %d minors behind, %s; at most %d are allowed", p, version.Skew(worst.plane, worst.worker), at, version.MaxSkew)
 	return fix(f, "use a version of at least %s", lowestAllowed(worst.plane))
+}
+
+// lowestAllowed is the oldest minor that a control plane tolerates.
+func lowestAllowed(plane version.Version) string {
+	return version.MinorOf(plane.Major(), max(0, plane.Minor()-version.MaxSkew))
 }

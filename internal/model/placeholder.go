@@ -217,3 +217,21 @@ func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
 	}
 	return out
 }
+
+func unfilledPlaceholder() Meta {
+	return Meta{
+		ID: "config/placeholder", Severity: Warning,
+		Title:  "Manifests contain unsubstituted variables",
+		Why:    "clusterctl, Flux and envsubst substitute variables such as ${KUBERNETES_VERSION} before manifests are applied. Anything that depends on a variable without a value is not evaluated. A default is used if there is one, although the cluster may get another value.",
+		Fix:    "give the values with --set NAME=VALUE or --set-from FILE",
+		Source: "clusterctl templates; Flux, spec.postBuild of a Kustomization",
+		Fails: Example{
+			Args:  "check -f cluster.yaml --base none",
+			Files: strings.Replace(ExampleCluster, "v1.32.1", "${KUBERNETES_VERSION}", 1),
+		},
+		Passes: Example{
+			Args:  "check -f cluster.yaml --base none --set KUBERNETES_VERSION=v1.32.1",
+			Files: strings.Replace(ExampleCluster, "v1.32.1", "${KUBERNETES_VERSION}", 1),
+		},
+	}
+}

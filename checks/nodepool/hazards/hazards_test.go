@@ -149,3 +149,11 @@ func TestHazardsNeverFailInside(t *testing.T) {
 
 // findingOf shortens signatures of predicates.
 type findingOf = model.Finding
+
+func TestAssumedFindingsSaySo(t *testing.T) {
+	p := hazardCase{manifest: sampleSettled + secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z"), assume: "workers:hash=c3481e6f"}.pool(t)
+	i := slices.IndexFunc(p.Findings, func(f findingOf) bool { return f.Rule == orphanSecret.ID })
+	require.GreaterOrEqual(t, i, 0)
+	assert.True(t, p.Findings[i].Assumed)
+	assert.Contains(t, p.Findings[i].Message, "hash")
+}

@@ -17,62 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func TestBearerStale(t *testing.T) {
-	manifest := func(userData, token string) string {
-		return strings.Replace(sampleSettled, userDataHead, token+userDataHead, 1) + userData
-	}
-	rotated := "  data: {token: bmV3ZXN0, old_token: ZXhhbXBsZS10b2tlbg==}\n"
-	stale := []string{"error user-data-workers-c3481e6f"}
-	testRule(t, bearerStale, []hazardCase{
-		{name: "current", manifest: manifest(freshUserData, sampleToken)},
-		{name: "one rotation behind", manifest: manifest(freshUserData, rotated), want: []string{"warning user-data-workers-c3481e6f"}},
-		{name: "two rotations behind", manifest: manifest(staleUserData, rotated), want: stale},
-		{name: "never rotated", manifest: manifest(staleUserData, sampleToken), want: stale},
-		{name: "elided token", manifest: manifest(staleUserData, "  stringData: {token: 36 bytes long}\n")},
-		{name: "elided token, payloads asked for", manifest: manifest(staleUserData, "  stringData: {token: 36 bytes long}\n"), payloads: true, want: []string{"skip payloads"}},
-		{name: "no data", manifest: sampleSettled},
-		{name: "no data, payloads asked for", manifest: sampleSettled, payloads: true, want: []string{"skip payloads"}},
-		{name: "broken user-data", manifest: manifest("  stringData: {value: '{'}\n", sampleToken), payloads: true, want: []string{"skip payloads"}},
-		{name: "being deleted", manifest: manifest(staleUserData, sampleToken), edits: deleted},
-	})
-}
-
-func TestUserDataWithoutProxy(t *testing.T) {
-	proxied := []string{"  platform: {type: Azure}\n---\n", proxiedCluster}
-	with := "  stringData:\n    value: '{\"ignition\":{\"config\":{\"merge\":[{}]},\"proxy\":{\"httpProxy\":\"http://proxy.example.com:3128\"}}}'\n"
-	testRule(t, userDataWithoutProxy, []hazardCase{
-		{name: "no proxy", manifest: sampleCluster + sampleSettled + freshUserData},
-		{name: "proxy in the cluster alone", manifest: sampleCluster + sampleSettled + freshUserData, edits: proxied, want: []string{"warning user-data-workers-c3481e6f"}},
-		{name: "proxy in both", manifest: sampleCluster + sampleSettled + with, edits: proxied},
-		{name: "noProxy alone is no proxy", manifest: sampleCluster + sampleSettled + freshUserData, edits: []string{"  platform: {type: Azure}\n---\n", "  platform: {type: Azure}\n  configuration: {proxy: {noProxy: x}}\n---\n"}},
-		{name: "not readable", manifest: sampleCluster + sampleSettled, edits: proxied},
-		{name: "not readable, payloads asked for", manifest: sampleCluster + sampleSettled, edits: proxied, payloads: true, want: []string{"skip payloads"}},
-		{name: "no cluster, payloads asked for", manifest: sampleSettled + freshUserData, payloads: true, want: []string{"skip hosted-cluster"}},
-	})
-}
-
-func TestPayloadNotGenerated(t *testing.T) {
-	token := func(reason string) string {
-		return strings.Replace(sampleSettled, userDataHead, "  stringData: {reason: "+reason+", message: why}\n"+userDataHead, 1)
-	}
-	want := []string{"error token-workers-c3481e6f"}
-	testRule(t, payloadNotGenerated, []hazardCase{
-		{name: "as expected", manifest: token("AsExpected")},
-		{name: "invalid", manifest: token("InvalidConfig"), want: want},
-		{name: "waiting", manifest: token("CloudConfigPending"), want: want},
-		{name: "the secret knows better than the condition", manifest: token("AsExpected"), edits: addCondition("ValidGeneratedPayload", "False", "InvalidConfig", "")},
-		{name: "condition False", manifest: sampleSettled, edits: addCondition("ValidGeneratedPayload", "False", "InvalidConfig", ""), want: want},
-		{name: "condition with an empty status", manifest: sampleSettled, edits: addCondition("ValidGeneratedPayload", "", "InvalidConfig", ""), want: want},
-		{name: "condition True", manifest: sampleSettled, edits: addCondition("ValidGeneratedPayload", "True", "AsExpected", "")},
-		{name: "during drift the condition is about another payload", manifest: sampleSettled, edits: append(addCondition("ValidGeneratedPayload", "False", "NotFound", ""), drift...)},
-		{name: "during drift the secret counts", manifest: token("InvalidConfig"), edits: drift, want: want},
-		{name: "a secret that is still to be made", manifest: sampleSettled, assume: editAssumed, edits: addCondition("ValidGeneratedPayload", "False", "NotFound", "")},
-		{name: "stale", manifest: sampleSettled, assume: sameAssumed, edits: append(addCondition("ValidGeneratedPayload", "False", "InvalidConfig", ""), "generation: 4\n", "generation: 5\n"), want: []string{"skip conditions"}},
-		{name: "written while paused", manifest: sampleSettled, assume: sameAssumed, edits: append(addCondition("ValidGeneratedPayload", "False", "InvalidConfig", ""), pausedNow...), want: want},
-		{name: "the operator does not report it", manifest: sampleSettled},
-	})
-}
-
 func TestContentRules(t *testing.T) {
 	pull := func(content string) string {
 		return contentExample(pullSecretHead + "stringData: {.dockerconfigjson: '" + content + "'}\n").Files
@@ -120,40 +64,6 @@ func TestHashesOfAnotherVersion(t *testing.T) {
 	assert.Equal(t, nodepool.Unknown, p.Payload.Verified)
 	assert.Contains(t, p.Payload.Basis, "hash version is not v1")
 	assert.Empty(t, p.Payload.Notes)
-}
-
-func TestPayloadHashMismatch(t *testing.T) {
-	good := strings.TrimPrefix(payloadExample(userHash, userPayload).Files, "-- pool.yaml --\n")
-	want := []string{"warning token-workers-" + userHash}
-	testRule(t, payloadHashMismatch, []hazardCase{
-		{name: "fits", manifest: good},
-		{name: "edited payload", manifest: good, edits: []string{userPayload, haproxyPayload1}, want: want},
-		{name: "another pull secret", manifest: good, edits: []string{"name: demo-pull-secret", "name: new-pull-secret"}, want: want},
-		{
-			name: "the old pull secret is still there", manifest: good + "---\n" + pullSecretHead + "type: kubernetes.io/dockerconfigjson\n",
-			edits: []string{"pullSecret: {name: demo-pull-secret}", "pullSecret: {name: new-pull-secret}"},
-		},
-		{name: "a trust bundle was added since", manifest: good, edits: []string{"  pullSecret:", "  additionalTrustBundle: {name: new}\n  pullSecret:"}},
-		{name: "a proxy was added since", manifest: good, edits: []string{"  platform: {type: Azure}\n---\n", proxiedCluster}},
-		{name: "no cluster", manifest: strings.TrimPrefix(good, sampleCluster)},
-		{name: "no cluster, payloads asked for", manifest: strings.TrimPrefix(good, sampleCluster), payloads: true, want: []string{"skip hosted-cluster"}},
-		{name: "elided, payloads asked for", manifest: good, edits: []string{userPayload, "900 bytes long"}, payloads: true, want: []string{"skip payloads"}},
-		{name: "not readable", manifest: good, edits: []string{userPayload, "H4sIAAAA"}},
-		{name: "the pool is being deleted", manifest: good, edits: append([]string{userPayload, haproxyPayload1}, deleted...)},
-	})
-}
-
-func TestFormulaOnlyDrift(t *testing.T) {
-	manifest := strings.ReplaceAll(sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1")
-	testRule(t, formulaOnlyDrift, []hazardCase{
-		{name: "the TLS profile came into the hash", manifest: manifest, edits: drift, assume: "hash=ce3b0a98", want: []string{"info"}},
-		{name: "another hash", manifest: manifest, edits: drift, assume: "hash=ce3b0a99"},
-		{name: "no drift", manifest: manifest, assume: "hash=c3481e6f"},
-		{name: "hash not known", manifest: manifest, edits: drift},
-		{name: "hash not known, payloads asked for", manifest: manifest, edits: drift, payloads: true, want: []string{"skip current-hash"}},
-		{name: "another release asked for", manifest: manifest, edits: []string{"ocp-release:4.23.1", "ocp-release:4.23.2"}, assume: "hash=ce3b0a98"},
-		{name: "no cluster", manifest: strings.TrimPrefix(manifest, sampleCluster), edits: drift, assume: "hash=ce3b0a98", want: []string{"skip hosted-cluster"}},
-	})
 }
 
 func TestManagementRules(t *testing.T) {

@@ -88,7 +88,10 @@ type Change struct {
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Rule[*Input] {
-	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, pausedEdit, contentOnly, hostedRefused, hostedMinorSkipped)
+	return []model.Rule[*Input]{
+		releaseRefusedRule, aboveClusterRule, tooFarBehindRule, littleHeadroomRule,
+		immutable, rollingUpdate, invalidConfig, pausedEdit, contentOnly, hostedRefused, hostedMinorSkipped,
+	}
 }
 
 // Evaluate tells what happens to each pool that the change concerns, sorted by

@@ -1,6 +1,12 @@
 package predict
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"cmp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
 
 var immutable = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-immutable", Severity: model.Error,
@@ -20,4 +26,44 @@ func checkImmutable(p *pool, out *model.Sink) {
 	f := p.finding(changed[0], "the API server rejects the change: %s", p.refusedText())
 	f.Fix = &model.Fix{Description: "create a NodePool with the new values and remove this one"}
 	out.Report(f)
+}
+
+// fixed are the fields that never change after creation, with their defaults.
+var fixed = []struct {
+	path []string
+	def  string
+}{
+	{[]string{"clusterName"}, ""},
+	{[]string{"platform", "type"}, ""},
+	{[]string{"arch"}, "amd64"},
+	{[]string{"management", "upgradeType"}, ""},
+}
+
+// refused lists the immutable fields that change, as they will be.
+func (p *pool) refused() []model.Value {
+	if p.old == nil {
+		return nil
+	}
+
+	var out []model.Value
+	for _, f := range fixed {
+		before := p.old.Get("spec").Get(f.path...)
+		now := p.object.Get("spec").Get(f.path...)
+		if poolspec.OpaqueText(before.Text()) || poolspec.OpaqueText(now.Text()) {
+			continue
+		}
+		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) {
+			out = append(out, now)
+		}
+	}
+	return out
+}
+
+func (p *pool) refusedText() string {
+	var out []string
+	for _, now := range p.refused() {
+		before := p.old.Get(strings.Split(now.Path(), ".")...)
+		out = append(out, differs(now.Path(), before, now))
+	}
+	return strings.Join(out, ", ") + " (immutable)"
 }

@@ -6,65 +6,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// The rules about the release of a pool.
-const (
-	releaseRefused = "pin/nodepool-release-refused"
-	aboveCluster   = "pin/nodepool-above-cluster"
-	tooFarBehind   = "pin/nodepool-skew"
-	littleHeadroom = "pin/nodepool-headroom"
-)
-
 const supportedSkew = "HyperShift versioning support: kubelets may be three minors behind"
 
-// releaseRules share one judgement: each pool has at most one finding of them.
-func releaseRules() []model.Rule[*Input] {
-	rules := []model.Rule[*Input]{
-		{Meta: model.Meta{
-			ID: releaseRefused, Severity: model.Error,
-			Title: "The operator refuses the NodePool's release",
-			Why: "The operator validates the release first. If that fails it stops reconciling the pool, including its configuration and replicas. " +
-				"It rejects a minor downgrade, a newer minor version than the HostedCluster's, and versions that it does not support.",
-			Fix:    "Revert the release, or upgrade the HostedCluster first. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off.",
-			Source: "HyperShift operator, condition ValidReleaseImage",
-			Fails:  releaseExample("4.17.9", samplePool+sampleCompleted+sampleCluster),
-			Passes: releaseExample("4.18.9", samplePool+sampleCompleted+sampleCluster),
-		}},
-		{Meta: model.Meta{
-			ID: aboveCluster, Severity: model.Error,
-			Title: "NodePool is newer than its HostedCluster",
-			Why: "A kubelet must never be newer than the API server. Within one minor the operator does not refuse such a NodePool: it reports " +
-				"SupportedVersionSkew False and creates unsupported nodes.",
-			Fix:    "Upgrade the HostedCluster first, then the NodePool.",
-			Source: supportedSkew,
-			Fails:  releaseExample("4.18.12", sampleCluster), Passes: releaseExample("4.18.9", sampleCluster),
-		}},
-		{Meta: model.Meta{
-			ID: tooFarBehind, Severity: model.Error,
-			Title: "NodePool is more than three minors behind its HostedCluster",
-			Why: "Kubelets may be three minor versions behind the API server. Releases 5.x continue 4.23: 5.0 and 4.23 count as the same minor version. The " +
-				"operator reports SupportedVersionSkew False but continues.",
-			Fix:    "Upgrade the NodePool before upgrading the HostedCluster again.",
-			Source: supportedSkew,
-			Fails:  releaseExample("4.14.9", sampleCluster), Passes: releaseExample("4.16.9", sampleCluster),
-		}},
-		{Meta: model.Meta{
-			ID: littleHeadroom, Severity: model.Warning,
-			Title: "NodePool is close to the version skew limit",
-			Why: "A pool that is three minors behind becomes unsupported with the next minor upgrade of its HostedCluster; one that is two " +
-				"behind has one such upgrade left.",
-			Fix:    "Upgrade the NodePool, or plan to before the next minor upgrade of the HostedCluster.",
-			Source: supportedSkew,
-			Fails:  releaseExample("4.15.9", sampleCluster), Passes: releaseExample("4.17.9", sampleCluster),
-		}},
-	}
-	for i, r := range rules {
-		rules[i].Check = eachPool(func(p *pool, out *model.Sink) {
-			if f, ok := p.judgeRelease(); ok && f.Rule == r.ID {
-				out.Report(f)
-			}
-		})
-	}
-	return rules
+// reportRelease is the check of a rule about the release. These rules share one judgement:
+// each pool has at most one finding of them.
+func reportRelease(id string) func(*Input, *model.Sink) {
+	return eachPool(func(p *pool, out *model.Sink) {
+		if f, ok := p.judgeRelease(); ok && f.Rule == id {
+			out.Report(f)
+		}
+	})
 }
 
 // judgeRelease finds what is wrong with the release of the pool. A refusal

@@ -2,7 +2,6 @@ package rules
 
 import (
 	"iter"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -120,9 +119,4 @@ func poolAt(p compare.Pool, step int) string {
 		at += ", a step of the upgrade,"
 	}
 	return p.Title() + " at " + at
-}
-
-// byKubeadm reports whether a kubeadm provider configures a machine.
-func byKubeadm(spec *compare.MachineSpec) bool {
-	return strings.HasPrefix(spec.Bootstrap.Kind, "Kubeadm")
 }

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
@@ -154,4 +155,9 @@ func (r productRelease) finding(p compare.Pool) model.Finding {
 
 	f.Fix = &model.Fix{Description: advice}
 	return f
+}
+
+// byKubeadm reports whether a kubeadm provider configures a machine.
+func byKubeadm(spec *compare.MachineSpec) bool {
+	return strings.HasPrefix(spec.Bootstrap.Kind, "Kubeadm")
 }

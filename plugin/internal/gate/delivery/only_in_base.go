@@ -1,8 +1,6 @@
 package delivery
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var onlyInBase = model.Meta{
 	ID: "rollout/only-in-base", Severity: model.Warning,
@@ -19,4 +17,11 @@ func renamed(name string) model.Example {
 		Args:  "check -f new.yaml --base base.yaml --no-rollout",
 		Files: "-- new.yaml --\n" + pool(name, "prod") + "-- base.yaml --\n" + pool("prod-md-0", "prod"),
 	}
+}
+
+// OnlyInBase reports a pool that the input lacks.
+func OnlyInBase(o *model.Object) model.Finding {
+	f := onlyInBase.Finding(o.Kind + " " + o.Name + " exists only in the base, and is assumed to stay")
+	f.Object, f.Position = o.Ref(), o.At(o.Value)
+	return *f
 }

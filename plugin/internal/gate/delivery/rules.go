@@ -2,9 +2,7 @@
 // the facts; the rules word them.
 package delivery
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Meta {
@@ -25,18 +23,4 @@ func pool(name, template string) string {
         apiGroup: infrastructure.cluster.x-k8s.io
         kind: DockerMachineTemplate
         name: `+template+"\n")
-}
-
-// Unstable reports a field that changes on every render. Reason says what it depends on.
-func Unstable(o *model.Object, field, reason string) model.Finding {
-	f := unstable.Finding(field + " " + reason + ", so machines may be replaced on every sync")
-	f.Object, f.Field, f.Position = o.Ref(), field, o.At(o.Follow(field))
-	return *f
-}
-
-// OnlyInBase reports a pool that the input lacks.
-func OnlyInBase(o *model.Object) model.Finding {
-	f := onlyInBase.Finding(o.Kind + " " + o.Name + " exists only in the base, and is assumed to stay")
-	f.Object, f.Position = o.Ref(), o.At(o.Value)
-	return *f
 }

@@ -1,8 +1,6 @@
 package delivery
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var unstable = model.Meta{
 	ID: "rollout/unstable-render", Severity: model.Warning,
@@ -19,4 +17,11 @@ func chart(suffix string) model.Example {
 		Args:  "check -f chart --base none",
 		Files: "-- chart/Chart.yaml --\napiVersion: v2\nname: pools\nversion: 1.0.0\n-- chart/templates/pool.yaml --\n" + pool("prod-md-0", "prod-"+suffix),
 	}
+}
+
+// Unstable reports a field that changes on every render. Reason says what it depends on.
+func Unstable(o *model.Object, field, reason string) model.Finding {
+	f := unstable.Finding(field + " " + reason + ", so machines may be replaced on every sync")
+	f.Object, f.Field, f.Position = o.Ref(), field, o.At(o.Follow(field))
+	return *f
 }

@@ -13,35 +13,7 @@ import (
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Meta { return []model.Meta{blocked, atRisk} }
 
-// The ids of the rules.
-const (
-	BlockedRule = "rollout/drain-blocked"
-	AtRiskRule  = "rollout/drain-at-risk"
-)
-
 const source = "the drain package of Cluster API, and the eviction API of Kubernetes"
-
-var blocked = model.Meta{
-	ID: BlockedRule, Severity: model.Error,
-	Title: "The old machines cannot drain until a person acts",
-	Why: "A machine goes only after its pods are evicted. A PodDisruptionBudget that can never allow that, two budgets on one pod, " +
-		"pods that fit no Node after the change, or a wait for a pod that never completes stops a rollout, deletion or scale-down halfway. The rule needs --workload.",
-	Fix:    "Change the budget or workload that the finding names before you merge. An approval does not cover this; a suppression does.",
-	Source: source,
-	Fails:  example("minAvailable: 1", "True", "currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0"),
-	Passes: drainable,
-}
-
-var atRisk = model.Meta{
-	ID: AtRiskRule, Severity: model.Warning,
-	Title: "The drain of the old machines may hang",
-	Why: "The drain would hang now, as when unready pods use up a PodDisruptionBudget. Or it depends on an operator or on which " +
-		"machine goes, or it ends only by its timeout. The rule needs --workload.",
-	Fix:    "Look at the pod, budget or Node that the finding names. To stop such changes, use --fail-on warning.",
-	Source: source,
-	Fails:  example("maxUnavailable: 1", "False", "currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0"),
-	Passes: drainable,
-}
 
 func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.Finding {
 	rule := atRisk

@@ -1,0 +1,15 @@
+package predict
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+const aboveCluster = "pin/nodepool-above-cluster"
+
+var aboveClusterRule = model.Rule[*Input]{Meta: model.Meta{
+	ID: aboveCluster, Severity: model.Error,
+	Title: "NodePool is newer than its HostedCluster",
+	Why: "A kubelet must never be newer than the API server. Within one minor the operator does not refuse such a NodePool: it reports " +
+		"SupportedVersionSkew False and creates unsupported nodes.",
+	Fix:    "Upgrade the HostedCluster first, then the NodePool.",
+	Source: supportedSkew,
+	Fails:  releaseExample("4.18.12", sampleCluster), Passes: releaseExample("4.18.9", sampleCluster),
+}, Check: reportRelease(aboveCluster)}

@@ -1,0 +1,15 @@
+package predict
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+const tooFarBehind = "pin/nodepool-skew"
+
+var tooFarBehindRule = model.Rule[*Input]{Meta: model.Meta{
+	ID: tooFarBehind, Severity: model.Error,
+	Title: "NodePool is more than three minors behind its HostedCluster",
+	Why: "Kubelets may be three minor versions behind the API server. Releases 5.x continue 4.23: 5.0 and 4.23 count as the same minor version. The " +
+		"operator reports SupportedVersionSkew False but continues.",
+	Fix:    "Upgrade the NodePool before upgrading the HostedCluster again.",
+	Source: supportedSkew,
+	Fails:  releaseExample("4.14.9", sampleCluster), Passes: releaseExample("4.16.9", sampleCluster),
+}, Check: reportRelease(tooFarBehind)}

@@ -1,0 +1,48 @@
+package render
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+var filesUnpinnedRule = model.Rule[*Comparison]{
+	Meta: model.Meta{
+		ID: "render/files-unpinned", Severity: model.Warning,
+		Title:  "The pin does not cover all of the renders",
+		Why:    "A pin of an earlier release may cover only YAML and JSON files, without first lines such as #cloud-config. A change of such a line, a script or an Ignition file goes unnoticed.",
+		Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file. The version can stay.",
+		Source: source,
+		Fails:  folderExample("-- a/user-data.sh --\necho\n-- b/user-data.sh --\necho\n"),
+		Passes: folderExample(""),
+	},
+	Check: func(c *Comparison, out *model.Sink) {
+		checkFilesUnpinned(c, out)
+		checkFirstLinesUnpinned(c, out)
+	},
+}
+
+func checkFilesUnpinned(c *Comparison, out *model.Sink) {
+	if c.Pinned == nil || c.Pinned.allFiles {
+		return
+	}
+	var names []string
+	for _, o := range c.Head.Outputs {
+		for _, doc := range o.Documents {
+			if doc.file {
+				names = append(names, inCase(o.Case, doc.Label))
+			}
+		}
+	}
+	if len(names) > 0 {
+		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
+	}
+}
+
+func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
+	if c.Pinned == nil || c.Pinned.firstLines {
+		return
+	}
+	if names := c.Head.documentsWithFirstLine(); len(names) > 0 {
+		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
+	}
+}

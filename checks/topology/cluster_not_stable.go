@@ -1,0 +1,41 @@
+package topology
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var clusterNotStable = Rule{Meta: model.Meta{
+	ID: notStableID, Severity: model.Error,
+	Title: "A pin is edited during an upgrade",
+	Why: "The proposal allows setting, raising or removing a pin only when the control plane, the unpinned pools and the pool itself are stable, and no lifecycle hook is pending. " +
+		"Another pinned pool may roll. The draft implementation waits for that one too, but removes a pin as soon as its own pool is stable.",
+	Fix:    "Wait until the upgrade in progress has ended.",
+	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
+	Fails:  update(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlane("v1.32.1", "v1.32.1"), runs("md-0", "v1.31.4"), runs("md-1", "v1.31.4")),
+	Passes: update(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlane("v1.32.1", "v1.32.1"), runs("md-0", "v1.31.4"), runs("md-1", "v1.32.1")),
+	CEL:    celNotStable("(!p.set || p.pin != '')"),
+}, Check: func(c *Change, out *model.Sink) {
+	if c.editsPins() {
+		c.skipControlPlane(out)
+		c.skipStability(out)
+		c.skipKubelets(out)
+	}
+	for _, p := range c.Pools {
+		if !p.pinEdited() {
+			continue
+		}
+		reasons := c.whyNotStable(p)
+		if c.Profile == DraftImpl {
+			reasons = c.whyNotStableInDraft(p)
+		}
+		if reasons == "" {
+			continue
+		}
+		f := c.findPin(p, "the pin of %s cannot change while the cluster is not settled: %s", p, reasons)
+		out.Report(fix(f, "wait until the upgrade in progress has ended"))
+	}
+}}
+
+// celNotStable takes the condition for the edits that need a stable cluster.
+func celNotStable(edits string) string {
+	return eachPinned("variables.updates && "+edits+" && p.pin != p.old && size(variables.unsettled) > 0",
+		"'the pin cannot change while the cluster is not settled: ' + variables.unsettled.join(', ')")
+}

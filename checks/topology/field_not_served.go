@@ -1,0 +1,32 @@
+package topology
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var fieldNotServed = Rule{Meta: model.Meta{
+	ID: fieldNotServedID, Severity: model.Error,
+	Title: "This Cluster API has no field for the pin",
+	Why: "Releases before v1.15 have no worker version pins. The API server refuses the Cluster under strict validation or server-side apply, and otherwise drops the pin silently. " +
+		"The verdict counts the second case: the pool is upgraded with its Cluster. The CRD, the version of the controller or --profile released shows that the field is missing.",
+	Fix:    "Remove the pin, and hold the pool with the annotation " + deferAnnotation + ".",
+	Source: "API types of Cluster API v1.14.2",
+	Fails:  update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), coreProviderYAML("v1.14.2")),
+	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("version: {type: string}")),
+}, Check: func(c *Change, out *model.Sink) {
+	for _, p := range c.Pools {
+		if fate, clause := c.fateOf(p); fate == pinDropped {
+			f := c.findPin(p, "%s: either the Cluster is refused, or the pin of %s is dropped and the pool follows the topology version", clause, p)
+			out.Report(fix(f, "%s", c.insteadOfPin(p)))
+		}
+	}
+	unsure := func(p *Pool) bool { return p.pinned() && c.servesPin(p.Lane) == servedUnknown }
+	if c.Kind != Unchanged && slices.ContainsFunc(c.Pools, unsure) {
+		out.Skip(c.lacks(noSchema, "add the CRD "+crdName+" to --base, or use --base live",
+			"it is unknown whether the CRD of %s keeps spec.topology.workers.*.version", c.New.APIVersion))
+	}
+}}
+
+const fieldNotServedID = "pin/field-not-served"

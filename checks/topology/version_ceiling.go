@@ -1,0 +1,55 @@
+package topology
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+var versionCeiling = Rule{Meta: model.Meta{
+	ID: ceilingID, Severity: model.Error,
+	Title:  "The topology version skips a minor",
+	Why:    "A control plane goes up one minor at a time. Without kubernetesVersions in the ClusterClass, and without an upgrade plan extension, one change can reach the next minor only; a pre-release counts as its release. Both need Cluster API v1.12.",
+	Fix:    "Upgrade to the next minor first, or list kubernetesVersions in the ClusterClass for a chained upgrade.",
+	Source: "webhooks and topology controller of Cluster API",
+	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Passes: update(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+}, Check: func(c *Change, out *model.Sink) {
+	if c.newestRelease.LacksChains() {
+		reportRefusals(ceilingID, "upgrade to the next minor first, or upgrade Cluster API to v1.12 or later")(c, out)
+		return
+	}
+	if c.bumps() && c.class == nil && c.beyondNextMinor() {
+		c.skipClass(out)
+	}
+	if c.bumps() && c.class != nil && c.class.extension {
+		out.Skip(c.lacksPlanAnswer())
+	}
+	reportRefusals(ceilingID, "upgrade to the next minor first, or list kubernetesVersions in the ClusterClass")(c, out)
+}}
+
+// overCeiling applies when nothing else decides how far a version may go. With an
+// unknown class classDecides speaks, but for another major version, to which no
+// class leads.
+func (c *Change) overCeiling() *refusal {
+	switch {
+	case !c.beyondNextMinor():
+		return nil
+	case c.class == nil && !version.SameMajor(c.From(), c.To()):
+		return &refusal{rule: ceilingID, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
+	case c.newestRelease.LacksChains():
+		return &refusal{rule: ceilingID, text: fmt.Sprintf(
+			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestRelease)}
+	case c.class == nil, len(c.class.versions) > 0, c.class.extension:
+		return nil
+	}
+	return &refusal{rule: ceilingID, text: fmt.Sprintf(
+		"%s is more than one minor above %s, and ClusterClass %s lists no kubernetesVersions to get there in steps", c.To(), c.From(), c.class.Name)}
+}
+
+func (c *Change) beyondNextMinor() bool {
+	ceiling, err := version.ParseStrict("v" + strconv.Itoa(c.From().Major()) + "." + strconv.Itoa(c.From().Minor()+2) + ".0")
+	return err == nil && !version.Older(c.To(), ceiling, version.CoreOnly)
+}

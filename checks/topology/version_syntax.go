@@ -1,0 +1,24 @@
+package topology
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var versionSyntax = Rule{Meta: model.Meta{
+	ID: versionSyntaxID, Severity: model.Error,
+	Title:  "The topology version is not a valid version",
+	Why:    "The webhook requires \"v\" and a complete semantic version: three numbers without leading zeros. Unquoted, 1.30 is the number 1.3.",
+	Fix:    "Write a complete version such as v1.32.1.",
+	Source: "webhooks and topology controller of Cluster API",
+	Fails:  creation(cluster("v1.32", "md-0")),
+	Passes: creation(cluster("v1.32.1", "md-0")),
+}, Check: func(c *Change, out *model.Sink) {
+	w := c.New.version
+	if w.problem == "" {
+		return
+	}
+	f := c.find(w.Value, "spec.topology.version %s is not a valid version: %s", quoted(w.Value), w.problem)
+	if !w.Present() {
+		f = c.find(w.Value, "spec.topology.version is missing")
+		f.Position = c.New.At(c.New.topology)
+	}
+	out.Report(fix(f, "write a complete version in quotes or with its \"v\", for example v1.32.1"))
+}}

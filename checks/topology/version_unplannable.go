@@ -1,0 +1,65 @@
+package topology
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+var versionUnplannable = Rule{Meta: model.Meta{
+	ID: unplannableID, Severity: model.Error,
+	Title: "The version is accepted, but the upgrade cannot be planned",
+	Why: "The webhook checks less than the topology controller's planner. After such a change the Cluster stops reconciling, and changing it back " +
+		"is refused too, because the control plane never reached the new version. If workers are too far behind, the controller does not notice that it has no plan for them, " +
+		"upgrades the control plane completely, and then fails with the workers outside the supported version skew.",
+	Fix:    "Use a version above the current one; for builds of one release, leave them out of kubernetesVersions.",
+	Source: "webhooks and topology controller of Cluster API",
+	Fails:  update(cluster("v1.31.4-rc.1", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Passes: update(cluster("v1.31.5", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+}, Check: checkUnplannable}
+
+func checkUnplannable(c *Change, out *model.Sink) {
+	if !c.bumps() {
+		return
+	}
+	c.skipControlPlane(out)
+	c.skipClass(out)
+	c.skipRunning(out)
+	if c.class != nil && c.class.extension {
+		out.Skip(c.lacksPlanAnswer())
+	}
+	if c.unplannable() == nil {
+		return
+	}
+	f := c.find(c.New.version.Value, "%s%s", c.admission(), c.stuck())
+	guessed := slices.ContainsFunc(c.planned().Pools, func(p plan.Pool) bool { return p.Assumed })
+	if _, assumed := c.present(); assumed || guessed {
+		f = assume(f, "the control plane and pools run the versions in the base")
+	}
+	out.Report(fix(f, "use a version above %s that the controller can reach", c.From()))
+}
+
+// admission says whether the webhook lets a change through that cannot be planned.
+func (c *Change) admission() string {
+	if len(c.refused) > 0 && !c.bypassed() {
+		return fmt.Sprintf("if admission accepts %s after %s, ", c.To(), c.From())
+	}
+	return fmt.Sprintf("admission accepts %s after %s, but ", c.To(), c.From())
+}
+
+// stuck tells what the topology controller makes of a change that it cannot plan,
+// empty when it can.
+func (c *Change) stuck() string {
+	err := c.unplannable()
+	switch {
+	case err == nil:
+		return ""
+	case errors.Is(err, plan.ErrStranded):
+		return fmt.Sprintf("the topology controller does not notice that it has no plan for the workers: the control plane goes to %s, the workers stay behind, "+
+			"and then the topology stops reconciling; %s", c.To(), plan.Reason(err))
+	}
+	return "the topology controller cannot plan it and stops reconciling: " + plan.Reason(err)
+}

@@ -1,0 +1,75 @@
+package model
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+)
+
+func duplicateKey() Meta {
+	return Meta{
+		ID: "config/duplicate-key", Severity: Error,
+		Title:  "Duplicate mapping key",
+		Why:    "YAML forbids duplicate keys, but many parsers accept them: some use the first value, most the last. A second `version:` far below the first is easy to miss in review, and which one applies depends on the client.",
+		Fix:    "remove one of the two keys",
+		Source: "YAML 1.2.2, section 3.2.1.1; kubectl's strict decoding refuses it too",
+		Fails: Example{
+			Args: "check -f cluster.yaml --base none",
+			Files: ExampleCluster + `    workers: {}
+    version: v1.33.0
+`,
+		},
+		Passes: Example{Args: "check -f cluster.yaml --base none", Files: ExampleCluster},
+	}
+}
+
+// DuplicateKeys reports every mapping key that stands twice in one of the
+// objects, as config/duplicate-key. Callers leave such objects out of further
+// evaluation.
+func DuplicateKeys(objects []*Object) []Finding {
+	var out []Finding
+	for _, o := range objects {
+		for _, d := range o.Duplicates {
+			f := duplicateKey().Finding(fmt.Sprintf(
+				"the key %s appears twice, in lines %d and %d: parsers disagree on which value applies, so the object is not evaluated",
+				d.Path, d.First.Line, d.Second.Line))
+			f.Object, f.Subject, f.Field, f.Position = o.Ref(), d.Path, d.Path, d.Second
+			f.Related = []Related{
+				{Position: d.First, Message: "the first one"},
+				{Position: d.Second, Message: "the second one"},
+			}
+			out = append(out, *f)
+		}
+	}
+	return out
+}
+
+// RepeatedKeys lists the repeated keys below a value, with their paths from
+// there. Without repeats in the document, which is the rule, it looks at nothing.
+func RepeatedKeys(v Value, origin Origin) []DuplicateKey {
+	if !v.Repeated() {
+		return nil
+	}
+	return collectRepeats(nil, v, origin, map[*tree.Repeat]bool{})
+}
+
+// collectRepeats names a mapping that several aliases share only once.
+func collectRepeats(out []DuplicateKey, v Value, origin Origin, seen map[*tree.Repeat]bool) []DuplicateKey {
+	if list := v.Repeats(); len(list) > 0 {
+		if seen[&list[0]] {
+			return out
+		}
+		seen[&list[0]] = true
+		at := func(p tree.Place) Position { return origin.At(p.Line, p.Column) }
+		for _, r := range list {
+			out = append(out, DuplicateKey{Path: v.Get(r.Key).Path(), First: at(r.First), Second: at(r.Second)})
+		}
+	}
+	for _, field := range v.Fields() {
+		out = collectRepeats(out, field, origin, seen)
+	}
+	for _, item := range v.Items() {
+		out = collectRepeats(out, item, origin, seen)
+	}
+	return out
+}

@@ -1,0 +1,64 @@
+package advisory
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+// namedPools is how many pools a message names.
+const namedPools = 5
+
+// Rules lists the rules in the order of the documentation.
+func Rules() []model.Rule[Assessment] { return []model.Rule[Assessment]{changed, advised, unserved} }
+
+// Result holds the findings, and the evidence that is missing.
+func (a Assessment) Result() model.Result { return model.Run(Rules(), a) }
+
+func (u upgrade) finding(message, fix string) model.Finding {
+	f := model.Finding{Message: message, About: u.identity(), Fix: &model.Fix{Description: fix}}
+	if u.Object != nil {
+		f.Object, f.Field, f.Position = u.Object.Ref(), u.Field.Path(), u.Object.At(u.Field)
+	}
+	return f
+}
+
+// describe is "2 pools with 7 machines (shop/control-plane, shop/md-0)".
+func describe(pools []*pool) string {
+	machines, atLeast := 0, ""
+	var names []string
+	for _, p := range pools {
+		if p.verdict.Machines == nil {
+			atLeast = "at least "
+		} else {
+			machines += *p.verdict.Machines
+		}
+		names = append(names, wording.Pool(p.verdict.Owner(), p.verdict.Label()))
+	}
+	size := " with " + atLeast + plural.Count(machines, "machine")
+	if machines == 0 {
+		size = ""
+	}
+	return plural.Count(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
+}
+
+// example upgrades the kubeadm control plane provider.
+func example(from, to string) model.Example {
+	plane := model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "prod", `spec:
+  replicas: 3
+  version: v1.32.1
+  machineTemplate:
+    infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DockerMachineTemplate, name: prod}
+  kubeadmConfigSpec:
+    clusterConfiguration:
+      apiServer: {timeoutForControlPlane: 20m}
+`)
+	side := func(version string) string {
+		operator := model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
+		return strings.Join([]string{operator, plane}, "---\n")
+	}
+	return model.Example{Args: "check -f new.yaml --base base.yaml", Files: "-- new.yaml --\n" + side(to) + "-- base.yaml --\n" + side(from)}
+}
