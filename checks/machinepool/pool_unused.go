@@ -5,31 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func poolReplicasUnused() Rule {
-	return unusedRule("pool/replicas-unused", model.Warning, contract.Replicas,
-		"The number of replicas has no effect", "a change to spec.replicas does nothing",
-		awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : 3", "var.autoscaling.max : var.replicas", "var.autoscaling.max : 3",
-			"  desired_capacity          = var.replicas\n", ""))
-}
-
-func poolVersionUnused() Rule {
-	return unusedRule("pool/version-unused", model.Warning, contract.Version,
-		"The Kubernetes version has no effect", "an upgrade does nothing",
-		awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = \"v1\"", `try(split("+", var.kubernetes_version)[0], "latest")`, `"latest"`))
-}
-
-func poolBootstrapUnused() Rule {
-	return unusedRule("pool/bootstrap-unused", model.Warning, contract.BootstrapData,
-		"The bootstrap payload is not used", "no instance can join",
-		awsPool("payload = var.bootstrap_data", `payload = "none"`, ": var.bootstrap_data\n", ": null\n"))
-}
-
-func poolDomainsUnused() Rule {
-	return unusedRule("pool/domains-unused", model.Info, "failure_domains",
-		"The failure domains have no effect", "instances are not placed where the user wants them",
-		awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.cluster_failure_domains"))
-}
-
 // unusedRule makes a rule about an input that reaches no resource. Modules that
 // manage nothing native may leave every input alone.
 func unusedRule(id string, severity model.Severity, input, title, harm, fails string) Rule {

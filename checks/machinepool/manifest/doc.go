@@ -7,7 +7,6 @@
 package manifest
 
 import (
-	"slices"
 	"sync"
 	"time"
 
@@ -31,10 +30,16 @@ type Input struct {
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Rule[*Input] {
-	return slices.Concat(
-		replicaRules(), []model.Rule[*Input]{taints()}, intervalRules(), templateRules(), neighbourRules(), referenceRules(), statusRules(),
-		[]model.Rule[*Input]{versionChangeRolls()},
-	)
+	return []model.Rule[*Input]{
+		autoscalingAnnotationsRule, replicasWithAutoscalingRule, replicasUserEditRule, replicasOutOfRangeRule, replicasManagedByRule,
+		taints(),
+		membershipRefreshRule, driftIntervalRule,
+		failureDomainsRule, restrictedLabelsRule, sizeRule,
+		mhcSelectsPoolRule, clusterAutoscalerRule,
+		bootstrapEmptyRule, providerIDRule,
+		notConvergedRule, zeroMissingRule, notProvisionedRule,
+		versionChangeRolls(),
+	}
 }
 
 // Evaluate runs all rules and sorts what they found. Text that YAML reads as

@@ -6,50 +6,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// intervalRules are about how often a pool is looked at.
-func intervalRules() []model.Rule[*Input] {
-	return []model.Rule[*Input]{
-		{
-			Meta: model.Meta{
-				ID: "machinepool/membership-refresh", Severity: model.Error,
-				Title: "Membership refresh interval out of range",
-				Why: "A Node that joins stays unschedulable until its provider ID is in the list, and only a refresh puts it there. The interval " +
-					"therefore lies between 15 and 86400 seconds, and 0 does not switch the refresh off for a pool.",
-				Fix:    "Set a value from 15 to 86400, or leave it unset for 60 seconds.",
-				Source: "CAPTF MachinePool role, Membership refresh",
-				Fails:  created("pool.yaml", membershipRefreshExample),
-				Passes: created("pool.yaml", membershipRefreshExample, "IntervalSeconds: 0", "IntervalSeconds: 15"),
-			},
-			Check: eachGroup(checkMembershipRefresh),
-		},
-		{
-			Meta: model.Meta{
-				ID: "machinepool/drift-interval", Severity: model.Error,
-				Title: "Drift interval of a pool below one second",
-				Why: "For machines and clusters, an interval of 0 disables drift detection. A pool's own interval must be at least 1, and an inherited 0 " +
-					"counts as unset, so the controller's default of 30 minutes applies.",
-				Fix:    "Set at least 1, or leave it unset. Use a long interval to check for drift less often.",
-				Source: "CAPTF MachinePool role, Membership refresh",
-				Fails:  created("pool.yaml", driftIntervalExample),
-				Passes: created("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
-			},
-			Check: checkDriftInterval,
-		},
-	}
+var driftIntervalRule = model.Rule[*Input]{
+	Meta: model.Meta{
+		ID: "machinepool/drift-interval", Severity: model.Error,
+		Title: "Drift interval of a pool below one second",
+		Why: "For machines and clusters, an interval of 0 disables drift detection. A pool's own interval must be at least 1, and an inherited 0 " +
+			"counts as unset, so the controller's default of 30 minutes applies.",
+		Fix:    "Set at least 1, or leave it unset. Use a long interval to check for drift less often.",
+		Source: "CAPTF MachinePool role, Membership refresh",
+		Fails:  created("pool.yaml", driftIntervalExample),
+		Passes: created("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
+	},
+	Check: checkDriftInterval,
 }
-
-func checkMembershipRefresh(g *group, out *model.Sink) {
-	interval := g.spec.Get("membershipRefreshIntervalSeconds")
-	if !outside(interval, 15, 86400) {
-		return
-	}
-	f := g.finding(interval, "membershipRefreshIntervalSeconds is %s, but must be 15 to 86400: 0 does not disable it for a pool, because a Node stays unschedulable until a refresh lists it", written(interval))
-	f.Fix = &model.Fix{Description: "set a value from 15 to 86400, or leave it unset for 60"}
-	out.Report(f)
-}
-
-const membershipRefreshExample = groupExample + `  membershipRefreshIntervalSeconds: 0
-`
 
 func checkDriftInterval(in *Input, out *model.Sink) {
 	zero := in.zeroDrifts()

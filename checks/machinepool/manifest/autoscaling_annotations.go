@@ -1,0 +1,41 @@
+package manifest
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var autoscalingAnnotationsRule = model.Rule[*Input]{
+	Meta: model.Meta{
+		ID: "machinepool/autoscaling-annotations", Severity: model.Error,
+		Title: "A machine pool's autoscaling annotations are invalid",
+		Why: "Native autoscaling needs both size annotations, as integers with 0 <= min <= max. Otherwise the pool stays at a fixed size with " +
+			"AutoscalingActive=False/AutoscalingAnnotationsInvalid, which is easy to miss because the pool remains ready. The Cluster API " +
+			"webhook rejects an unparsable value only when replicas is unset and both annotations exist, and it accepts a minimum above the " +
+			"maximum.",
+		Fix:    "Set both annotations to integers with 0 <= min <= max, or remove both.",
+		Source: "CAPTF MachinePool role, autoscaling (input)",
+		CEL:    celNoRange,
+		Fails:  created("pool.yaml", autoscalingAnnotationsExample),
+		Passes: created("pool.yaml", autoscalingAnnotationsExample, `"6"`, `"0"`),
+	},
+	Check: eachPool(checkAutoscalingAnnotations),
+}
+
+func checkAutoscalingAnnotations(p *pool, out *model.Sink) {
+	scaling := p.autoscaling()
+	if scaling.problem == "" {
+		return
+	}
+	if p.place == inTopology && !p.own(minSizeAnnotation).Present() && !p.own(maxSizeAnnotation).Present() {
+		return // the class declares both and has the finding
+	}
+	f := p.finding(scaling.at, "autoscaling stays off: %s; the controller falls back to enabled=false with AutoscalingActive=False/AutoscalingAnnotationsInvalid, "+
+		"and the Cluster API webhook does not catch it in general: it rejects only an unreadable value, with replicas not set and both annotations there", scaling.problem)
+	f.Fix = &model.Fix{Description: "set " + minSizeAnnotation + " and " + maxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
+	out.Report(f)
+}
+
+const autoscalingAnnotationsExample = poolExample + `  annotations:
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "6"
+    cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "5"
+spec:
+  clusterName: prod
+`

@@ -1,0 +1,35 @@
+package manifest
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var bootstrapEmptyRule = model.Rule[*Input]{
+	Meta: model.Meta{
+		ID: "machinepool/bootstrap-empty", Severity: model.Warning,
+		Title:  "The bootstrap secret name is empty",
+		Why:    "An empty dataSecretName counts as unset, so the pool waits indefinitely for bootstrap data.",
+		Fix:    "Set the name of the secret, or remove the key and use configRef.",
+		Source: "CAPTF MachinePool role, bootstrap_data (input)",
+		Fails:  created("pool.yaml", bootstrapEmptyExample),
+		Passes: created("pool.yaml", bootstrapEmptyExample, `""`, "workers-bootstrap"),
+	},
+	Check: eachPool(checkBootstrapEmpty),
+}
+
+func checkBootstrapEmpty(p *pool, out *model.Sink) {
+	name := p.template.Get("bootstrap", "dataSecretName")
+	if !name.Exists() || name.Text() != "" || p.foreign() { // managed pools are written so
+		return
+	}
+	f := p.finding(name, "dataSecretName is empty, which counts as not set: the pool stays in WaitingForBootstrapData")
+	f.Fix = &model.Fix{Description: "set the name of the secret, or remove the key and use configRef"}
+	out.Report(f)
+}
+
+const bootstrapEmptyExample = poolExample + `spec:
+  clusterName: prod
+  template:
+    spec:
+      clusterName: prod
+      bootstrap:
+        dataSecretName: ""
+`

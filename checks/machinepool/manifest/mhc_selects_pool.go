@@ -1,0 +1,59 @@
+package manifest
+
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+
+var mhcSelectsPoolRule = model.Rule[*Input]{
+	Meta: model.Meta{
+		ID: "machinepool/mhc-selects-pool", Severity: model.Warning,
+		Title: "A MachineHealthCheck targets a machine pool",
+		Why: "A MachineHealthCheck selects Machines, and these pool instances have none. A selector for a topology pool's label matches nothing, " +
+			"so no instance is monitored or remediated.",
+		Fix:    "Remove the MachineHealthCheck and let the scaling group replace unhealthy instances.",
+		Source: "CAPTF MachinePool role, Health",
+		Fails:  created("mhc.yaml", healthCheckSelectsPoolExample),
+		Passes: created("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
+	},
+	Check: checkHealthCheckSelectsPool,
+}
+
+// poolNameLabel is set on the objects of a topology pool only.
+const poolNameLabel = "topology.cluster.x-k8s.io/pool-name"
+
+func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
+	for _, o := range usable(in.New, coreGroup, "MachineHealthCheck") {
+		at := poolSelector(o.Get("spec", "selector"))
+		if !at.Present() {
+			continue
+		}
+		out.Report(model.Finding{
+			Message: "the selector requires " + poolNameLabel + ", which only machine pools carry: a MachineHealthCheck selects Machines only, and pools have no remediation",
+			Object:  o.Ref(), Field: at.Path(), Position: o.At(at),
+			Fix: &model.Fix{Description: "remove the MachineHealthCheck; the scaling group replaces unhealthy instances"},
+		})
+	}
+}
+
+// poolSelector finds the part of a label selector that demands the pool label.
+func poolSelector(selector model.Value) model.Value {
+	if v := selector.Get("matchLabels", poolNameLabel); v.Present() {
+		return v
+	}
+	for _, e := range selector.Get("matchExpressions").Items() {
+		operator := e.Get("operator").Text()
+		if e.Get("key").Text() == poolNameLabel && (operator == "In" || operator == "Exists") {
+			return e
+		}
+	}
+	return model.Value{}
+}
+
+const healthCheckSelectsPoolExample = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineHealthCheck
+metadata:
+  name: workers
+spec:
+  clusterName: prod
+  selector:
+    matchLabels:
+      topology.cluster.x-k8s.io/pool-name: workers
+`

@@ -1,0 +1,63 @@
+package manifest
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+var notProvisionedRule = model.Rule[*Input]{
+	Meta: model.Meta{
+		ID: "machinepool/not-provisioned", Severity: model.Info,
+		Title: "Machine pool is not provisioned yet",
+		Why: "A pool counts as provisioned once an apply succeeds with a health other than pending. Cluster API waits until then; v1.14 reads " +
+			"this from status.ready.",
+		Fix:    "Check the object's conditions and the log of its last apply.",
+		Source: "CAPTF MachinePool role, Provisioned rule",
+		Fails:  created("pool.yaml", notProvisionedExample),
+		Passes: created("pool.yaml", notProvisionedExample, "false", "true"),
+	},
+	Check: eachGroup(checkNotProvisioned),
+}
+
+func checkNotProvisioned(g *group, out *model.Sink) {
+	provisioned := g.object.Get("status", "initialization", "provisioned")
+	if poolspec.IsTrue(provisioned) || !g.observed() {
+		return
+	}
+	at := provisioned
+	if !at.Present() {
+		at = g.object.Get("status")
+	}
+	out.Report(g.finding(at, "the pool is not provisioned: %s; Cluster API v1.14 reads this from status.ready", g.unprovisionedBecause()))
+}
+
+// unprovisionedBecause takes the reason from the conditions: either the health
+// is still pending, or the state has no successful apply of the inputs.
+func (g *group) unprovisionedBecause() string {
+	for _, c := range g.conditions() {
+		if strings.Contains(strings.ToLower(c.Get("reason").Text()), "pending") {
+			return "the group's health is pending (" + condition(c) + ")"
+		}
+	}
+	for _, c := range g.conditions() {
+		if c.Get("status").Text() == "False" {
+			return "there is no successful apply of its inputs (" + condition(c) + ")"
+		}
+	}
+	return "there is no successful apply of its inputs (no inputs hash in its state), or its health is pending"
+}
+
+func condition(c model.Value) string {
+	text := c.Get("type").Text() + "=" + c.Get("status").Text()
+	if reason := c.Get("reason").Text(); reason != "" {
+		text += "/" + reason
+	}
+	return text
+}
+
+const notProvisionedExample = groupExample + `status:
+  initialization:
+    provisioned: false
+`
