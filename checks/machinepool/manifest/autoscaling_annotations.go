@@ -2,21 +2,23 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var autoscalingAnnotationsRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/autoscaling-annotations", Severity: model.Error,
-		Title: "A machine pool's autoscaling annotations are invalid",
-		Why: "Native autoscaling needs both size annotations, as integers with 0 <= min <= max. Otherwise the pool stays at a fixed size with " +
-			"AutoscalingActive=False/AutoscalingAnnotationsInvalid, which is easy to miss because the pool remains ready. The Cluster API " +
-			"webhook rejects an unparsable value only when replicas is unset and both annotations exist, and it accepts a minimum above the " +
-			"maximum.",
-		Fix:    "Set both annotations to integers with 0 <= min <= max, or remove both.",
-		Source: "CAPTF MachinePool role, autoscaling (input)",
-		CEL:    celNoRange,
-		Fails:  created("pool.yaml", autoscalingAnnotationsExample),
-		Passes: created("pool.yaml", autoscalingAnnotationsExample, `"6"`, `"0"`),
-	},
-	Check: eachPool(checkAutoscalingAnnotations),
+func autoscalingAnnotations() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/autoscaling-annotations", Severity: model.Error,
+			Title: "A machine pool's autoscaling annotations are invalid",
+			Why: "Native autoscaling needs both size annotations, as integers with 0 <= min <= max. Otherwise the pool stays at a fixed size with " +
+				"AutoscalingActive=False/AutoscalingAnnotationsInvalid, which is easy to miss because the pool remains ready. The Cluster API " +
+				"webhook rejects an unparsable value only when replicas is unset and both annotations exist, and it accepts a minimum above the " +
+				"maximum.",
+			Fix:    "Set both annotations to integers with 0 <= min <= max, or remove both.",
+			Source: "CAPTF MachinePool role, autoscaling (input)",
+			CEL:    celNoRange,
+			Fails:  created("pool.yaml", autoscalingAnnotationsExample),
+			Passes: created("pool.yaml", autoscalingAnnotationsExample, `"6"`, `"0"`),
+		},
+		Check: eachPool(checkAutoscalingAnnotations),
+	}
 }
 
 func checkAutoscalingAnnotations(p *pool, out *model.Sink) {

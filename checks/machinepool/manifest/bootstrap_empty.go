@@ -2,17 +2,19 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var bootstrapEmptyRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/bootstrap-empty", Severity: model.Warning,
-		Title:  "The bootstrap secret name is empty",
-		Why:    "An empty dataSecretName counts as unset, so the pool waits indefinitely for bootstrap data.",
-		Fix:    "Set the name of the secret, or remove the key and use configRef.",
-		Source: "CAPTF MachinePool role, bootstrap_data (input)",
-		Fails:  created("pool.yaml", bootstrapEmptyExample),
-		Passes: created("pool.yaml", bootstrapEmptyExample, `""`, "workers-bootstrap"),
-	},
-	Check: eachPool(checkBootstrapEmpty),
+func bootstrapEmpty() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/bootstrap-empty", Severity: model.Warning,
+			Title:  "The bootstrap secret name is empty",
+			Why:    "An empty dataSecretName counts as unset, so the pool waits indefinitely for bootstrap data.",
+			Fix:    "Set the name of the secret, or remove the key and use configRef.",
+			Source: "CAPTF MachinePool role, bootstrap_data (input)",
+			Fails:  created("pool.yaml", bootstrapEmptyExample),
+			Passes: created("pool.yaml", bootstrapEmptyExample, `""`, "workers-bootstrap"),
+		},
+		Check: eachPool(checkBootstrapEmpty),
+	}
 }
 
 func checkBootstrapEmpty(p *pool, out *model.Sink) {

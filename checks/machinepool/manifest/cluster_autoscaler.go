@@ -1,20 +1,24 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
-var clusterAutoscalerRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/cluster-autoscaler", Severity: model.Info,
-		Title: "Autoscaling annotations mean native scaling on a TerraformMachinePool",
-		Why: "The annotations are those of the Kubernetes cluster autoscaler, but its clusterapi provider needs MachinePool Machines, which " +
-			"these pools do not have. Here they switch the scaling policy of the cloud group on, and replicas that another autoscaler " +
-			"writes would be overwritten.",
-		Fix:    "Exclude the pool from the cluster autoscaler.",
-		Source: "CAPTF MachinePool role, autoscaling (input)",
-		Fails:  created("pool.yaml", clusterAutoscalerExample),
-		Passes: created("pool.yaml", clusterAutoscalerExample, "TerraformMachinePool", "DockerMachinePool"),
-	},
-	Check: eachPool(checkClusterAutoscaler),
+func clusterAutoscaler() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/cluster-autoscaler", Severity: model.Info,
+			Title: "Autoscaling annotations mean native scaling on a TerraformMachinePool",
+			Why: "The annotations are those of the Kubernetes cluster autoscaler, but its clusterapi provider needs MachinePool Machines, which " +
+				"these pools do not have. Here they switch the scaling policy of the cloud group on, and replicas that another autoscaler " +
+				"writes would be overwritten.",
+			Fix:    "Exclude the pool from the cluster autoscaler.",
+			Source: "CAPTF MachinePool role, autoscaling (input)",
+			Fails:  created("pool.yaml", clusterAutoscalerExample),
+			Passes: created("pool.yaml", clusterAutoscalerExample, "TerraformMachinePool", "DockerMachinePool"),
+		},
+		Check: eachPool(checkClusterAutoscaler),
+	}
 }
 
 // checkClusterAutoscaler is silent about a topology entry whose class is not in

@@ -31,14 +31,10 @@ type Input struct {
 // Rules lists the rules in the order of the documentation.
 func Rules() []model.Rule[*Input] {
 	return []model.Rule[*Input]{
-		autoscalingAnnotationsRule, replicasWithAutoscalingRule, replicasUserEditRule, replicasOutOfRangeRule, replicasManagedByRule,
-		taints(),
-		membershipRefreshRule, driftIntervalRule,
-		failureDomainsRule, restrictedLabelsRule, sizeRule,
-		mhcSelectsPoolRule, clusterAutoscalerRule,
-		bootstrapEmptyRule, providerIDRule,
-		notConvergedRule, zeroMissingRule, notProvisionedRule,
-		versionChangeRolls(),
+		autoscalingAnnotations(), replicasWithAutoscaling(), replicasUserEdit(), replicasOutOfRange(), replicasManagedBy(),
+		taints(), membershipRefresh(), driftInterval(), failureDomainsRule(), restrictedLabels(), sizeRule(),
+		mhcSelectsPool(), clusterAutoscaler(), bootstrapEmpty(), providerIDRule(),
+		notConverged(), zeroMissing(), notProvisioned(), versionChangeRolls(),
 	}
 }
 

@@ -6,18 +6,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var driftIntervalRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/drift-interval", Severity: model.Error,
-		Title: "Drift interval of a pool below one second",
-		Why: "For machines and clusters, an interval of 0 disables drift detection. A pool's own interval must be at least 1, and an inherited 0 " +
-			"counts as unset, so the controller's default of 30 minutes applies.",
-		Fix:    "Set at least 1, or leave it unset. Use a long interval to check for drift less often.",
-		Source: "CAPTF MachinePool role, Membership refresh",
-		Fails:  created("pool.yaml", driftIntervalExample),
-		Passes: created("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
-	},
-	Check: checkDriftInterval,
+func driftInterval() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/drift-interval", Severity: model.Error,
+			Title: "Drift interval of a pool below one second",
+			Why: "For machines and clusters, an interval of 0 disables drift detection. A pool's own interval must be at least 1, and an inherited 0 " +
+				"counts as unset, so the controller's default of 30 minutes applies.",
+			Fix:    "Set at least 1, or leave it unset. Use a long interval to check for drift less often.",
+			Source: "CAPTF MachinePool role, Membership refresh",
+			Fails:  created("pool.yaml", driftIntervalExample),
+			Passes: created("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
+		},
+		Check: checkDriftInterval,
+	}
 }
 
 func checkDriftInterval(in *Input, out *model.Sink) {

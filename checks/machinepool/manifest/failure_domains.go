@@ -6,17 +6,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var failureDomainsRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/failure-domains", Severity: model.Error,
-		Title:  "Failure domains of a machine pool break the contract",
-		Why:    "The API accepts at most 100 failure domains of 1 to 256 characters each. A duplicate is accepted but has no effect.",
-		Fix:    "Shorten the list, or leave it empty and let the module choose.",
-		Source: "CAPTF MachinePool role, failure_domains (input)",
-		Fails:  created("pool.yaml", failureDomainsExample),
-		Passes: created("pool.yaml", failureDomainsExample, `""`, "zone-b"),
-	},
-	Check: eachPool(checkFailureDomains),
+func failureDomainsRule() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/failure-domains", Severity: model.Error,
+			Title:  "Failure domains of a machine pool break the contract",
+			Why:    "The API accepts at most 100 failure domains of 1 to 256 characters each. A duplicate is accepted but has no effect.",
+			Fix:    "Shorten the list, or leave it empty and let the module choose.",
+			Source: "CAPTF MachinePool role, failure_domains (input)",
+			Fails:  created("pool.yaml", failureDomainsExample),
+			Passes: created("pool.yaml", failureDomainsExample, `""`, "zone-b"),
+		},
+		Check: eachPool(checkFailureDomains),
+	}
 }
 
 const (

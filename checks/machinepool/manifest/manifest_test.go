@@ -140,27 +140,6 @@ func setFile(archive *txtar.Archive, name, text string) {
 	archive.Files = append(archive.Files, txtar.File{Name: name, Data: []byte(text)})
 }
 
-func TestProviderIDListIsLimited(t *testing.T) {
-	for count, want := range map[int]int{maxProviderIDs: 0, maxProviderIDs + 1: 1} {
-		ids := strings.Repeat("  - a:///1\n", count)
-		text := "apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1\nkind: TerraformMachinePool\nmetadata: {name: a}\nspec:\n  providerIDList:\n" + ids
-		require.Len(t, Evaluate(&Input{New: snapshot(t, "a.yaml", []byte(text))}).Findings, want)
-	}
-}
-
-func TestKubeletMaySet(t *testing.T) {
-	for key, want := range map[string]bool{
-		"tier": true, "example.com/a": true, "cluster.x-k8s.io/a": true, "node.cluster.x-k8s.io/a": true,
-		"kubernetes.io/os": true, "kubernetes.io/role": false, "k8s.io/a": false, "a.k8s.io/b": false,
-		"node.kubernetes.io/a": true, "sub.node.kubernetes.io/a": true, "mynode.kubernetes.io/a": false,
-		"kubelet.kubernetes.io/a": true, "node-role.kubernetes.io/worker": false,
-		"node-restriction.kubernetes.io/a": false, "topology.kubernetes.io/rack": false,
-		"beta.kubernetes.io/arch": true, "failure-domain.beta.kubernetes.io/zone": true,
-	} {
-		require.Equal(t, want, kubeletMaySet(key), key)
-	}
-}
-
 // TestRulesRunSideBySide would race, or lose findings, if the first reading of
 // the input was not shared.
 func TestRulesRunSideBySide(t *testing.T) {

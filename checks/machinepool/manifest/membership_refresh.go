@@ -2,18 +2,20 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var membershipRefreshRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/membership-refresh", Severity: model.Error,
-		Title: "Membership refresh interval out of range",
-		Why: "A Node that joins stays unschedulable until its provider ID is in the list, and only a refresh puts it there. The interval " +
-			"therefore lies between 15 and 86400 seconds, and 0 does not switch the refresh off for a pool.",
-		Fix:    "Set a value from 15 to 86400, or leave it unset for 60 seconds.",
-		Source: "CAPTF MachinePool role, Membership refresh",
-		Fails:  created("pool.yaml", membershipRefreshExample),
-		Passes: created("pool.yaml", membershipRefreshExample, "IntervalSeconds: 0", "IntervalSeconds: 15"),
-	},
-	Check: eachGroup(checkMembershipRefresh),
+func membershipRefresh() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/membership-refresh", Severity: model.Error,
+			Title: "Membership refresh interval out of range",
+			Why: "A Node that joins stays unschedulable until its provider ID is in the list, and only a refresh puts it there. The interval " +
+				"therefore lies between 15 and 86400 seconds, and 0 does not switch the refresh off for a pool.",
+			Fix:    "Set a value from 15 to 86400, or leave it unset for 60 seconds.",
+			Source: "CAPTF MachinePool role, Membership refresh",
+			Fails:  created("pool.yaml", membershipRefreshExample),
+			Passes: created("pool.yaml", membershipRefreshExample, "IntervalSeconds: 0", "IntervalSeconds: 15"),
+		},
+		Check: eachGroup(checkMembershipRefresh),
+	}
 }
 
 func checkMembershipRefresh(g *group, out *model.Sink) {

@@ -1,19 +1,23 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
-var mhcSelectsPoolRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/mhc-selects-pool", Severity: model.Warning,
-		Title: "A MachineHealthCheck targets a machine pool",
-		Why: "A MachineHealthCheck selects Machines, and these pool instances have none. A selector for a topology pool's label matches nothing, " +
-			"so no instance is monitored or remediated.",
-		Fix:    "Remove the MachineHealthCheck and let the scaling group replace unhealthy instances.",
-		Source: "CAPTF MachinePool role, Health",
-		Fails:  created("mhc.yaml", healthCheckSelectsPoolExample),
-		Passes: created("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
-	},
-	Check: checkHealthCheckSelectsPool,
+func mhcSelectsPool() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/mhc-selects-pool", Severity: model.Warning,
+			Title: "A MachineHealthCheck targets a machine pool",
+			Why: "A MachineHealthCheck selects Machines, and these pool instances have none. A selector for a topology pool's label matches nothing, " +
+				"so no instance is monitored or remediated.",
+			Fix:    "Remove the MachineHealthCheck and let the scaling group replace unhealthy instances.",
+			Source: "CAPTF MachinePool role, Health",
+			Fails:  created("mhc.yaml", healthCheckSelectsPoolExample),
+			Passes: created("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
+		},
+		Check: checkHealthCheckSelectsPool,
+	}
 }
 
 // poolNameLabel is set on the objects of a topology pool only.

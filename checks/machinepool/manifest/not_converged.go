@@ -6,18 +6,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var notConvergedRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/not-converged", Severity: model.Warning,
-		Title: "Machine pool does not converge",
-		Why: "Outside a scaling transition the desired capacity equals the number of listed instances. A pool where they differ for long is " +
-			"refreshed every 30 seconds without end, and with a rotating bootstrap token applied about every 7.5 minutes on top.",
-		Fix:    "Check the cloud group for instances that cannot start, and the module's provider_id_list for instances that it omits.",
-		Source: "CAPTF MachinePool role, Membership refresh",
-		Fails:  later(created("pool.yaml", notConvergedExample)),
-		Passes: later(created("pool.yaml", notConvergedExample, "replicas: 3", "replicas: 1")),
-	},
-	Check: checkNotConverged,
+func notConverged() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/not-converged", Severity: model.Warning,
+			Title: "Machine pool does not converge",
+			Why: "Outside a scaling transition the desired capacity equals the number of listed instances. A pool where they differ for long is " +
+				"refreshed every 30 seconds without end, and with a rotating bootstrap token applied about every 7.5 minutes on top.",
+			Fix:    "Check the cloud group for instances that cannot start, and the module's provider_id_list for instances that it omits.",
+			Source: "CAPTF MachinePool role, Membership refresh",
+			Fails:  later(created("pool.yaml", notConvergedExample)),
+			Passes: later(created("pool.yaml", notConvergedExample, "replicas: 3", "replicas: 1")),
+		},
+		Check: checkNotConverged,
+	}
 }
 
 // settleTime is how long a scaling may take before a difference is a problem.

@@ -7,18 +7,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-var notProvisionedRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/not-provisioned", Severity: model.Info,
-		Title: "Machine pool is not provisioned yet",
-		Why: "A pool counts as provisioned once an apply succeeds with a health other than pending. Cluster API waits until then; v1.14 reads " +
-			"this from status.ready.",
-		Fix:    "Check the object's conditions and the log of its last apply.",
-		Source: "CAPTF MachinePool role, Provisioned rule",
-		Fails:  created("pool.yaml", notProvisionedExample),
-		Passes: created("pool.yaml", notProvisionedExample, "false", "true"),
-	},
-	Check: eachGroup(checkNotProvisioned),
+func notProvisioned() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/not-provisioned", Severity: model.Info,
+			Title: "Machine pool is not provisioned yet",
+			Why: "A pool counts as provisioned once an apply succeeds with a health other than pending. Cluster API waits until then; v1.14 reads " +
+				"this from status.ready.",
+			Fix:    "Check the object's conditions and the log of its last apply.",
+			Source: "CAPTF MachinePool role, Provisioned rule",
+			Fails:  created("pool.yaml", notProvisionedExample),
+			Passes: created("pool.yaml", notProvisionedExample, "false", "true"),
+		},
+		Check: eachGroup(checkNotProvisioned),
+	}
 }
 
 func checkNotProvisioned(g *group, out *model.Sink) {

@@ -6,19 +6,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var providerIDRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/provider-id", Severity: model.Error,
-		Title: "Invalid provider IDs",
-		Why: "A provider ID has 1 to 512 characters, and the list of them at most 10000 entries; the API rejects anything else, so the pool's " +
-			"instances would never reach Cluster API.",
-		Fix:    "Correct the module's outputs; leave providerID out when there is no group.",
-		Source: "CAPTF MachinePool role, provider_id and provider_id_list (output)",
-		Fails:  created("pool.yaml", providerIDExample),
-		Passes: created("pool.yaml", providerIDExample, `providerID: ""`, `providerIDList:
+func providerIDRule() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/provider-id", Severity: model.Error,
+			Title: "Invalid provider IDs",
+			Why: "A provider ID has 1 to 512 characters, and the list of them at most 10000 entries; the API rejects anything else, so the pool's " +
+				"instances would never reach Cluster API.",
+			Fix:    "Correct the module's outputs; leave providerID out when there is no group.",
+			Source: "CAPTF MachinePool role, provider_id and provider_id_list (output)",
+			Fails:  created("pool.yaml", providerIDExample),
+			Passes: created("pool.yaml", providerIDExample, `providerID: ""`, `providerIDList:
   - aws:///zone-a/i-1`),
-	},
-	Check: eachGroup(checkProviderID),
+		},
+		Check: eachGroup(checkProviderID),
+	}
 }
 
 const (

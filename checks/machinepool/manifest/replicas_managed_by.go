@@ -2,18 +2,20 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var replicasManagedByRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/replicas-managed-by", Severity: model.Warning,
-		Title: "Another controller owns the replicas of an autoscaled machine pool",
-		Why: "The provider claims cluster.x-k8s.io/replicas-managed-by with the value captf. Any other value, except the literal false, " +
-			"counts as a claim of another controller, the empty string too: the provider then leaves the annotation and the claim alone.",
-		Fix:    "Remove the annotation; the provider sets it itself.",
-		Source: "CAPTF MachinePool role, Write-back",
-		Fails:  created("pool.yaml", replicasManagedByExample),
-		Passes: created("pool.yaml", replicasManagedByExample, "keda", "captf"),
-	},
-	Check: eachPool(checkReplicasManagedBy),
+func replicasManagedBy() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/replicas-managed-by", Severity: model.Warning,
+			Title: "Another controller owns the replicas of an autoscaled machine pool",
+			Why: "The provider claims cluster.x-k8s.io/replicas-managed-by with the value captf. Any other value, except the literal false, " +
+				"counts as a claim of another controller, the empty string too: the provider then leaves the annotation and the claim alone.",
+			Fix:    "Remove the annotation; the provider sets it itself.",
+			Source: "CAPTF MachinePool role, Write-back",
+			Fails:  created("pool.yaml", replicasManagedByExample),
+			Passes: created("pool.yaml", replicasManagedByExample, "keda", "captf"),
+		},
+		Check: eachPool(checkReplicasManagedBy),
+	}
 }
 
 func checkReplicasManagedBy(p *pool, out *model.Sink) {

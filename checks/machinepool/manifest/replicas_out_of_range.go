@@ -2,18 +2,20 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var replicasOutOfRangeRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/replicas-out-of-range", Severity: model.Warning,
-		Title: "Replicas of an autoscaled MachinePool are outside its bounds",
-		Why: "Only the first apply, before the group has reported a count, clamps replicas into the bounds, and the Cluster API webhook clamps " +
-			"only when replicas is not set. Later the value is overwritten by what the group reports.",
-		Fix:    "Leave replicas unset, or set a value within the bounds.",
-		Source: "CAPTF MachinePool role, replicas (input)",
-		Fails:  created("pool.yaml", replicasOutOfRangeExample),
-		Passes: created("pool.yaml", replicasOutOfRangeExample, "replicas: 1", "replicas: 2"),
-	},
-	Check: eachPool(checkReplicasOutOfRange),
+func replicasOutOfRange() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/replicas-out-of-range", Severity: model.Warning,
+			Title: "Replicas of an autoscaled MachinePool are outside its bounds",
+			Why: "Only the first apply, before the group has reported a count, clamps replicas into the bounds, and the Cluster API webhook clamps " +
+				"only when replicas is not set. Later the value is overwritten by what the group reports.",
+			Fix:    "Leave replicas unset, or set a value within the bounds.",
+			Source: "CAPTF MachinePool role, replicas (input)",
+			Fails:  created("pool.yaml", replicasOutOfRangeExample),
+			Passes: created("pool.yaml", replicasOutOfRangeExample, "replicas: 1", "replicas: 2"),
+		},
+		Check: eachPool(checkReplicasOutOfRange),
+	}
 }
 
 func checkReplicasOutOfRange(p *pool, out *model.Sink) {

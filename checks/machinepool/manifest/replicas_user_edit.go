@@ -5,18 +5,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-var replicasUserEditRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/replicas-user-edit", Severity: model.Info,
-		Title: "Replicas of an autoscaled MachinePool are edited manually",
-		Why: "While autoscaling is on, the desired count belongs to the scaling group. The provider writes the observed value to " +
-			"spec.replicas, so an edit does not last and scales nothing.",
-		Fix:    "Change the bounds in the annotations instead, or scale the group in the cloud.",
-		Source: "CAPTF MachinePool role, Write-back",
-		Fails:  changed(replicasUserEditExample, "replicas: 3", "replicas: 4"),
-		Passes: changed(replicasUserEditExample, `"5"`, `"7"`),
-	},
-	Check: checkReplicasUserEdit,
+func replicasUserEdit() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/replicas-user-edit", Severity: model.Info,
+			Title: "Replicas of an autoscaled MachinePool are edited manually",
+			Why: "While autoscaling is on, the desired count belongs to the scaling group. The provider writes the observed value to " +
+				"spec.replicas, so an edit does not last and scales nothing.",
+			Fix:    "Change the bounds in the annotations instead, or scale the group in the cloud.",
+			Source: "CAPTF MachinePool role, Write-back",
+			Fails:  changed(replicasUserEditExample, "replicas: 3", "replicas: 4"),
+			Passes: changed(replicasUserEditExample, `"5"`, `"7"`),
+		},
+		Check: checkReplicasUserEdit,
+	}
 }
 
 func checkReplicasUserEdit(in *Input, out *model.Sink) {

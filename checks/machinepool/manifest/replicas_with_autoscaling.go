@@ -2,19 +2,21 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var replicasWithAutoscalingRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/replicas-with-autoscaling", Severity: model.Error,
-		Title: "Topology sets replicas of an autoscaled machine pool",
-		Why: "The topology controller writes the replicas of a topology entry back on each reconcile. The provider writes the observed " +
-			"count of an autoscaled pool to the same field, so the two undo each other without end.",
-		Fix:    "Remove replicas from the topology entry, or remove the autoscaling annotations.",
-		Source: "CAPTF MachinePool role, Write-back",
-		CEL:    celFights,
-		Fails:  created("cluster.yaml", replicasWithAutoscalingExample),
-		Passes: created("cluster.yaml", replicasWithAutoscalingExample, "        replicas: 3\n", ""),
-	},
-	Check: eachPool(checkReplicasWithAutoscaling),
+func replicasWithAutoscaling() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/replicas-with-autoscaling", Severity: model.Error,
+			Title: "Topology sets replicas of an autoscaled machine pool",
+			Why: "The topology controller writes the replicas of a topology entry back on each reconcile. The provider writes the observed " +
+				"count of an autoscaled pool to the same field, so the two undo each other without end.",
+			Fix:    "Remove replicas from the topology entry, or remove the autoscaling annotations.",
+			Source: "CAPTF MachinePool role, Write-back",
+			CEL:    celFights,
+			Fails:  created("cluster.yaml", replicasWithAutoscalingExample),
+			Passes: created("cluster.yaml", replicasWithAutoscalingExample, "        replicas: 3\n", ""),
+		},
+		Check: eachPool(checkReplicasWithAutoscaling),
+	}
 }
 
 func checkReplicasWithAutoscaling(p *pool, out *model.Sink) {

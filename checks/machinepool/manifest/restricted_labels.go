@@ -6,20 +6,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var restrictedLabelsRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/restricted-labels", Severity: model.Warning,
-		Title: "Node labels that a kubelet is not allowed to set",
-		Why: "Pool instances have no Machine, so Cluster API never syncs labels to their Nodes; labels go through the registration of the " +
-			"kubelet. NodeRestriction lets a kubelet set labels of kubernetes.io and k8s.io only from a short list, and rejects the " +
-			"registration of the Node otherwise, unless the module filters them.",
-		Fix:    "Use labels in your own domain, or set these labels on the Nodes with another tool.",
-		Source: "CAPTF MachinePool role, node_labels (input); NodeRestriction admission",
-		Fails:  created("pool.yaml", restrictedLabelsExample),
-		Passes: created("pool.yaml", restrictedLabelsExample, `node-role.kubernetes.io/worker: ""`, `node.kubernetes.io/pool: a
+func restrictedLabels() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/restricted-labels", Severity: model.Warning,
+			Title: "Node labels that a kubelet is not allowed to set",
+			Why: "Pool instances have no Machine, so Cluster API never syncs labels to their Nodes; labels go through the registration of the " +
+				"kubelet. NodeRestriction lets a kubelet set labels of kubernetes.io and k8s.io only from a short list, and rejects the " +
+				"registration of the Node otherwise, unless the module filters them.",
+			Fix:    "Use labels in your own domain, or set these labels on the Nodes with another tool.",
+			Source: "CAPTF MachinePool role, node_labels (input); NodeRestriction admission",
+			Fails:  created("pool.yaml", restrictedLabelsExample),
+			Passes: created("pool.yaml", restrictedLabelsExample, `node-role.kubernetes.io/worker: ""`, `node.kubernetes.io/pool: a
         example.com/team: a`),
-	},
-	Check: eachPool(checkRestrictedLabels),
+		},
+		Check: eachPool(checkRestrictedLabels),
+	}
 }
 
 func checkRestrictedLabels(p *pool, out *model.Sink) {

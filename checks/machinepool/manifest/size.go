@@ -2,18 +2,20 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var sizeRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/size", Severity: model.Warning,
-		Title: "The machine pool is too large",
-		Why: "A pool reports its instances in a list of at most 10000 provider IDs, so a larger pool can never report itself. The documented " +
-			"practical size is 2000 instances; status.instances keeps only 1000 entries.",
-		Fix:    "Split the pool.",
-		Source: "CAPTF MachinePool role, instances (output)",
-		Fails:  created("pool.yaml", sizeExample),
-		Passes: created("pool.yaml", sizeExample, "2001", "2000"),
-	},
-	Check: eachPool(checkSize),
+func sizeRule() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/size", Severity: model.Warning,
+			Title: "The machine pool is too large",
+			Why: "A pool reports its instances in a list of at most 10000 provider IDs, so a larger pool can never report itself. The documented " +
+				"practical size is 2000 instances; status.instances keeps only 1000 entries.",
+			Fix:    "Split the pool.",
+			Source: "CAPTF MachinePool role, instances (output)",
+			Fails:  created("pool.yaml", sizeExample),
+			Passes: created("pool.yaml", sizeExample, "2001", "2000"),
+		},
+		Check: eachPool(checkSize),
+	}
 }
 
 const (

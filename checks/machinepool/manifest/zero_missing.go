@@ -2,18 +2,20 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var zeroMissingRule = model.Rule[*Input]{
-	Meta: model.Meta{
-		ID: "machinepool/zero-missing", Severity: model.Warning,
-		Title: "Scale to zero without a count in the status",
-		Why: "Cluster API keeps the previous count when the infrastructure reports none. A pool must report 0 explicitly, or scaling to zero " +
-			"never completes.",
-		Fix:    "Correct the module's replicas output so that it is 0, not null.",
-		Source: "CAPTF MachinePool role, replicas (output)",
-		Fails:  created("pool.yaml", zeroMissingExample),
-		Passes: created("pool.yaml", zeroMissingExample, "provisioned: true", "provisioned: true\n  replicas: 0"),
-	},
-	Check: checkZeroMissing,
+func zeroMissing() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/zero-missing", Severity: model.Warning,
+			Title: "Scale to zero without a count in the status",
+			Why: "Cluster API keeps the previous count when the infrastructure reports none. A pool must report 0 explicitly, or scaling to zero " +
+				"never completes.",
+			Fix:    "Correct the module's replicas output so that it is 0, not null.",
+			Source: "CAPTF MachinePool role, replicas (output)",
+			Fails:  created("pool.yaml", zeroMissingExample),
+			Passes: created("pool.yaml", zeroMissingExample, "provisioned: true", "provisioned: true\n  replicas: 0"),
+		},
+		Check: checkZeroMissing,
+	}
 }
 
 func checkZeroMissing(in *Input, out *model.Sink) {
