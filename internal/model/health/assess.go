@@ -19,28 +19,15 @@ import (
 func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 
 func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder) *Report {
-	// Every comparison with the time goes through the timer, which so learns when the answer can change.
-	timer := clock.New(in.Now)
-	others := &otherPools{reportOf: in.ReportOf, timer: timer}
-
 	// The tree comes first, and is only read afterwards.
 	t := tree.Build(in.forTree(workload))
-	pool := in.forSteps(t, timer, others)
-	unmet := steps.Find(pool)
+	found, others := in.findUnmet(t)
 
-	// Some unmet steps are waits by design, and join the holds that the caller knows.
 	in.Empty = t.Empty
 	knownHolds := in.Holds
-	in.Holds = slices.Clone(in.Holds)
-	for _, u := range unmet.Holding {
-		in.Holds = append(in.Holds, text.Hold(t, u))
-	}
-	for _, hold := range in.Holds {
-		timer.Expect(hold.Ends)
-	}
+	in.Holds = found.Holds
 
 	// The first late step is the cause; without one, the oldest is awaited. The rest only words and copies.
-	found := cause.Input{Pool: pool, Result: unmet, Holds: in.Holds, Edits: in.Edits, Attributed: in.Attributed}
 	diagnosis := cause.Find(found)
 	awaited := cause.Awaited(found, diagnosis)
 
@@ -49,11 +36,32 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder)
 	r.Assessment.next = r.next(found, diagnosis, plan)
 	r.Assessment.wait = newWait(found, awaited)
 	r.wanted = append(wanted(found, diagnosis, others), wantedForWait(t, awaited)...)
-	r.Assessment.Due = timer.Due()
+	r.Assessment.Due = others.timer.Due()
 	r.plan = plan
 	r.knownHolds = knownHolds
 	r.addWorkloadEvidence(found, diagnosis, awaited, find)
 	return r
+}
+
+// findUnmet goes through the steps of a tree. It also returns the pools that those asked for.
+func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
+	// Every comparison with the time goes through the timer, which so learns when the answer can change.
+	timer := clock.New(in.Now)
+	others := &otherPools{reportOf: in.ReportOf, timer: timer}
+
+	pool := in.forSteps(t, timer, others)
+	unmet := steps.Find(pool)
+
+	// Some unmet steps are waits by design, and join the holds that the caller knows.
+	holds := slices.Clone(in.Holds)
+	for _, u := range unmet.Holding {
+		holds = append(holds, text.Hold(t, u))
+	}
+	for _, hold := range holds {
+		timer.Expect(hold.Ends)
+	}
+
+	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, Attributed: in.Attributed, Recognizes: text.Recognizes}, others
 }
 
 func newReport(in Input, found cause.Input, d cause.Diagnosis) *Report {

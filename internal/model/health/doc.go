@@ -14,6 +14,12 @@
 //
 // This package joins them in Assess. Its Report, Problem and Blocker are views of their results.
 //
+// # Evidence
+//
+// chain.EvidenceOf lists every abnormal condition, failure message and Event of an object. If a late
+// step only says that it waits, package cause ranks that evidence, and the best piece stands beside
+// the cause. Observe lists all of it, for a pool of any health.
+//
 // # The order of healths
 //
 // A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,

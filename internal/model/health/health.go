@@ -48,20 +48,24 @@ type Assessment struct {
 	gist          Gist
 	wait          Wait
 	wantsWorkload bool
+	observations  []Observation
+	machines      []Machine
 }
 
 // Texts points at all that an assessment says, so that a report can hide secrets in its unexported fields too.
 type Texts struct {
-	Assessment *Assessment
-	Headline   *string
-	Next       []string
-	Gist       *Gist
-	Wait       *Wait
+	Assessment   *Assessment
+	Headline     *string
+	Next         []string
+	Gist         *Gist
+	Wait         *Wait
+	Observations []Observation
+	Machines     []Machine
 }
 
 // TextsOf shares its texts with the assessment.
 func TextsOf(a *Assessment) Texts {
-	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, Gist: &a.gist, Wait: &a.wait}
+	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, Gist: &a.gist, Wait: &a.wait, Observations: a.observations, Machines: a.machines}
 }
 
 // Headline says what a pool is doing, and names its worst problem if it has one.
@@ -112,6 +116,8 @@ type Report struct {
 	chain  []chain.Link
 	moves  bool
 	wanted []model.Reference
+	// unobserved is what Observe lacked.
+	unobserved []model.Reference
 
 	// plan and knownHolds are the caller's, for Refine.
 	plan       Plan

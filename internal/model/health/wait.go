@@ -31,5 +31,5 @@ func newWait(found cause.Input, awaited cause.Diagnosis) Wait {
 	}
 }
 
-// WaitOf is zero for a pool that fails or is at rest.
+// WaitOf is zero for a pool that fails, or has nothing open.
 func WaitOf(a Assessment) Wait { return a.wait }

@@ -64,5 +64,8 @@ func sameCount(a, b *int) bool {
 }
 
 func (r Rollout) equal(other Rollout) bool {
+	if r.SecretState != other.SecretState {
+		return false
+	}
 	return r.Machines == other.Machines && r.Blocked == other.Blocked && r.Payload == other.Payload && maps.Equal(r.Secrets, other.Secrets)
 }

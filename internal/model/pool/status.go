@@ -61,6 +61,8 @@ type Status struct {
 	WantsWorkload bool `json:"-"`
 	// Due is when the answer can change although no object does, zero if no clock runs.
 	Due time.Time `json:"-"`
+	// Observations are all that is abnormal in the pool's objects, if a report shows that.
+	Observations []health.Observation `json:"-"`
 	// Rollout is set only by commands that follow pools.
 	Rollout Rollout `json:"-"`
 }
@@ -70,6 +72,8 @@ type Rollout struct {
 	// Machines gives the counts and blockers in the words of the pool's kind.
 	Machines string
 	Blocked  bool
+	// SecretState is a NodePool's state for people, with the others that it may be.
+	SecretState string
 	// Payload is the hash that the nodes of a NodePool get.
 	Payload string
 	// Secrets says by name what happens to those of a NodePool.
@@ -103,6 +107,7 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 		Desired: a.Counts.Desired, UpToDate: a.Counts.UpToDate, Available: a.Counts.Available,
 		WaitingFor: a.WaitingFor, Advice: a.Advice, Notes: a.Notes, Also: lists.Map(a.Also, newCause),
 	}
+	s.Observations = health.ObservationsOf(a)
 	if cause, ok := a.Cause(); ok {
 		s.Cause, s.Chain = new(newCause(cause)), lists.Map(a.Chain[1:], newCause)
 		gist := health.GistOf(a)

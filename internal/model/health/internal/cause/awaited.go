@@ -6,18 +6,30 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Awaited diagnoses the oldest unmet step of a pool that has time left, as if it were late.
 // Its Unmet is nil if there is no such step, or if the pool's own diagnosis has one.
 func Awaited(in Input, d Diagnosis) Diagnosis {
-	underway := d.Health == Progressing || d.Health == Deleting
-	if !underway || d.Unmet != nil {
-		return Diagnosis{}
+	var candidates steps.List
+	switch {
+	case d.Unmet != nil:
+	case d.Health == Progressing, d.Health == Deleting:
+		candidates = lists.Filter(slices.Concat(in.Reported, in.Waiting), isAwaited)
+	case d.Health == Healthy:
+		candidates = lists.Filter(in.Waiting, isOpenCondition)
 	}
+	return explainOldest(in, candidates)
+}
 
-	candidates := lists.Filter(slices.Concat(in.Reported, in.Waiting), isAwaited)
+// OfMachine diagnoses the step that one Machine is at. Its Unmet is nil if the Machine is at none.
+func OfMachine(in Input, m *tree.Object) Diagnosis {
+	return explainOldest(in, lists.Filter(slices.Concat(in.Reported, in.Waiting), func(u steps.Unmet) bool { return u.Object == m }))
+}
+
+func explainOldest(in Input, candidates steps.List) Diagnosis {
 	if len(candidates) == 0 {
 		return Diagnosis{}
 	}
@@ -29,6 +41,11 @@ func Awaited(in Input, d Diagnosis) Diagnosis {
 
 	oldest := steps.WithCauses(in.Pool, slices.MinFunc(candidates, compareAwaited))
 	return explainFailure(in, steps.List{oldest}, nil)
+}
+
+// isOpenCondition is true for a controller's complaint that holds no work, and is not old enough to change the health.
+func isOpenCondition(u steps.Unmet) bool {
+	return u.Effect != steps.ByDesign && u.Condition.Type != "" && u.Condition.Words() != ""
 }
 
 func isAwaited(u steps.Unmet) bool {

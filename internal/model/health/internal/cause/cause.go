@@ -21,6 +21,8 @@ type Input struct {
 	// Edits and Attributed are those of health.Input.
 	Edits      []string
 	Attributed bool
+	// Recognizes reports whether a link's words name a known kind of error. That only ranks evidence.
+	Recognizes func(chain.Link, steps.Step) bool
 }
 
 // Diagnosis is a health with its cause.
@@ -32,6 +34,8 @@ type Diagnosis struct {
 	Chain []chain.Link
 	// Also are failures beside the cause.
 	Also []chain.Link
+	// Clue is the first of Also if it names a known error while the cause only waits, or nil.
+	Clue *chain.Link
 	// Evidence is what else has long been abnormal in the pool and its cluster.
 	Evidence []chain.Link
 
@@ -60,6 +64,7 @@ func Find(in Input) Diagnosis {
 	d := explain(in, health, evidence)
 	d.Health = health
 	d.Evidence = evidence
+	d = withClues(in, d)
 	d.Chain = withoutRepeats(d.Chain)
 	if in.Deleting() {
 		d.Since = in.DeletionStart()
@@ -139,6 +144,8 @@ func (d Diagnosis) MayLieInWorkload() bool {
 		return true
 	case steps.FirstControlPlaneMachine:
 		return false // it has no API server yet
+	case steps.RemediationLoop:
+		return d.StepCause.Weight < chain.Failed
 	default:
 	}
 	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode

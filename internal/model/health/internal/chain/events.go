@@ -36,13 +36,7 @@ func (r Reader) Warning(o *tree.Object, start time.Time) (Link, bool) {
 	}
 
 	r.Timer.Expect(newest.LastSeen, newest.LastSeen.Add(eventLifetime))
-	return Link{
-		Object:  o.Object,
-		Reason:  newest.Reason,
-		Message: "Event " + newest.Reason + ": " + Printable(newest.Message),
-		Since:   newest.FirstSeen,
-		Weight:  Explained,
-	}, true
+	return eventLink(o.Object, *newest), true
 }
 
 // WithWarning adds to a link of an object the words of a Warning Event that it lacks.

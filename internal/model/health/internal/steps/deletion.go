@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -101,9 +102,28 @@ func machineDeletions(p *Pool) List {
 			found = append(found, pause...)
 		} else {
 			found = append(found, machineDeletion(p, m))
+			found = append(found, failedCreation(p, m)...)
 		}
 	}
 	return found
+}
+
+// failedCreation keeps the failure of a new machine that is deleted before it had a Node. It is
+// never late, because the replacement may succeed.
+func failedCreation(p *Pool, m *tree.Object) List {
+	if p.Deleting() || m.Joined() || !m.Current {
+		return nil
+	}
+
+	for _, part := range m.WithParts() {
+		for _, e := range chain.EvidenceOf(part) {
+			if e.Weight == chain.Failed && e.Since.Before(m.Deleted) {
+				c := tree.Condition{Reason: "CreationFailed", Message: "it was deleted before it had a Node", Value: m.Get("metadata", "deletionTimestamp")}
+				return List{{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.Created, Kind: Unhealthy}}
+			}
+		}
+	}
+	return nil
 }
 
 func machineDeletion(p *Pool, m *tree.Object) Unmet {

@@ -3,6 +3,7 @@ package steps
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -12,8 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// loopingRetries is the retry of a remediation from which it counts as a loop.
-const loopingRetries = 2
+const (
+	// loopingRetries is the retry of a remediation from which it counts as a loop.
+	loopingRetries = 2
+	// loopingMarks is the same for machines that were marked unhealthy.
+	loopingMarks = 3
+	// shortestRound is the least time in which a machine is created, and given up.
+	shortestRound = 3 * time.Minute
+)
 
 // remediationLoop finds a pool that keeps replacing a machine that gets no healthy Node. Every
 // replacement looks like a normal boot, but it was created long after the pool began to wait.
@@ -30,6 +37,9 @@ func remediationLoop(p *Pool, earlier List) List {
 	}
 
 	since, message := signOfLoop(p, booting)
+	if message == "" {
+		since, message = loopInEvents(p, booting)
+	}
 	if message == "" {
 		return nil
 	}
@@ -103,6 +113,41 @@ func signOfLoop(p *Pool, booting *tree.Object) (since time.Time, message string)
 
 	return since, fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not %s are probably replaced again and again",
 		p.Chains().AgeAndTime(since), booting.Subject(), p.Chains().Age(booting.Created), fail)
+}
+
+// loopInEvents counts the predecessors that a health check gave up one after the other, with no
+// join between them. It shows a loop long before the times of the machines do.
+func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message string) {
+	start := lastResumed(p)
+	for _, m := range p.Machines {
+		if !isBooting(m) {
+			start = tree.Latest(start, m.Created)
+		}
+	}
+
+	var marks []tree.Event
+	for _, event := range p.FormerEvents() {
+		precedes := event.LastSeen.After(start) && event.LastSeen.Before(booting.Created.Add(clockSkew))
+		if event.Reason != tree.MarkedUnhealthy || !precedes {
+			continue
+		}
+
+		// Machines that fail together, as in an outage, did not replace each other.
+		if !slices.ContainsFunc(marks, func(earlier tree.Event) bool { return sameRound(earlier, event) }) {
+			marks = append(marks, event)
+		}
+	}
+
+	if len(marks) < loopingMarks || !p.late(marks[0].LastSeen, limits.Blocked) {
+		return since, ""
+	}
+	since = marks[0].LastSeen
+	return since, fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",
+		len(marks), p.Chains().Age(since), tree.MarkedUnhealthy)
+}
+
+func sameRound(earlier, later tree.Event) bool {
+	return earlier.Name == later.Name || later.LastSeen.Sub(earlier.LastSeen) < shortestRound
 }
 
 // mayHaveRemediated is false if the input shows that no health check has replaced a machine since

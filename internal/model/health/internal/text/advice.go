@@ -29,6 +29,8 @@ const (
 	onNode = "{node}"
 	// timeout is the field that limits a step of a deletion.
 	timeout = "{timeout}"
+	// raiseStartup says how a new machine gets more time from its health check.
+	raiseStartup = "{raise startup}"
 )
 
 const (
@@ -102,7 +104,7 @@ var situationAdvice = map[steps.Situation]string{
 	steps.InstancesWithoutNodes: "check the instances' console and bootstrap logs; if their nodes have joined, " +
 		"compare spec.providerID of each with the pool's spec.providerIDList",
 	steps.RemediationLoop: "read the console and bootstrap logs on " + host + " before it is deleted; " +
-		"if machines are merely slow, raise the health check's node startup timeout",
+		"if machines are merely slow, " + raiseStartup,
 	steps.UnhealthyMember: "check that component's pod and the kubelet on the machine's node, and that the management cluster reaches the API server",
 
 	steps.ControlPlaneHook: "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logs,
@@ -147,6 +149,9 @@ func adviceForFailure(t *tree.Tree, d cause.Diagnosis) []string {
 	action, _, _ := strings.Cut(fix, ";")
 	if fix == "" || strings.Contains(advice[0], action) {
 		return advice
+	}
+	if d.Unmet.Step == steps.Drain && remedyTemplate(t, *d.Unmet) != "" {
+		return append(advice, fix) // the obstacle of a drain is more specific than the kind of error
 	}
 	return slices.Insert(advice, 0, fix)
 }
@@ -239,7 +244,7 @@ func Template(t *tree.Tree, u steps.Unmet) string {
 	case lacksAgent(u):
 		return "add an Agent that is approved, validated and unbound, or change the agentLabelSelector so that one matches: kubectl get agents -A --show-labels"
 	case instanceIsLost(t, u):
-		return replaceLostInstance(t)
+		return replaceLostInstance(t, u.Object)
 	case u.Terminal && u.Object.IsMachine(), neverRetried(t, u):
 		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
 	case u.Terminal:
@@ -267,6 +272,11 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	case u.Situation == steps.UnhealthyMember && staticPod(u) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
 			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(u)
+	case u.Situation == steps.UnhealthyMember && u.Condition.Status == "Unknown":
+		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterName +
+			"-kubeconfig reaches the API server; the error is in the controller's logs" + logs
+	case u.Situation == steps.RemediationLoop && u.Cause().Weight == chain.Failed:
+		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logs
 	case u.Situation == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
 			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"

@@ -83,13 +83,16 @@ func instanceIsLost(t *tree.Tree, u steps.Unmet) bool {
 	return conditions.NamesLostInstance(u.Cause().Reason) || conditions.NamesLostInstance(u.Condition.Reason)
 }
 
-func replaceLostInstance(t *tree.Tree) string {
-	repair := "a MachineHealthCheck"
-	if t.IsNodePool() {
-		repair = "spec.management.autoRepair"
+func replaceLostInstance(t *tree.Tree, o *tree.Object) string {
+	const replace = "the instance was stopped or deleted at the provider: find out why there, then delete its Machine so that it is replaced"
+
+	switch checks := t.HealthChecksOf(o); {
+	case len(checks) > 0:
+		return replace + "; " + name(checks[0].Object) + " has not done that"
+	case t.IsNodePool():
+		return replace + "; spec.management.autoRepair can do that automatically"
 	}
-	return "the instance was stopped or deleted at the provider: find out why there, then delete its Machine so that it is replaced; " +
-		repair + " can do that automatically"
+	return replace + "; a MachineHealthCheck can do that automatically"
 }
 
 // neverAnswered reports whether only a control plane's own status shows that its first machine has not

@@ -29,9 +29,12 @@ func GistOf(t *tree.Tree, d cause.Diagnosis) Gist {
 		gist.Sentence = whatIsMissing(t, stepOfCause(t, *d.Unmet, d.StepCause))
 	}
 
-	if means := symptomOf(d).Means; means != "" {
+	switch means := symptomOf(d).Means; {
+	case d.Clue != nil:
+		gist.Sentence += ", probably because " + means
+	case means != "":
 		gist.Sentence += ": " + means
-	} else if blamesOtherObject(t, d) {
+	case blamesOtherObject(t, d):
 		gist.Sentence += ", and the cause lies in " + name(d.Outside)
 	}
 

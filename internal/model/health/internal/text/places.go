@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -17,13 +18,19 @@ import (
 // finding a controller or a host is slow in a large fleet.
 func expand(t *tree.Tree, u steps.Unmet, advice string) string {
 	if strings.Contains(advice, logs) {
-		advice = strings.ReplaceAll(advice, logs, logsOf(t, responsible(t, u)))
+		advice = strings.ReplaceAll(advice, logs, logsOfStep(t, u))
 	}
-	if strings.Contains(advice, coreLogs) {
-		machines := cmp.Or(t.Workload, u.Object)
+
+	machines := cmp.Or(t.Workload, u.Object)
+	if strings.Contains(advice, clusterName) {
 		label, _ := machines.Label("cluster.x-k8s.io/cluster-name")
 		advice = strings.ReplaceAll(advice, clusterName, cmp.Or(machines.Find("spec", "clusterName").Text(), label, "CLUSTER"))
+	}
+	if strings.Contains(advice, coreLogs) {
 		advice = strings.ReplaceAll(advice, coreLogs, logsOf(t, model.Reference{GroupKind: tree.ClusterAPI("Machine"), Namespace: machines.Namespace}))
+	}
+	if strings.Contains(advice, raiseStartup) {
+		advice = strings.ReplaceAll(advice, raiseStartup, raiseStartupTimeout(t, u.Object))
 	}
 	if strings.Contains(advice, host) {
 		advice = strings.ReplaceAll(advice, host, hostOf(u.Object))
@@ -68,11 +75,24 @@ func staticPod(u steps.Unmet) string {
 	return pod
 }
 
+// logsOfStep names a controller only if it wrote the cause. Anybody can add a condition to an object of Cluster API.
+func logsOfStep(t *tree.Tree, u steps.Unmet) string {
+	cause := u.Cause()
+	o := cause.Object
+	foreign := cause.Type != "" && tree.Condition{Type: cause.Type}.Role() == conditions.Unlisted
+	if !foreign || o.GroupKind() != tree.ClusterAPI(o.Kind) {
+		return logsOf(t, responsible(t, u))
+	}
+
+	return "; that is not Cluster API, but one of the managers of the status: kubectl get " +
+		strings.ToLower(o.Kind) + "." + o.Group() + " " + o.Name + " -n " + o.Namespace + " -o yaml --show-managed-fields"
+}
+
 // responsible names the object whose controller knows most about a step. The input need not have it.
 func responsible(t *tree.Tree, u steps.Unmet) model.Reference {
 	cause := u.Cause().Object.Reference()
-	if u.Situation == steps.ControlPlaneHook {
-		return t.Pool.Reference()
+	if u.Situation == steps.ControlPlaneHook || u.Situation == steps.UnhealthyMember {
+		return t.Pool.Reference() // the control plane's controller writes these on its Machines
 	}
 	if len(u.Causes) > 0 && cause.GroupKind != tree.ClusterAPI("Cluster") {
 		return cause

@@ -79,14 +79,25 @@ func symptomOf(d cause.Diagnosis) Symptom {
 	default:
 	}
 
+	if d.Clue != nil {
+		return symptomOfLink(*d.Clue, d.Unmet.Step) // the chain has none
+	}
+
 	for _, link := range d.Chain {
-		s := SymptomIn(link.Reason+": "+link.Message, d.Unmet.Step)
+		s := symptomOfLink(link, d.Unmet.Step)
 		if s.Means != "" || link.Weight == chain.Failed {
 			return s // what stands above an error is its consequence
 		}
 	}
 	return Symptom{}
 }
+
+func symptomOfLink(link chain.Link, step steps.Step) Symptom {
+	return SymptomIn(link.Reason+": "+link.Message, step)
+}
+
+// Recognizes reports whether a link has a symptom.
+func Recognizes(link chain.Link, step steps.Step) bool { return symptomOfLink(link, step).Means != "" }
 
 func containsAny(message string, parts []string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(message, part) })

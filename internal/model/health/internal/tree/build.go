@@ -36,6 +36,10 @@ func Build(in Input) *Tree {
 		b.addNodes(in.Relations.nodes)
 	}
 
+	if in.Whole {
+		b.addSurroundings()
+	}
+
 	// Whether a wait is stale can depend on the Cluster, which is read last.
 	for _, m := range t.Machines {
 		b.silenceStaleWaits(m)
@@ -74,7 +78,7 @@ func (b builder) addMachines() {
 		m := b.add(source)
 
 		// Most machines of a fleet are settled, and nothing behind those can be a cause.
-		if !m.settled() {
+		if b.in.Whole || !m.settled() {
 			b.addParts(m, m.Find("spec"))
 		}
 		b.Machines = append(b.Machines, m)
@@ -122,6 +126,7 @@ func (b builder) add(source *model.Object) *Object {
 	if !known && source != nil {
 		o = b.in.read(source)
 		b.objects[source] = o
+		b.read = append(b.read, o)
 	}
 	return o
 }
@@ -164,8 +169,12 @@ func (b builder) addAddressPool(claim *Object) {
 		return // other providers count their addresses elsewhere
 	}
 
-	if pool, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
-		claim.AddressPool = b.add(pool)
+	// A file gives a namespace to every kind that it does not know to have none.
+	for _, pool := range b.in.Snapshot.List(ref.GroupKind, ref.Namespace) {
+		if pool.Name == ref.Name {
+			claim.AddressPool = b.add(pool)
+			return
+		}
 	}
 	claim.missing = append(claim.missing, b.Lacking(ref)...)
 }

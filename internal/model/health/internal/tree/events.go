@@ -2,16 +2,26 @@ package tree
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // EventKind is that of Events. The group events.k8s.io serves the same objects.
 var EventKind = model.GroupKind{Kind: "Event"}
 
-// Event is a Warning Event, of either API.
+// MarkedUnhealthy is the reason of the Normal Event with which a health check gives up a Machine.
+const MarkedUnhealthy = "MachineMarkedUnhealthy"
+
+// Event is an Event of either API.
 type Event struct {
+	// Kind and Name are those of the object that it is about.
+	Kind string
+	Name string
+
 	Reason    string
 	Message   string
 	FirstSeen time.Time
@@ -24,13 +34,18 @@ func isEvent(kind model.GroupKind) bool {
 	return kind == EventKind || kind == model.GroupKind{Group: "events.k8s.io", Kind: "Event"}
 }
 
-// IsRoutineEvent is true for an Event that no cause can use: one that is no warning, or about a Pod.
+// IsRoutineEvent is true for an Event that no cause can use: one that tells of no failure, or is about a Pod.
 func IsRoutineEvent(o *model.Object) bool {
 	if o.Kind != "Event" || !isEvent(o.GroupKind()) {
 		return false
 	}
-	return o.Find("type").Text() != "Warning" || regarding(o).Find("kind").Text() == "Pod"
+	if o.Find("reason").Text() == MarkedUnhealthy {
+		return false
+	}
+	return !isWarning(o) || regarding(o).Find("kind").Text() == "Pod"
 }
+
+func isWarning(event *model.Object) bool { return event.Find("type").Text() == "Warning" }
 
 func regarding(event *model.Object) model.Value {
 	if v := event.Find("involvedObject"); v.Exists() {
@@ -50,7 +65,57 @@ func (r *Relations) addEvent(event *model.Object) {
 		namespace: cmp.Or(about.Find("namespace").Text(), event.Namespace),
 		name:      about.Find("name").Text(),
 	}
-	r.events[key] = append(r.events[key], event)
+	if isWarning(event) {
+		r.events[key] = append(r.events[key], event)
+	}
+
+	// A Machine's bootstrap config and infrastructure object have its name.
+	if strings.HasSuffix(key.kind, "Machine") || strings.HasSuffix(key.kind, "Config") {
+		base := objectKey{namespace: key.namespace, name: generatedFrom(key.name)}
+		r.machineEvents[base] = append(r.machineEvents[base], event)
+	}
+}
+
+// longestPrefix is where Kubernetes' name generator cuts a prefix, and randomLength what it adds.
+const (
+	longestPrefix = 58
+	randomLength  = 5
+)
+
+// generatedFrom is the prefix to which a random suffix was added.
+func generatedFrom(name string) string {
+	if len(name) == longestPrefix+randomLength {
+		return name[:longestPrefix]
+	}
+	return name[:strings.LastIndexByte(name, '-')+1]
+}
+
+// FormerEvents lists the Events about machines of the pool that are gone, the oldest first. Only
+// their names show whose they were.
+func (t *Tree) FormerEvents() []Event {
+	creators := lists.Map(t.Sets, func(s Set) *Object { return s.Object })
+	if t.Manager == ControlPlane {
+		creators = append(creators, t.Pool)
+	}
+
+	var former []Event
+	for _, creator := range creators {
+		prefix := creator.Name + "-"
+		key := objectKey{namespace: creator.Namespace, name: prefix[:min(len(prefix), longestPrefix)]}
+
+		for _, source := range t.in.Relations.machineEvents[key] {
+			if event := readEvent(source); !t.hasObjectNamed(event.Name) {
+				former = append(former, event)
+			}
+		}
+	}
+
+	slices.SortStableFunc(former, func(a, b Event) int { return a.LastSeen.Compare(b.LastSeen) })
+	return former
+}
+
+func (t *Tree) hasObjectNamed(name string) bool {
+	return slices.ContainsFunc(t.read, func(o *Object) bool { return o.Name == name })
 }
 
 func (r *Relations) warningsOf(o *model.Object) []Event {
@@ -81,6 +146,8 @@ func readEvent(e *model.Object) Event {
 	seriesCount, _ := e.Find("series", "count").Int()
 
 	return Event{
+		Kind:      regarding(e).Find("kind").Text(),
+		Name:      regarding(e).Find("name").Text(),
 		Count:     max(count, olderCount, seriesCount),
 		Reason:    e.Find("reason").Text(),
 		Message:   cmp.Or(e.Find("message").Text(), e.Find("note").Text()),

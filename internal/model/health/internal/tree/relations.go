@@ -15,6 +15,8 @@ type Relations struct {
 	// owned and events are by the owner, and by the object that the Event is about.
 	owned  map[objectKey][]*model.Object
 	events map[objectKey][]*model.Object
+	// machineEvents are by the name from which that of their machine was generated.
+	machineEvents map[objectKey][]*model.Object
 	// healthChecks are by their Cluster.
 	healthChecks map[objectKey][]*model.Object
 	nodes        nodeIndex
@@ -36,6 +38,7 @@ func (r *Relations) index(s *model.Snapshot) {
 	r.once.Do(func() {
 		r.owned = map[objectKey][]*model.Object{}
 		r.events = map[objectKey][]*model.Object{}
+		r.machineEvents = map[objectKey][]*model.Object{}
 		r.healthChecks = map[objectKey][]*model.Object{}
 		r.nodes = indexNodes(s.List(nodeKind, ""), s.List(ClusterAPI("Machine"), ""))
 

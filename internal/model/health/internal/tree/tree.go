@@ -15,6 +15,8 @@ type Input struct {
 	Relations *Relations
 	// WorkloadCluster replaces the Nodes of Snapshot, unless it is nil.
 	WorkloadCluster *WorkloadCluster
+	// Whole also reads the objects that hold no cause, such as those behind a settled Machine.
+	Whole bool
 
 	Pool           *model.Object
 	Workload       *model.Object
@@ -119,7 +121,9 @@ type Tree struct {
 
 	healthChecks []*Object
 	objects      map[*model.Object]*Object
-	in           Input
+	// read has the same objects, in the order in which they were found.
+	read []*Object
+	in   Input
 }
 
 // Set is a MachineSet with its Machines.

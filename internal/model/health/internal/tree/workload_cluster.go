@@ -103,10 +103,6 @@ func (t *Tree) owns(n *workloadcluster.Node) bool {
 
 // isGeneratedFrom reports whether Kubernetes' name generator can give a name for a prefix.
 func isGeneratedFrom(name, prefix string) bool {
-	const (
-		longestPrefix = 58
-		randomLength  = 5
-	)
 	random, found := strings.CutPrefix(name, prefix[:min(len(prefix), longestPrefix)])
 	return found && len(random) == randomLength
 }

@@ -1,0 +1,65 @@
+package health
+
+import (
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// AssessCluster says why a Cluster or HostedCluster has no pool. It goes through the steps of a
+// control plane without machines, as those are the steps that come before any pool.
+func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, clock Clock) *Report {
+	in := Input{Now: now, Clock: clock, Snapshot: s, Pool: cluster, Manager: NoMachines}
+	all := conditions.Of(cluster)
+
+	if cluster.Kind == "Cluster" {
+		in.Cluster = cluster
+		in.Paused = poolspec.ClusterPause(cluster).Active()
+		in.Ignore = []string{conditions.TopologyReconciled}
+		in.Faults = topologyFaults(cluster, all.Get(conditions.TopologyReconciled))
+	}
+	if in.Paused {
+		paused := Condition{Reason: "Paused", Message: "it is paused, so no pool is created"}
+		in.Holds = []Hold{{Kind: HoldPaused, Object: cluster, Condition: paused, Until: "the pause to end", Advice: "end the pause of the Cluster"}}
+	}
+
+	// A cluster that has been up has its pools elsewhere, or wants none.
+	hasRun := all.Get("ControlPlaneInitialized").True() || all.Get("Available", "Ready").True()
+	if !hasRun {
+		in.Work = Rollout
+	}
+
+	r := Assess(in, Plan{})
+	a := &r.Assessment
+	a.Summary = "The input has no pool of this cluster."
+	a.Rolling = false
+	a.next = nil
+	a.headline = a.Summary
+
+	switch a.Health {
+	case Healthy:
+		a.Health = Unknown
+		a.Since = time.Time{}
+		a.WaitingFor = "its first pool"
+		a.Advice = []string{"the cluster itself reports no problem; if it has pools, add them to the input"}
+	case Progressing, Stuck:
+		a.WaitingFor = "its first pool"
+	default:
+	}
+	return r
+}
+
+func topologyFaults(cluster *model.Object, c Condition) []Fault {
+	switch conditions.ClassifyTopology(c) {
+	case conditions.TopologyFails:
+		return []Fault{{Step: ApplyClass, Object: cluster, Condition: c, Blocks: ByTopology}}
+	case conditions.TopologyAwaitsClass:
+		return []Fault{{Step: ApplyClass, Object: cluster, Condition: c, Blocks: ByTopology, Limit: TopologyLimit}}
+	case conditions.TopologyHookBlocks:
+		return []Fault{{Step: LifecycleHooks, Object: cluster, Condition: c, Blocks: ByHook, Limit: TopologyLimit}}
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,48 @@
+package text
+
+import (
+	"cmp"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+)
+
+const (
+	// startupAnnotation is what HyperShift's operator copies into the health check, which it overwrites.
+	startupAnnotation = "hypershift.openshift.io/machine-health-check-node-startup-timeout"
+	// defaultStartup is the timeout of a MachineHealthCheck that sets none.
+	defaultStartup = 10 * time.Minute
+)
+
+// raiseStartupTimeout gives the timeout that a Machine has, and the place at which an edit of it lasts.
+func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
+	var check *tree.Object
+	var shortest time.Duration
+	for _, candidate := range t.HealthChecksOf(m) {
+		limit := cmp.Or(tree.Timeout(candidate.Find("spec"), "checks", "nodeStartupTimeout"), defaultStartup)
+		if check == nil || limit < shortest {
+			check = candidate
+			shortest = limit
+		}
+	}
+
+	raise := "raise the health check's node startup timeout"
+	if check != nil {
+		raise += " of " + duration.HumanDuration(shortest)
+	}
+
+	_, inTopology := cmp.Or(check, t.Pool).Label("topology.cluster.x-k8s.io/owned")
+	switch {
+	case t.IsNodePool():
+		return raise + " with the NodePool's annotation " + startupAnnotation
+	case inTopology:
+		return raise + " in the Cluster's topology or its ClusterClass"
+	case check == nil:
+		return raise
+	case check.Version() == "v1beta2":
+		return raise + ": spec.checks.nodeStartupTimeoutSeconds of " + name(check.Object)
+	}
+	return raise + ": spec.nodeStartupTimeout of " + name(check.Object)
+}
