@@ -140,9 +140,9 @@ func evidenceOfHashes(p *Pool) *Decider {
 	case tokensTell && !p.hasAllTokens():
 		return &Decider{Fact: "all Secrets of namespace " + p.ControlPlaneNamespace, How: p.ListSecrets()}
 	case !tokensTell && p.Operator.DualHash():
-		return &Decider{Fact: "the condition " + configUpdatePending + " once the rollout has completed", How: p.getPool()}
+		return &Decider{Fact: "a later reading", How: "run explain again once the rollout has completed"}
 	}
-	return &Decider{Fact: "the " + p.workloadKind().Kind + " after the operator's next reconcile", How: p.getWorkload()}
+	return &Decider{Fact: "a later reading", How: "run explain again after the operator's next reconcile"}
 }
 
 // worst is the largest number of states that remain when the fact is known.

@@ -1,7 +1,12 @@
 // Package demo holds the sample that `explain --demo` reads.
 package demo
 
-import _ "embed"
+import (
+	_ "embed"
+	"path"
+	"slices"
+	"strings"
+)
 
 // NodePools are those of several HostedClusters, in every state of every operator generation.
 //
@@ -37,4 +42,15 @@ func Assumptions() []string {
 		"clusters/signage:rolloutHashWithoutVersion=ae788a62",
 		"labs/canary:hash=45775aa6",
 	}
+}
+
+// Assumes reports whether an assumption is about any of some pools, which are named as by kubectl -o name.
+func Assumes(pools []string) bool {
+	for _, text := range Assumptions() {
+		pool, _, _ := strings.Cut(text, ":")
+		if slices.Contains(pools, "nodepool.hypershift.openshift.io/"+path.Base(pool)) {
+			return true
+		}
+	}
+	return false
 }

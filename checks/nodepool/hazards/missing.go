@@ -27,9 +27,18 @@ func lackWorkload(p *nodepool.Pool) model.NotEvaluated {
 		"add it: kubectl get machinedeployments,machinesets -n "+p.ControlPlaneNamespace+" -o yaml")
 }
 
+// lackMachines asks the API itself, because the List of kubectl get does not tell whether it has all objects.
 func lackMachines(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "machines", "the input has no complete list of the pool's Machines",
-		"add the list: kubectl get machines.cluster.x-k8s.io -n "+p.ControlPlaneNamespace+" -o yaml")
+	version := "v1beta1"
+	if p.Workload != nil {
+		version = p.Workload.Object.Version()
+	}
+	command := "kubectl get --raw /apis/cluster.x-k8s.io/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/machines"
+
+	if len(p.Machines) > 0 {
+		return lack(p, "machines", "the given Machines are used, but only a MachineList proves that there are no others", "save them as one: "+command)
+	}
+	return lack(p, "machines", "the input has no complete list of the pool's Machines", "add the list: "+command)
 }
 
 func lackConditions(p *nodepool.Pool) model.NotEvaluated {

@@ -308,6 +308,9 @@ func (p *pool) mayChangeHAProxy() bool {
 // their own.
 var silent = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
 
+// appliedOnce are the silent fields that a Node gets when it joins, and never again.
+var appliedOnce = []string{"nodeLabels", "taints"}
+
 // payloadFields reach the nodes through their payload.
 var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
 
@@ -323,6 +326,8 @@ func (p *pool) otherEffects() []effect {
 		case slices.Contains(judged, name) || same(before.Get(name), now.Get(name)):
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())
+		case slices.Contains(appliedOnce, name):
+			out = append(out, effect{rolls: nodepool.No, reason: "spec." + name + " changes, which does not roll nodes: only new Nodes get it"})
 		case slices.Contains(silent, name):
 			out = append(out, effect{rolls: nodepool.No, size: slices.Contains(sizeFields, name), reason: "spec." + name + " changes, which does not roll nodes"})
 		default:

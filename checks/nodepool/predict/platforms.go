@@ -17,6 +17,8 @@ type platform struct {
 	fields []string
 	// ignored are those of them that are not hashed.
 	ignored []string
+	// ignoredSince is the first release of the operator that does not hash them, "" if none did.
+	ignoredSince string
 	// image lists the fields that override the boot image of the release.
 	image []string
 	// normalize drops what the operator ignores, fills in what it assumes, and adds what it
@@ -30,7 +32,7 @@ var platforms = map[string]platform{
 	"aws": {
 		fields: strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
 		image:  []string{"ami"}, normalize: awsTemplate,
-		ignored: []string{"resourceTags"},
+		ignored: []string{"resourceTags"}, ignoredSince: "0.1.64",
 	},
 	"azure": {
 		fields: strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),

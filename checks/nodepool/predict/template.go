@@ -8,8 +8,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -161,11 +163,28 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 		case same(before.Get(key), now.Get(key)):
 		case !slices.Contains(pl.fields, key):
 			out = append(out, effect{rolls: nodepool.Unknown, template: true, field: root + "." + key, reason: root + "." + key + unknownEffect})
+		case slices.Contains(pl.ignored, key) && p.olderOperator(pl.ignoredSince) != "":
+			reason := root + "." + key + " changes, which " + p.olderOperator(pl.ignoredSince) + " may hash into the machine template"
+			out = append(out, effect{rolls: nodepool.Unknown, template: true, field: root + "." + key, reason: reason})
 		case maps.Equal(was, is):
 			out = append(out, effect{rolls: nodepool.No, reason: root + "." + key + " changes, but the hash of the machine template does not"})
 		}
 	}
 	return out
+}
+
+// olderOperator names the operator if the input shows one before a release, and is "" otherwise.
+func (p *pool) olderOperator(release string) string {
+	if release == "" {
+		return ""
+	}
+
+	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.fresh}, func(s *model.Snapshot) bool { return s != nil })
+	running := install.ReleaseOf("hypershift", shown...).Version
+	if !version.Older(running, version.Read(release), version.CoreOnly) {
+		return ""
+	}
+	return "an operator before v" + release
 }
 
 // templateCause names the edited fields behind the changed settings, and returns the first of them.

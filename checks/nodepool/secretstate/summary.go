@@ -39,12 +39,15 @@ type Summary struct {
 	Expiring, Expired []string
 	// States are the possible ones, the ordinary one first.
 	States []nodepool.State
+	// Alike is true if all of them maintain the same Secrets.
+	Alike bool
 }
 
 // Of summarizes an explained pool.
 func Of(p *nodepool.Pool) Summary {
 	s := Summary{States: p.Candidates}
 	s.Outcome, s.Payload = outcomeOf(p)
+	s.Alike = treatedAlike(p)
 
 	for _, v := range p.Verdicts {
 		switch {
@@ -56,6 +59,15 @@ func Of(p *nodepool.Pool) Summary {
 		}
 	}
 	return s
+}
+
+func treatedAlike(p *nodepool.Pool) bool {
+	if len(p.Candidates) == 1 || p.EffectiveHash != "" || p.ClusterMissing() {
+		return true
+	}
+
+	// Both maintain the current payload, even if no object has its hash yet.
+	return only(p.Candidates, nodepool.NewRollout, nodepool.SupersededRollout)
 }
 
 func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {

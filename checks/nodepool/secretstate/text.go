@@ -22,12 +22,31 @@ func (s Summary) String() string {
 	return strings.Join(parts, "; ") + " (" + s.stateNames() + ")"
 }
 
-// Brief is the summary for a table: the state if it is known, else the outcome.
+// Mark follows the ordinary state where the input also fits others that treat the Secrets alike.
+const Mark = "*"
+
+// Brief is the state for a table.
 func (s Summary) Brief() string {
-	if len(s.States) == 1 {
+	switch {
+	case len(s.States) == 1:
 		return string(s.States[0])
+	case s.Alike && len(s.States) > 1:
+		return string(s.States[0]) + Mark
 	}
-	return briefOutcomes[s.Outcome]
+	return "unknown"
+}
+
+// Footnote names the states that a marked one may also be.
+func Footnote(states []nodepool.State) string {
+	return string(states[0]) + Mark + " may also be " + either(states[1:]) + ", with the same Secrets"
+}
+
+// Hazard warns of a state that harms new machines, and is "" if none of the states does.
+func Hazard(states []nodepool.State) string {
+	if len(states) < 2 || !slices.Contains(states, nodepool.CompletedDrift) {
+		return ""
+	}
+	return "the input also fits CompletedDrift, in which the token of the deployed payload is not renewed, and new machines stop booting within 11 hours"
 }
 
 var briefOutcomes = map[Outcome]string{
@@ -35,17 +54,14 @@ var briefOutcomes = map[Outcome]string{
 	Kept:       "kept",
 	Created:    "to be created",
 	Missing:    "missing",
-	KeptForNow: "kept for now",
-	Requested:  "kept or created",
+	KeptForNow: "kept",
 	Removed:    "being removed",
 }
 
 func (s Summary) outcomeText() string {
 	switch s.Outcome {
-	case Kept, Created, Missing:
+	case Kept, KeptForNow, Created, Missing:
 		return briefOutcomes[s.Outcome] + " for payload " + s.Payload
-	case KeptForNow:
-		return "kept for payload " + s.Payload + s.reservations()
 	case Requested:
 		if s.Payload != "" {
 			return "kept or created for payload " + s.Payload
@@ -54,18 +70,6 @@ func (s Summary) outcomeText() string {
 	default:
 		return briefOutcomes[s.Outcome]
 	}
-}
-
-// reservations say how the deployed payload may fail to be the effective one.
-func (s Summary) reservations() string {
-	text := ""
-	if slices.ContainsFunc(s.States, func(state nodepool.State) bool { return slices.Contains(replacing, state) }) {
-		text = " unless it is superseded"
-	}
-	if slices.Contains(s.States, nodepool.CompletedDrift) {
-		text += ", but perhaps not refreshed"
-	}
-	return text
 }
 
 func retiredText(payloads []string, singular, plural string) []string {
@@ -78,50 +82,37 @@ func retiredText(payloads []string, singular, plural string) []string {
 	return []string{fmt.Sprintf("%d payloads %s", len(payloads), plural)}
 }
 
-// mostNamed is how many states a summary names and explains.
+// mostNamed is how many states a summary names.
 const mostNamed = 3
 
+// stateNames has the summary's only hedge.
 func (s Summary) stateNames() string {
-	n := len(s.States)
-	switch {
-	case n <= 1:
-		return nodepool.JoinStates(s.States)
+	switch n := len(s.States); {
+	case !s.Alike && s.Outcome != Unknown:
+		return "probably " + string(s.States[0])
 	case n > mostNamed:
 		return fmt.Sprintf("%s or one of %d other states", s.States[0], n-1)
 	}
-	return nodepool.JoinStates(s.States[:n-1]) + " or " + string(s.States[n-1])
+	return either(s.States)
 }
 
-// situations say when a pool is in a state.
-var situations = map[nodepool.State]string{
-	nodepool.Steady:            "the deployed payload is current",
-	nodepool.ManagementDrift:   "a management-side change waits for the next rollout",
-	nodepool.CompletedDrift:    "only the completed payload differs from the current one",
-	nodepool.NewRollout:        "a requested change is starting or rolling out",
-	nodepool.ContinuedRollout:  "a management-side change arrived during the rollout",
-	nodepool.AdoptedRollout:    "the operator took over a rollout that it has no record of",
-	nodepool.SupersededRollout: "another change was requested during the rollout",
-	nodepool.Settled:           "the deployed payload is current",
-	nodepool.Rolling:           "nodes are getting the current payload",
-	nodepool.WillRoll:          "a change waits for the next reconcile",
-	nodepool.Deleting:          "the Secrets go with the pool",
-	nodepool.Unsupported:       "the operator is not supported",
+func either(states []nodepool.State) string {
+	n := len(states)
+	if n <= 1 {
+		return nodepool.JoinStates(states)
+	}
+	return nodepool.JoinStates(states[:n-1]) + " or " + string(states[n-1])
 }
 
-// Meaning explains a known state. Of several, it says what would make it another than the ordinary one.
+// Meaning explains a known state. It is "" if the possible states disagree.
 func (s Summary) Meaning() string {
-	switch n := len(s.States); {
-	case n == 0:
+	switch {
+	case len(s.States) == 0, !s.Alike:
 		return ""
-	case n == 1:
-		return situations[s.States[0]]
-	case n > mostNamed:
-		return "the others are " + nodepool.JoinStates(s.States[1:])
+	case len(s.States) > 1:
+		return "these states treat the Secrets alike"
 	}
 
-	text := "normally " + string(s.States[0])
-	for _, other := range s.States[1:] {
-		text += "; " + string(other) + " if " + situations[other]
-	}
-	return text
+	d, _ := Describe(string(s.States[0]))
+	return d.Situation
 }

@@ -176,7 +176,7 @@ func overdue(p *pod) Obstacle {
 // returns finds a pod whose replacement can land on the cordoned Node. The scheduler likes that Node, as it is the emptiest.
 func (f *forecast) returns(plan *Plan, p *pod) []Obstacle {
 	switch {
-	case plan.Kubectl:
+	case plan.Kubectl && !plan.AwaitsEmptyNode:
 		return nil // it waits only for the pods that it found at first
 	case p.Finished(), !isReplaced(p), !toleratesCordon(p):
 		return nil
@@ -187,13 +187,13 @@ func (f *forecast) returns(plan *Plan, p *pod) []Obstacle {
 	case !f.fitOf(p).admits(own):
 		return nil
 	case !f.fitsElsewhere(p, own):
-		return []Obstacle{returning(p, " and fits only Node "+p.NodeName+", so its pod returns")}
+		return []Obstacle{returning(plan, p, " and fits only Node "+p.NodeName+", so its pod returns")}
 	case len(f.Plans) == 0:
 		return nil // a mere chance does not explain a drain that hangs now
 	case p.Controller.Kind == "ReplicaSet" && len(f.terms().mutualRivals(p)) > 0:
 		return nil // the terminating pod repels its replacement
 	}
-	return []Obstacle{returning(p, ", so its pod can return to the emptied Node")}
+	return []Obstacle{returning(plan, p, ", so its pod can return to the emptied Node")}
 }
 
 // fitsElsewhere reports whether another Node can take the pod when the first drain begins.
@@ -243,13 +243,18 @@ func (f *forecast) domainsOfRivals(p *pod) domains {
 // evicted once the DaemonSet is gone.
 func isReplaced(p *pod) bool { return p.Controller.Kind != "" && !isPerNode(p) }
 
-func returning(p *pod, consequence string) Obstacle {
+func returning(plan *Plan, p *pod, consequence string) Obstacle {
+	fix := "stop tolerating " + corev1.TaintNodeUnschedulable
+	if !plan.Kubectl {
+		fix += ", or label its pods " + clusterv1.PodDrainLabel + "=skip"
+	}
+
 	return Obstacle{
 		Cause:   PodReturns,
 		Outlook: AtRisk,
 		Subject: workloadSubject(p),
 		Reason:  workloadName(p) + " tolerates the cordon" + consequence + " after each eviction",
-		Fix:     "stop tolerating " + corev1.TaintNodeUnschedulable + ", or label its pods " + clusterv1.PodDrainLabel + "=skip",
+		Fix:     fix,
 		Pods:    []*pod{p},
 	}
 }

@@ -19,6 +19,8 @@ type Drainer struct {
 	// Kubectl is true for a drain like kubectl's, as in an in-place update or by a cloud. It
 	// knows neither drain rules nor the drain label.
 	Kubectl bool
+	// AwaitsEmptyNode is true if such a drain also fails on pods that arrive meanwhile, as that of EKS does.
+	AwaitsEmptyNode bool
 	// Rules are those in the namespace of the Machines.
 	Rules         []clusterv1.MachineDrainRule
 	ClusterLabels map[string]string

@@ -62,6 +62,9 @@ func (v *view) askForCauses() []model.Reference {
 	var all []model.Reference
 	for _, r := range v.unwell() {
 		pool, wanted := r.Pool.Reference(), r.Wanted()
+		if v.readsAllEvidence() {
+			wanted = append(wanted, health.Unobserved(r)...)
+		}
 		v.asked[pool] = lists.Distinct(append(v.asked[pool], wanted...))
 		all = append(all, wanted...)
 	}
@@ -70,7 +73,11 @@ func (v *view) askForCauses() []model.Reference {
 
 // unwell are the reports of the pools that are not Healthy, the worst first.
 func (v *view) unwell() []*health.Report {
-	all := slices.Concat(lists.Map(v.pools, (*nodepool.Pool).Health), lists.Map(v.clusterPools, (*pools.Pool).Health))
+	all := slices.Concat(lists.Map(v.pools, (*nodepool.Pool).Health), lists.Map(v.clusterPools, (*pools.Pool).Health), v.clusters)
+	if v.readsAllEvidence() {
+		return all
+	}
+
 	all = slices.DeleteFunc(all, func(r *health.Report) bool {
 		// Only Events date a stop of the operator, during which the pool may look Healthy.
 		return r.Assessment.Health == health.Healthy && r.Assessment.Underway == nil

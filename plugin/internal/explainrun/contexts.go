@@ -35,6 +35,8 @@ func Contexts(ctx context.Context, req Request, contexts []string) (*report.Expl
 		return nil, nil, err
 	}
 
+	o.noteUnmatched()
+
 	var failures []ContextFailure
 	for i, err := range errs {
 		if err == nil {

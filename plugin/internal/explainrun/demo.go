@@ -44,7 +44,9 @@ func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 		req.Parameters.Assume = append(req.Parameters.Assume, assumption)
 	}
 
-	v, err := newRun(req).look(ctx, nil)
+	o := newRun(req)
+	o.once = true
+	v, err := o.look(ctx, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
@@ -129,6 +130,9 @@ func (o *run) meant(err error) error {
 		}
 		if _, ok := catalog.Named(n.Text); ok {
 			return fmt.Errorf("%s is a rule, not a pool: did you mean 'rules explain %s'?", n.Text, n.Text)
+		}
+		if d, ok := secretstate.Describe(n.Text); ok && string(d.State) == n.Text {
+			return fmt.Errorf("%s is a state, not a pool: did you mean 'rules explain %s', or --state %s?", n.Text, n.Text, n.Text)
 		}
 		if _, field, _ := strings.Cut(n.Text, "."); isField(field) {
 			return fmt.Errorf("%s is not a pool: for API field documentation, run 'kubectl explain %s'", n.Text, n.Text)

@@ -5,10 +5,12 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 )
 
@@ -19,20 +21,26 @@ type record struct {
 	result *model.Result
 	// rolling says whether machines are being or will be replaced without an upgrade.
 	rolling nodepool.Answer
+	// candidates are the states that the input fits.
+	candidates []string
 }
 
 // records are the explained pools, in the order of reports.
 func (v *view) records() []record {
 	out := make([]record, 0, len(v.pools)+len(v.clusterPools))
 	for _, p := range v.pools {
-		out = append(out, record{Observed{NodePoolStatus(p), p.Object}, &p.Result, p.Rolls()})
+		out = append(out, record{Observed{NodePoolStatus(p), p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
 	}
 	for _, p := range v.clusterPools {
 		s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 		s.Rollout, s.Due = clusterPoolRollout(p), earliest(s.Due, p.Timer().Due())
-		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls()})
+		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
 	}
 	return out
+}
+
+func stateNames[State ~string](states []State) []string {
+	return lists.Map(states, func(s State) string { return string(s) })
 }
 
 // NodePoolStatus is what a watch keeps of an explained NodePool.
@@ -69,11 +77,24 @@ func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 	out := pool.Rollout{
 		Machines: fmt.Sprintf("%s updated, %s available, %s in total of %s", counted(r.Updated), counted(r.Available), counted(r.Total), counted(r.Desired)),
 		Blocked:  len(r.BlockedBy) > 0, Payload: p.EffectiveHash, Secrets: map[string]string{},
+		SecretState: secretStateText(secretstate.Of(p)),
 	}
 	for _, v := range p.Verdicts {
 		out.Secrets[v.Name] = string(v.Fate)
 	}
 	return out
+}
+
+// secretStateText has the note that a table prints below it.
+func secretStateText(s secretstate.Summary) string {
+	hazard := secretstate.Hazard(s.States)
+	switch {
+	case s.Alike && len(s.States) > 1:
+		return s.Brief() + " (" + secretstate.Footnote(s.States) + ")"
+	case hazard != "":
+		return s.Brief() + " (warning: " + hazard + ")"
+	}
+	return s.Brief()
 }
 
 func clusterPoolRollout(p *pools.Pool) pool.Rollout {

@@ -49,10 +49,12 @@ type Request struct {
 	History  bool
 	Upgrades []Upgrade
 
-	Detail       Detail
+	Detail Detail
+	// Wide is true if a report lists all that is abnormal in each pool.
+	Wide         bool
 	Table        report.Table
 	Suppressions suppression.Options
-	// Log shows how the reading goes on, and may be nil.
+	// Log shows how the reading goes on, and what a filter could not decide. It may be nil.
 	Log io.Writer
 }
 
@@ -95,6 +97,10 @@ type run struct {
 	// part decides what belongs to the shard, and is nil for all.
 	part     *part
 	progress *live.Progress
+	// once is true for a single reading, in which names can also mean what is no pool.
+	once bool
+	// mayBeInState counts the pools that --state could not decide.
+	mayBeInState int
 }
 
 func newRun(req Request) *run {
@@ -123,6 +129,7 @@ func (o *run) live() bool { return !o.Demo && !o.fromFiles() }
 // Run reads one input and explains the selected pools.
 func Run(ctx context.Context, req Request) (Answer, error) {
 	o := newRun(req)
+	o.once = len(req.Since) == 0
 	v, err := o.first(ctx)
 	if err != nil {
 		return Answer{}, err
@@ -132,8 +139,10 @@ func Run(ctx context.Context, req Request) (Answer, error) {
 		return Answer{}, err
 	}
 
+	o.noteUnmatched()
+
 	answer := Answer{Report: doc, OnlyManifests: o.fromFiles() && onlyManifests(v.snapshot)}
-	if doc.Count() == 0 {
+	if doc.Count() == 0 && len(doc.Secrets) == 0 {
 		answer.WhyEmpty = v.nothing()
 	}
 	if len(doc.Rows) > largeFleet {
@@ -153,6 +162,9 @@ func (o *run) first(ctx context.Context) (*view, error) {
 	v, err := o.look(ctx, o.Config)
 	if err == nil && len(o.Since) > 0 {
 		err = v.compare(ctx)
+	}
+	if err == nil {
+		err = v.partsError()
 	}
 	if err == nil {
 		v.survey(ctx)

@@ -11,9 +11,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
@@ -42,6 +44,14 @@ type view struct {
 	// everywhere are the pools of all namespaces, if surveyed is true.
 	everywhere []poolname.Pool
 	surveyed   bool
+	// parts are the named Machines and Secrets, and unfound those that the input lacks.
+	parts   []namedPart
+	unfound []poolname.Part
+	// clusters are the named ones that have no pool, and judgements the answers about named Secrets.
+	clusters   []*health.Report
+	judgements []secretstate.Judgement
+	// others is what is abnormal in objects that belong to no pool.
+	others []health.Observation
 	// rows stand for the pools where nobody asks for more.
 	rows report.Rows
 	// left are pools of the input that the report does not speak about.
@@ -113,6 +123,9 @@ func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.Con
 	if err := v.addOwners(ctx, c); err != nil {
 		return nil, err
 	}
+	if err := v.addParts(ctx, c); err != nil {
+		return nil, err
+	}
 	if err := v.refusedError(); err != nil {
 		return nil, err
 	}
@@ -165,6 +178,10 @@ func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	selection.names = v.names
 	var chosen []*model.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
+	if v.once {
+		chosen = v.chooseByParts(all, own, chosen)
+		v.chooseClusters()
+	}
 	for _, name := range v.Parameters.Strangers(all) {
 		v.missing = append(v.missing, poolname.Ref{Text: name, Name: name})
 	}
@@ -175,8 +192,11 @@ func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 // judge links and explains the chosen pools of a snapshot.
 func (v *view) judge(s *model.Snapshot) {
 	fleet, chosen := v.choose(s)
+	observer := v.newObserver(len(chosen) + len(v.clusterPools) + len(v.clusters))
+	defer observer.finish()
+
 	if len(chosen)+len(v.clusterPools) > 1 && v.holds == nil && v.tabular() {
-		v.list(fleet, chosen)
+		v.list(fleet, chosen, observer)
 		return
 	}
 
@@ -186,16 +206,18 @@ func (v *view) judge(s *model.Snapshot) {
 		v.pools[i] = fleet.Pool(o)
 		hazards.Explain(v.pools[i])
 		noteDumpAge(v.pools[i].Health())
+		observer.observe(v.pools[i].Health())
 	})
 	parallel.Each(parallel.Processors, v.clusterPools, func(_ int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
+		observer.observe(p.Health())
 	})
 }
 
 // tabular reports whether rows are all that is shown of several pools.
 func (v *view) tabular() bool {
-	if len(v.Workload) > 0 {
+	if len(v.Workload) > 0 || len(v.parts) > 0 {
 		return false // a row cannot be refined
 	}
 
@@ -206,7 +228,7 @@ func (v *view) tabular() bool {
 
 // list explains the pools and keeps their rows: a large fleet costs little more than
 // its table.
-func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object) {
+func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object, observer *evidenceObserver) {
 	noteDumpAge := v.dumpAgeNoter()
 	collector := newRowCollector(len(chosen) + len(v.clusterPools))
 	rows := report.RowMaker{
@@ -218,12 +240,14 @@ func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object) {
 		p.Brief = true
 		hazards.Explain(p)
 		noteDumpAge(p.Health())
+		observer.observe(p.Health())
 		rows.NodePool(i, p)
 		collector.rowAdded()
 	})
 	parallel.Each(parallel.Processors, v.clusterPools, func(i int, p *pools.Pool) {
 		p.Explain()
 		noteDumpAge(p.Health())
+		observer.observe(p.Health())
 		rows.ClusterPool(len(chosen)+i, p)
 		v.clusterPools[i] = nil
 		collector.rowAdded()
@@ -251,6 +275,10 @@ func objectsOf(own []*pools.Pool) []*model.Object {
 func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
 	doc := &report.Explain{At: v.Now, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.Table, Past: v.History, Since: v.changes, Shard: v.Shard, Unreadable: unreadableKinds(v.snapshot)}
+	doc.Clusters = v.clusters
+	doc.Secrets = v.judgements
+	doc.Others = v.others
+	doc.Result.Findings = lists.Concat(v.clusters, clusterFindings)
 	doc.Result.NotEvaluated = append(unreadable(v.snapshot), v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())

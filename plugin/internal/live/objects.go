@@ -41,6 +41,25 @@ func Kind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace 
 	return c.List(ctx, []source.Listing{{Resource: resource, Namespaces: []string{namespace}}})
 }
 
+// Named finds the objects of a name in a namespace, or in all if that is "". It lists, as the
+// shipped roles allow, and reads only the metadata of Secrets.
+func Named(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, error) {
+	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
+	if secrets := source.SecretResource(); gk.Group == secrets.Group && gk.Kind == secrets.Kind {
+		resource = secrets
+	}
+
+	listing := source.Listing{Resource: resource}
+	if namespace != "" {
+		listing.Namespaces = []string{namespace}
+	}
+	r, err := c.List(ctx, []source.Listing{listing})
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(r.Objects(gk), func(o *model.Object) bool { return o.Name == name }), nil
+}
+
 // Providers lists clusterctl's inventory.
 func Providers(ctx context.Context, c *source.Cluster) (*source.Reading, error) {
 	resources := lists.Filter(source.ExplainResources(), func(r source.Resource) bool { return r.Kind == "Provider" })

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -44,17 +45,22 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 MachinePools (mp), and of HyperShift NodePools (np): Healthy, Progressing, Suspended,
 Degraded, Stuck, Deleting or Unknown. The cause is followed down to the provider's
 objects and up to the cluster. cluster/NAME selects all pools of a Cluster, and any name
-that check or approve prints works too. -o wide adds the evidence. For manifests, it shows what would roll each pool.
+that check or approve prints works too. machine/NAME gives the page of its pool, with that
+machine first. -o wide adds the evidence. For manifests, it shows what would roll each pool.
 
 For a NodePool it also shows what happens to its ignition payload, its Secrets and its
 workload (MachineDeployment or MachineSet). That depends on the operator: some builds roll
-nodes on any payload change, and others defer management-side changes until the next rollout.`,
+nodes on any payload change, and others defer management-side changes until the next rollout.
+secret/NAME says whose a Secret is, what boots from it, and whether it is safe to delete.`,
 		Example: `  # details of one pool in a live cluster
   kubectl rollout-pin explain workers -n clusters
 
   # a MachineDeployment, and a Cluster with all its pools
   kubectl rollout-pin explain md/shop-md-0
   kubectl rollout-pin explain cluster/shop
+
+  # whether a NodePool's Secret is safe to delete
+  kubectl rollout-pin explain secret/token-workers-a4541b5f -n clusters-shop
 
   # pools that need attention
   kubectl rollout-pin explain -A --health Stuck,Degraded
@@ -108,7 +114,7 @@ nodes on any payload change, and others defer management-side changes until the 
 	fs.StringArrayVar(&o.since, "since", nil, "show what changed since an earlier dump, snapshot or folder; repeat it for several files")
 	fs.StringArrayVar(&o.workload, "workload", nil, "look for the pod, budget or Node behind a stuck machine in its workload cluster: "+workload.Forms+"; repeatable")
 	fs.BoolVar(&o.history, "history", false, "show past rollouts, reconstructed from the remaining MachineSets and Machines")
-	fs.BoolVar(&o.Demo, "demo", false, "explain a built-in sample fleet")
+	fs.BoolVar(&o.Demo, "demo", false, "explain a built-in sample fleet, which assumes hashes that no object records")
 	o.liveOptions.addFlags(fs)
 	o.shardOptions.addFlags(fs)
 	o.upgradeOptions.addFlags(fs)
@@ -187,14 +193,37 @@ func (o *Options) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if len(answer.Report.Secrets) > 0 {
+		return o.concludeSecrets(answer.Report)
+	}
 	if answer.Report.Count() == 0 {
 		fmt.Fprintln(o.InputOptions.ErrOut, answer.WhyEmpty)
+	}
+	if o.Demo && demo.Assumes(answer.Report.Names()) {
+		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(demoHint, "", ""))
 	}
 	if answer.OnlyManifests {
 		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(manifestsHint, "", ""))
 	}
 	return o.Conclude(answer.Report)
 }
+
+// secretFormats are those that have a form for the answer about a Secret.
+var secretFormats = []string{"table", "wide", "json", "yaml", "template"}
+
+func (o *Options) concludeSecrets(doc *report.Explain) error {
+	for _, target := range o.Targets {
+		if !slices.Contains(secretFormats, target.Format.Name) {
+			return fmt.Errorf("the format %s cannot show the answer about a Secret: use table, json or yaml", target.Format.Name)
+		}
+	}
+	if o.Demo {
+		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(demoHint, "", ""))
+	}
+	return o.Conclude(doc)
+}
+
+const demoHint = "The sample assumes hashes that no object records, so it tells secret states apart that a real cluster may not."
 
 const manifestsHint = "The input has manifests, which do not show the state of a pool. " +
 	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
@@ -211,6 +240,7 @@ func (o *Options) request() explainrun.Request {
 	req.Shard = o.shard
 	req.Table = o.table
 	req.Detail = o.detail()
+	req.Wide = slices.ContainsFunc(o.Targets, func(t cli.Target) bool { return t.Format.Name == "wide" }) && !o.watch && !o.table.NoHeaders
 	req.Suppressions = o.Suppressions()
 	req.Log = o.InputOptions.ErrOut
 	return req

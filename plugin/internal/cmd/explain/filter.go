@@ -17,7 +17,7 @@ import (
 var rollAnswers = []string{"yes", "no", "unknown"}
 
 func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
-	fs.StringSliceVar(&f.States, "state", nil, "only pools in one of these states, separated by commas")
+	fs.StringSliceVar(&f.States, "state", nil, "only pools in one of these states, separated by commas; an Undetermined pool matches if all its candidates are listed")
 	fs.StringSliceVar(&f.Healths, "health", nil, "only pools with one of these healths, separated by commas: "+strings.Join(healthNames(), ", "))
 	fs.BoolVar(&f.Issues, "issues", false, "only pools with unsuppressed errors or warnings")
 	fs.StringSliceVar(&f.Rolls, "rolls", nil, "filter by whether machines are being or will be replaced: yes, no or unknown, separated by commas")

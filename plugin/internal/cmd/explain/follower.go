@@ -107,8 +107,8 @@ func (f *follower) healthLine(c pool.Change) string {
 	if now.Cause != nil && !pool.SameCause(before.Cause, now.Cause) {
 		news = append(news, "cause: "+now.Cause.String())
 	}
-	if now.IsNodePool() && now.State != before.State {
-		news = append(news, "secret state "+now.State)
+	if now.IsNodePool() && f.state(now) != f.state(before) {
+		news = append(news, "secret state "+f.state(now))
 	}
 
 	switch {
@@ -118,6 +118,14 @@ func (f *follower) healthLine(c pool.Change) string {
 		return ""
 	}
 	return head
+}
+
+// state leaves programs the released name.
+func (f *follower) state(p *pool.Status) string {
+	if f.json {
+		return p.State
+	}
+	return cmp.Or(p.Rollout.SecretState, p.State)
 }
 
 // tell writes a line for each pool, or for all that do the same.
@@ -168,7 +176,7 @@ func (f *follower) summary() string {
 
 // describe is a pool in one line.
 func (f *follower) describe(p *pool.Status) string {
-	text := string(p.Health) + ", " + p.State
+	text := string(p.Health) + ", " + f.state(p)
 	switch {
 	case f.many && p.Rollout.Blocked:
 		return text + ", held back"
@@ -193,8 +201,9 @@ func (f *follower) differences(old, p *pool.Status) []string {
 	if !f.many && p.Cause != nil && !pool.SameCause(old.Cause, p.Cause) {
 		out = append(out, "cause: "+p.Cause.String())
 	}
-	if p.State != old.State {
-		out = append(out, old.State+" becomes "+p.State)
+	if f.state(p) != f.state(old) {
+		was, _, _ := strings.Cut(f.state(old), " ") // its note has been told
+		out = append(out, was+" becomes "+f.state(p))
 	}
 	switch {
 	case !f.many:

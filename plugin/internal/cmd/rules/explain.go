@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -18,18 +19,23 @@ type rulesExplainOptions struct {
 	rule model.Meta
 	// missing is set instead of rule for an id under "not evaluated".
 	missing *evidence.Kind
+	// state is set instead for a secret state of NodePools.
+	state *secretstate.Description
 }
 
 func newRulesExplainCommand(sh *cli.Shared) *cobra.Command {
 	o := &rulesExplainOptions{OutputOptions: cli.OutputOptions{Shared: sh, Color: "auto"}}
 	cmd := &cobra.Command{
 		Use:   "explain ID",
-		Short: "Explain a rule, or an id that a report lists as not evaluated",
+		Short: "Explain a rule, a secret state, or an id that a report lists as not evaluated",
 		Args:  cobra.ExactArgs(1),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 			ids := lists.Map(catalog.Rules(), func(m model.Meta) string { return m.ID + "\t" + m.Title })
 			for _, kind := range evidence.Kinds() {
 				ids = append(ids, kind.ID+"\t"+kind.Title)
+			}
+			for _, d := range secretstate.Descriptions() {
+				ids = append(ids, string(d.State)+"\t"+d.Situation)
 			}
 			return ids, cobra.ShellCompDirectiveNoFileComp
 		},
@@ -57,8 +63,15 @@ func (o *rulesExplainOptions) Complete(id string) error {
 		o.missing = &kind
 		return nil
 	}
+	if d, found := secretstate.Describe(id); found {
+		o.state = &d
+		return nil
+	}
 
 	ids := lists.Map(evidence.Kinds(), func(kind evidence.Kind) string { return kind.ID })
+	for _, d := range secretstate.Descriptions() {
+		ids = append(ids, string(d.State))
+	}
 	for _, m := range catalog.Rules() {
 		ids = append(ids, m.ID)
 		if strings.HasSuffix(m.ID, "/"+id) {
@@ -75,6 +88,9 @@ func (o *rulesExplainOptions) Complete(id string) error {
 func (o *rulesExplainOptions) Run() error {
 	if o.missing != nil {
 		return o.explainMissing(*o.missing)
+	}
+	if o.state != nil {
+		return o.explainState(*o.state)
 	}
 
 	switch o.Format {

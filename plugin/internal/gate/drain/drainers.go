@@ -23,6 +23,8 @@ type drainer struct {
 	kind drainerKind
 	// failsAs names a service that gives up with an error, instead of waiting forever.
 	failsAs string
+	// awaitsEmptyNode is true if it fails when an evicted pod returns.
+	awaitsEmptyNode bool
 	// timeoutField and surgeField are in the spec of a MachinePool's infrastructure. The
 	// MachinePool's own timeout does not reach its Machines.
 	timeoutField string
@@ -32,7 +34,7 @@ type drainer struct {
 // machinePoolDrainers are keyed by the kind of the infrastructure.
 var machinePoolDrainers = map[string]drainer{
 	"AWSMachinePool":             {kind: nobody},
-	"AWSManagedMachinePool":      {kind: likeKubectl, failsAs: "EKS"},
+	"AWSManagedMachinePool":      {kind: likeKubectl, failsAs: "EKS", awaitsEmptyNode: true},
 	"AzureASOManagedMachinePool": {kind: likeKubectl, failsAs: "AKS"},
 	"AzureMachinePool":           {kind: clusterAPI, surgeField: "strategy.rollingUpdate.maxSurge"},
 	"AzureManagedMachinePool":    {kind: likeKubectl, failsAs: "AKS"},

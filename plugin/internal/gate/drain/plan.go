@@ -46,6 +46,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 
 	if by.kind == likeKubectl {
 		plan.Kubectl = true
+		plan.AwaitsEmptyNode = by.awaitsEmptyNode
 		return plan
 	}
 	_, plan.Nodes = p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -26,6 +27,12 @@ type Explain struct {
 	Pools []*nodepool.Pool
 	// ClusterPools are those of Cluster API that belong to no NodePool.
 	ClusterPools []*pools.Pool
+	// Clusters are those that were named, and have no pool.
+	Clusters []*health.Report
+	// Secrets are those that were named. A report with any has no pools.
+	Secrets []secretstate.Judgement
+	// Others is what is abnormal in the objects that belong to no pool.
+	Others []health.Observation
 	// Result is about the run as a whole, for example files that could not be
 	// read.
 	Result model.Result
@@ -97,7 +104,9 @@ func (d *Explain) OnlyIssues() {
 }
 
 // Count is the number of pools of all kinds.
-func (d *Explain) Count() int { return len(d.Pools) + len(d.ClusterPools) + len(d.Rows) }
+func (d *Explain) Count() int {
+	return len(d.Pools) + len(d.ClusterPools) + len(d.Clusters) + len(d.Rows)
+}
 
 // kinds tells whether there are NodePools, and pools of Cluster API.
 func (d *Explain) kinds() (nodePools, clusterPools bool) {
@@ -130,6 +139,10 @@ func (s *Summary) count(findings []model.Finding) {
 
 // SummaryLine says in one line what was explained.
 func (d *Explain) SummaryLine() string {
+	if len(d.Secrets) > 0 {
+		return secretsSummary(d.Secrets)
+	}
+
 	s := d.summary
 	parts := []string{display.Count(s.Errors, "error"), display.Count(s.Warnings, "warning"), display.Count(s.Infos, "info")}
 	if s.Suppressed > 0 {
@@ -141,6 +154,9 @@ func (d *Explain) SummaryLine() string {
 	noun := "pool"
 	if nodePools, clusterPools := d.kinds(); nodePools && !clusterPools {
 		noun = "NodePool"
+	}
+	if len(d.Clusters) > 0 && len(d.Clusters) == d.Count() {
+		noun = "cluster"
 	}
 	return display.Count(s.Pools, noun) + ": " + strings.Join(parts, ", ")
 }
@@ -232,20 +248,21 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		rows = document.NonNil(d.inOrder())
 	}
 	return json.Marshal(struct {
-		APIVersion   string               `json:"apiVersion"`
-		Kind         string               `json:"kind"`
-		Shard        *Shard               `json:"shard,omitempty"`
-		Overview     []pool.Status        `json:"overview"`
-		Items        []explainItem        `json:"items"`
-		Pools        []clusterPool        `json:"pools"`
-		Since        *since.Comparison    `json:"since,omitempty"`
-		Findings     []model.Finding      `json:"findings,omitempty"`
-		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
-		Summary      Summary              `json:"summary"`
+		APIVersion   string                  `json:"apiVersion"`
+		Kind         string                  `json:"kind"`
+		Shard        *Shard                  `json:"shard,omitempty"`
+		Overview     []pool.Status           `json:"overview"`
+		Items        []explainItem           `json:"items"`
+		Pools        []clusterPool           `json:"pools"`
+		Secrets      []secretstate.Judgement `json:"secrets,omitempty"`
+		Since        *since.Comparison       `json:"since,omitempty"`
+		Findings     []model.Finding         `json:"findings,omitempty"`
+		NotEvaluated []model.NotEvaluated    `json:"notEvaluated"`
+		Summary      Summary                 `json:"summary"`
 		// What shards tell those who merge them.
 		Contexts bool    `json:"contexts,omitempty"`
 		Rows     []*Line `json:"rows,omitempty"`
-	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, own, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
+	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, own, d.Secrets, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
 }
 
 // SummaryOf is what Seal has counted.

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -27,7 +28,7 @@ type Line struct {
 	candidates                    []nodepool.State
 	findings                      []model.Finding
 	missing                       []model.NotEvaluated
-	// secrets is what the possible states of a NodePool agree on, in a word or two.
+	// secrets is the state of a NodePool for people.
 	secrets string
 	// now is the time at which the pool was explained.
 	now time.Time
@@ -36,6 +37,8 @@ type Line struct {
 	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
 	pool *nodepool.Pool
 	own  *pools.Pool
+	// cluster is set instead for a cluster without pools.
+	cluster *health.Report
 	// key is what a field to sort by holds.
 	key any
 	// ref is the name that -o name prints.
@@ -71,13 +74,15 @@ func (l *Line) page() (poolPage, bool) {
 		return nodePoolPage(l.pool), true
 	case l.own != nil:
 		return clusterPoolPage(l.own), true
+	case l.cluster != nil:
+		return clusterPage(l.cluster), true
 	}
 	return poolPage{}, false
 }
 
 // inOrder are the pools of all kinds in the order of the report.
 func (d *Explain) inOrder() []*Line {
-	return slices.Concat(lists.Map(d.Pools, poolLine), lists.Map(d.ClusterPools, clusterPoolLine), RowLines(d))
+	return slices.Concat(lists.Map(d.Pools, poolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), RowLines(d))
 }
 
 // lines are the pools of all kinds in the order of the table.

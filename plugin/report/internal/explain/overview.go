@@ -1,32 +1,36 @@
 package explain
 
 import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
+
+// reports are the answers of the pools and clusters, without those of which only a row is known.
+func (d *Explain) reports() []*health.Report {
+	return slices.Concat(lists.Map(d.Pools, (*nodepool.Pool).Health), lists.Map(d.ClusterPools, (*pools.Pool).Health), d.Clusters)
+}
 
 // Assessments point at the answers of the pools, which no exported field leads to.
 func Assessments(d *Explain) []health.Texts {
-	var out []health.Texts
-	for _, p := range d.Pools {
-		out = append(out, health.TextsOf(&p.Health().Assessment))
-	}
-	for _, p := range d.ClusterPools {
-		out = append(out, health.TextsOf(&p.Health().Assessment))
-	}
-	return out
+	return lists.Map(d.reports(), func(r *health.Report) health.Texts { return health.TextsOf(&r.Assessment) })
 }
 
 // QuotesControllers reports whether a page may show a controller's message, which can echo a secret.
 func QuotesControllers(d *Explain) bool {
-	for _, p := range d.Pools {
-		if p.Health().Assessment.Health != health.Healthy {
+	for _, r := range d.reports() {
+		a := r.Assessment
+		if a.Health != health.Healthy || health.WaitOf(a).Sentence != "" {
+			return true
+		}
+		if len(health.ObservationsOf(a)) > 0 {
 			return true
 		}
 	}
-	for _, p := range d.ClusterPools {
-		if p.Health().Assessment.Health != health.Healthy {
-			return true
-		}
-	}
-	return false
+
+	observed := func(l *Line) bool { return len(l.Observations) > 0 }
+	return len(d.Others) > 0 || slices.ContainsFunc(RowLines(d), observed)
 }

@@ -45,6 +45,8 @@ type poolPage struct {
 	edits, next []string
 	// wait is the oldest unmet step of a pool that has time left.
 	wait health.Wait
+	// machines are those that the user named.
+	machines []health.Machine
 	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
 	manifest *manifestFacts
 	// own are the sections that only this kind of pool has.
@@ -55,7 +57,8 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 	page := poolPage{
 		Status: nodePoolStatus(p), now: p.Now(), findings: p.Findings,
 		edits: CauseTexts(pools.WhyOfNodePool(p)), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
-		own: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
+		machines: health.MachinesOf(p.Health().Assessment),
+		own:      func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
 	}
 	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
 		page.manifest = nodePoolManifest(p)
@@ -67,7 +70,8 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	page := poolPage{
 		Status: clusterPoolStatus(p), now: p.Now(), findings: p.Findings,
 		edits: CauseTexts(p.Why), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
-		own: func(display.Style) []pageSection { return nil },
+		machines: health.MachinesOf(p.Health().Assessment),
+		own:      func(display.Style) []pageSection { return nil },
 	}
 	if isManifest(p.Health()) {
 		page.manifest = clusterPoolManifest(p)
@@ -85,7 +89,7 @@ func (p poolPage) text(s display.Style) string {
 	}
 
 	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), keep: keepCause}}
-	head := []pageSection{p.head(s)}
+	head := append([]pageSection{p.head(s)}, p.machineSections(s)...)
 	why := []pageSection{
 		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.plainCause(), entries: p.shortened(s).cause(), keep: keepCause},
 		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), keep: keepAdvice},
@@ -283,14 +287,27 @@ func (l *Line) briefFindings(s display.Style) string {
 		}
 	}
 	more := "-o wide shows the evidence"
+	switch n := len(l.otherObservations()); n {
+	case 0:
+	case 1:
+		more += " with 1 more condition or Event"
+	default:
+		more += " with " + display.Thousands(n) + " more conditions or Events"
+	}
 	if suppressed > 0 {
 		more += ", " + display.Count(suppressed, "suppressed finding")
 	}
 	if len(l.missing) > 0 {
 		more += ", and what was not evaluated"
 	}
-	footer := pageSection{entries: []paragraph{{label: s.Faint(more + "."), lines: 1}}}
+	footer := pageSection{entries: plainFaint(s, more+".")}
 	return "\n" + sheet(s, []pageSection{list, footer}, findingLines-1)
+}
+
+// plainFaint paints a text line by line, because terminals end colours at line breaks.
+func plainFaint(s display.Style, text string) []paragraph {
+	lines := strings.Split(s.Wrap(text, "", ""), "\n")
+	return []paragraph{{label: strings.Join(lists.Map(lines, s.Faint), "\n"), lines: len(lines)}}
 }
 
 func findingParagraph(f model.Finding, text string, s display.Style) paragraph {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -23,14 +24,8 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		title:      s.Cyan("Secrets"),
 		titleWidth: len("Secrets"),
 		lead:       summary.String(),
-		entries:    plainParagraphs(3, display.Sentence(summary.Meaning())),
+		entries:    plainParagraphs(4, stateSentences(p, summary, s.Wide)...),
 		keep:       keepSecrets,
-	}
-	if change := waitingChange(p, s.Wide); change != "" {
-		out.entries = append(out.entries, paragraph{text: change, lines: 4})
-	}
-	if hint := stateHint(p, s.Wide); hint != "" {
-		out.entries = append(out.entries, paragraph{text: hint, lines: 4})
 	}
 
 	verdicts := SortedVerdicts(p)
@@ -40,6 +35,9 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	}
 	for i, v := range verdicts {
 		fate := display.Joined(" at ", string(v.Fate), v.At)
+		if v.Fate == nodepool.UnknownFate {
+			fate = unknownFate(secretstate.Expiry(p, v.Name))
+		}
 		name := display.Clean(v.Name)
 		label := name + strings.Repeat(" ", width-len(name)+2) + fateColor[v.Fate](s, fate)
 		if !v.Observed {
@@ -77,21 +75,21 @@ func waitingChange(p *nodepool.Pool, wide bool) string {
 	return what + " Nodes get it with your next edit of the pool's configuration or release."
 }
 
-// stateHint asks for the input that tells the possible states apart.
-func stateHint(p *nodepool.Pool, wide bool) string {
-	d := p.Decider
-	switch {
-	case d == nil:
-		return ""
-	case wide:
-	case p.EffectiveHash != "" && p.Outdated == nodepool.Yes:
-		return "" // the rollout and its Secrets are the same in each state
-	case d.How == p.ListSecrets() && len(p.Secrets) > 0:
-		return "" // the user has given Secrets already
-	case d.How == p.ListSecrets():
-		return "To narrow it down, add " + d.Fact + "; -o wide has a command that saves only their metadata."
+// stateSentences explain the state or, if that is unknown, say what settles it.
+func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
+	sentences := []string{display.Sentence(summary.Meaning()), waitingChange(p, wide)}
+
+	if !summary.Alike && p.Decider != nil {
+		settle := secretstate.Settle(p)
+		if wide {
+			settle = "add " + p.Decider.Fact + ": " + p.Decider.How
+		}
+		sentences = append(sentences, display.Sentence("to be sure, "+settle))
 	}
-	return "To narrow it down, add " + d.Fact + ": " + d.How
+	if hazard := secretstate.Hazard(summary.States); hazard != "" && !summary.Alike {
+		sentences = append(sentences, display.Sentence("warning: "+hazard))
+	}
+	return lists.Filter(sentences, func(text string) bool { return text != "" })
 }
 
 // SortedVerdicts has the Secrets of the effective hash first, then those of the deployed and the completed one.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -36,6 +37,7 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	if !d.Contexts && allManifests(lines) && ambiguous(lines, func(l *Line) string { return l.Namespace }) {
 		out[0] += " Where several have one name, give -f the folder of one."
 	}
+	out = slices.Concat(stateNotes(lines, style.Limit), out)
 	if len(lines) > ManyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(troubled(lines, style.Limit), "none"),
@@ -51,6 +53,30 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 		out = append(out, "Not evaluated: "+text+". Use -o wide to see why, and what to add.")
 	}
 	return out
+}
+
+// stateNotes name the other states behind each mark, and warn of those that an unknown state may be.
+func stateNotes(lines []*Line, limit int) []string {
+	var marks, endangered []string
+	var hazard string
+	for _, l := range lines {
+		switch text := secretstate.Hazard(l.candidates); {
+		case l.marked():
+			marks = append(marks, secretstate.Footnote(l.candidates))
+		case text != "" && l.Reason() != health.Manifest:
+			hazard = text
+			endangered = append(endangered, l.Namespace+"/"+l.Name)
+		}
+	}
+
+	var notes []string
+	if len(marks) > 0 {
+		notes = append(notes, strings.Join(lists.Set(marks), ". ")+".")
+	}
+	if len(endangered) > 0 {
+		notes = append(notes, "Warning: for "+display.Some(endangered, limit)+", "+hazard+".")
+	}
+	return notes
 }
 
 // troubled are the clusters whose pools have errors or warnings, the worst first.

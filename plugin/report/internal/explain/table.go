@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -80,7 +81,7 @@ func (t table) full() string {
 		column{"NAME", 0, true, t.nameCell},
 		column{"CLUSTER", 0, true, clusterCell},
 		column{"HEALTH", 0, headers, t.healthCell},
-		column{"STATE", 0, true, display.Plainly(func(l *Line) string { return l.State })},
+		column{"STATE", 0, true, display.Plainly(t.stateText)},
 		column{"PAYLOAD", 0, nodePools, display.Plainly(func(l *Line) string { return l.Payload })},
 		column{"VERSION", 0, !nodePools, versionCell},
 		column{"ROLLOUT", 0, true, display.Plainly(func(l *Line) string { return l.Rollout })},
@@ -120,14 +121,22 @@ func (t table) manifests() string {
 	})
 }
 
+// widthWithSecrets is the width from which other columns give way to the secret state.
+const widthWithSecrets = 80
+
 // brief is for a terminal. Each pool has one line; its page and -o wide have the whole cause.
 func (t table) brief() string {
 	nodePools, _ := t.kinds()
+	secretsRank := 0
+	if t.style.Width < widthWithSecrets {
+		secretsRank = 5
+	}
+
 	columns := t.columns(append(t.identity(),
 		column{"HEALTH", 0, true, t.healthCell},
-		column{"READY", 1, true, display.Plainly(readyText)},
-		column{"AGE", 2, true, ageCell},
-		column{"SECRETS", 4, nodePools, display.Plainly(secretsText)},
+		column{"READY", 2, true, display.Plainly(readyText)},
+		column{"AGE", 3, true, ageCell},
+		column{"SECRETS", secretsRank, nodePools, display.Plainly(secretsText)},
 		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
 	)...)
@@ -169,12 +178,23 @@ func (t table) identity() []column {
 			return display.Cell{Text: shortKind(l.Kind) + "/" + l.Name, Paint: t.style.Bold}
 		}
 	}
+
+	// One namespace for all is the last thing to give way to the secret state.
+	namespaceRank := 0
+	if t.showsSecrets() && !t.differ(func(l *Line) string { return l.Namespace }) {
+		namespaceRank = 1
+	}
 	return []column{
 		{"CONTEXT", 0, t.Contexts, contextCell},
-		{"NAMESPACE", 0, true, namespaceCell},
+		{"NAMESPACE", namespaceRank, true, namespaceCell},
 		{"NAME", 0, true, name},
-		{"CLUSTER", 3, true, clusterCell},
+		{"CLUSTER", 4, true, clusterCell},
 	}
+}
+
+func (t table) showsSecrets() bool {
+	nodePools, _ := t.kinds()
+	return nodePools && !allManifests(t.lines) && t.style.Width >= widthWithSecrets
 }
 
 func (t table) differ(value func(*Line) string) bool {
@@ -243,6 +263,19 @@ func countText(n *int) string {
 		return "?"
 	}
 	return fmt.Sprint(*n)
+}
+
+// stateText leaves scripts the released state.
+func (t table) stateText(l *Line) string {
+	if t.NoHeaders || !l.IsNodePool() {
+		return l.State
+	}
+	return secretsText(l)
+}
+
+// marked reports whether the line names the ordinary one of several states.
+func (l *Line) marked() bool {
+	return len(l.candidates) > 1 && l.secrets == string(l.candidates[0])+secretstate.Mark
 }
 
 func secretsText(l *Line) string {

@@ -15,6 +15,8 @@ import (
 func (d *Explain) Text(style display.Style) string {
 	text := ""
 	switch {
+	case len(d.Secrets) > 0:
+		return secretPages(d.Secrets, style) + d.aboutRun(style)
 	case d.Since != nil:
 		return comparison(d.Since, style)
 	case d.Past:
@@ -27,7 +29,7 @@ func (d *Explain) Text(style display.Style) string {
 		}
 	}
 	if style.Wide {
-		return text + underneath(d.Findings(), d.NotEvaluated(), style)
+		return text + d.fleetObservations(style) + d.strayObservations(style) + underneath(d.Findings(), d.NotEvaluated(), style)
 	}
 	return text + d.aboutRun(style)
 }
@@ -43,13 +45,14 @@ func (d *Explain) one(style display.Style) string {
 			findings = append(findings, quotesOf(l.Status).omitFrom(*f))
 		}
 	}
-	return l.story(style) + l.details(style) + underneath(findings, d.NotEvaluated(), style)
+	observations := observationsText(observationsTitle, l.otherObservations(), quotesOf(l.Status), l.now, style)
+	return l.story(style) + observations + d.strayObservations(style) + l.details(style) + underneath(findings, d.NotEvaluated(), style)
 }
 
 // details are the evidence behind the page. A manifest has none.
 func (l *Line) details(style display.Style) string {
 	switch p, known := l.page(); {
-	case !known, p.manifest != nil:
+	case !known, p.manifest != nil, l.cluster != nil:
 		return ""
 	case l.pool != nil:
 		return "\n" + nodePoolDetails(l.pool, quotesOf(l.Status), style)

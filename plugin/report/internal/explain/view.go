@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
@@ -41,13 +42,12 @@ func (v View) Worst() string {
 	return worstRule(v.findings)
 }
 
-// BriefState is the state or, where several are possible, what they say about the Secrets.
+// BriefState is the state, or the possible ones if they treat the Secrets alike.
 func (v View) BriefState() string {
-	state := StateText(v.State)
-	if v.secrets == "" || v.secrets == state {
-		return state
+	if v.marked() {
+		return strings.Join(stateNames(v.candidates), " or ")
 	}
-	return "Secrets " + v.secrets
+	return StateText(v.State)
 }
 
 // Progress is what the rollout adds to the state.

@@ -1,0 +1,197 @@
+package secretstate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// Judgement is the answer about one Secret. It has none of its data.
+type Judgement struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// NodePool is the owner as "namespace/name", and empty for a Secret that is not judged.
+	NodePool string              `json:"nodePool,omitempty"`
+	Role     nodepool.SecretRole `json:"kind,omitempty"`
+	Hash     string              `json:"hash,omitempty"`
+
+	// ReferencedBy lists, as "Kind/name", what names either Secret of the payload.
+	ReferencedBy []string `json:"referencedBy"`
+	// Complete is true if the input proves that nothing else does.
+	Complete bool `json:"referencesComplete"`
+
+	// Fate, At and Why say what the operator does with it, and when.
+	Fate nodepool.Fate `json:"verdict,omitempty"`
+	At   string        `json:"at,omitempty"`
+	Why  []string      `json:"because,omitempty"`
+
+	// Deletable is yes only if every possible state retires it, and nothing references it.
+	Deletable nodepool.Answer `json:"deletable"`
+	Reason    string          `json:"reason"`
+	// Next says what settles an unknown answer. It may be empty.
+	Next string `json:"next,omitempty"`
+}
+
+var machineKind = model.GroupKind{Group: nodepool.MachineSetKind.Group, Kind: "Machine"}
+
+// referringKinds are those whose objects can name a bootstrap Secret.
+var referringKinds = []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind}
+
+// NotOfPool is the answer about a Secret that is no NodePool's token or user data.
+func NotOfPool(namespace, name string) Judgement {
+	return Judgement{
+		Namespace: namespace, Name: name, ReferencedBy: []string{}, Deletable: nodepool.Unknown,
+		Reason: "it is not the token or user data of a NodePool, and other Secrets are not judged",
+	}
+}
+
+// Unjudged is the answer about a Secret that belongs to no NodePool of the input.
+func Unjudged(secret *model.Object) Judgement {
+	j := NotOfPool(secret.Namespace, secret.Name)
+
+	owner, annotated := nodepool.Owner(secret)
+	if annotated {
+		j.Reason = "its annotation names NodePool " + owner + ", which is not in the input"
+		j.Next = "add that NodePool and its HostedCluster, if they still exist"
+	}
+	return j
+}
+
+// Judge answers for a Secret in the control plane's namespace of an explained pool. The input need not have it.
+func Judge(p *nodepool.Pool, name string) Judgement {
+	role, hash := PayloadOf(p.Name, name)
+	if hash == "" {
+		return NotOfPool(p.ControlPlaneNamespace, name)
+	}
+
+	j := Judgement{Namespace: p.ControlPlaneNamespace, Name: name, Role: role, Hash: hash}
+	j.NodePool = p.ID()
+	j.ReferencedBy = references(p, j.Hash)
+	j.Complete = len(incompleteKinds(p)) == 0
+	j.Fate = nodepool.UnknownFate
+
+	if i := slices.IndexFunc(p.Verdicts, func(v nodepool.Verdict) bool { return v.Name == name }); i >= 0 {
+		j.Fate = p.Verdicts[i].Fate
+		j.At = p.Verdicts[i].At
+		j.Why = p.Verdicts[i].Because
+	}
+	if j.Fate == nodepool.UnknownFate {
+		j.At = Expiry(p, name)
+	}
+
+	j.Deletable, j.Reason, j.Next = decide(p, j)
+	return j
+}
+
+// PayloadOf reads the name of a pool's token or user data. The hash is empty for any other name.
+func PayloadOf(pool, name string) (role nodepool.SecretRole, hash string) {
+	const hashLength = 8
+
+	for _, role := range []nodepool.SecretRole{nodepool.TokenSecret, nodepool.UserDataSecret} {
+		hash, found := strings.CutPrefix(name, nodepool.SecretName(role, pool, ""))
+		if found && len(hash) == hashLength && strings.Trim(hash, "0123456789abcdef") == "" {
+			return role, hash
+		}
+	}
+	return "", ""
+}
+
+// decide says no for whatever is a proof of use, and yes only after every doubt is ruled out.
+func decide(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, next string) {
+	if len(j.ReferencedBy) > 0 {
+		return nodepool.No, j.ReferencedBy[0] + " references its payload", ""
+	}
+	if reason, next := unsettled(p); reason != "" {
+		return nodepool.Unknown, reason, next
+	}
+
+	_, observed := p.SecretNamed(j.Name)
+	switch {
+	case j.Fate == nodepool.Kept, j.Fate == nodepool.Created, j.Fate == nodepool.Missing:
+		return nodepool.No, "the operator still keeps its payload", ""
+	case !observed:
+		return nodepool.Unknown, "the input lacks the Secret, or its annotation " + nodepool.AnnotationNodePool, "add the metadata of the Secrets: " + p.ListSecrets()
+	case !slices.Contains(retired, j.Fate):
+		return nodepool.Unknown, "the input does not show that it is retired in every possible state", Settle(p)
+	case !j.Complete:
+		return nodepool.Unknown, "the input does not prove that nothing references it", listCommands(p)
+	}
+	return nodepool.Yes, "the operator no longer needs it, and no Machine, MachineSet or MachineDeployment references its payload", ""
+}
+
+var retired = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, nodepool.Deleted, nodepool.Leftover}
+
+// unsettled says why the pool's objects may not show what it needs next. It is "" for a pool whose operator works.
+func unsettled(p *nodepool.Pool) (reason, next string) {
+	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace
+
+	switch {
+	case p.State == nodepool.Unsupported:
+		return "the operator is not supported", ""
+	case len(p.Unread) > 0, len(p.Contradictions) > 0:
+		return "the pool's objects contradict each other", "read all of them again at the same time"
+	case p.Paused():
+		return "the pool is paused, and can need it when it resumes", "ask again after the pause"
+	case isBlocked(p):
+		return "the pool is blocked, and can need it when it continues", "see what blocks it: " + explainPool
+	case !p.Automated:
+		return "the operator manages no machines on this platform, so no object shows what boots from it", ""
+	case p.UpgradeType == "InPlace" && p.Rolls() != nodepool.No:
+		return "an in-place upgrade may be running, which also reads the old payload", "ask again when it has completed"
+	}
+	return "", ""
+}
+
+func isBlocked(p *nodepool.Pool) bool {
+	if _, blocked := p.Blocked(); blocked || len(p.Rollout.BlockedBy) > 0 {
+		return true
+	}
+
+	r := p.Health()
+	if r.Assessment.Health == health.Stuck || r.Assessment.Health == health.Suspended {
+		return true
+	}
+	return slices.ContainsFunc(r.Faults, func(f health.Fault) bool { return f.Step == health.OperatorPass })
+}
+
+// references looks at the whole namespace, because a machine of another pool can be given any Secret.
+func references(p *nodepool.Pool, hash string) []string {
+	pair := []string{nodepool.SecretName(nodepool.TokenSecret, p.Name, hash), nodepool.SecretName(nodepool.UserDataSecret, p.Name, hash)}
+
+	found := []string{}
+	for _, kind := range referringKinds {
+		for _, o := range p.Snapshot.List(kind, p.ControlPlaneNamespace) {
+			spec := o.Find("spec")
+			if kind != machineKind {
+				spec = spec.Find("template", "spec")
+			}
+
+			// With a key twice, readers differ in what an object says.
+			if slices.Contains(pair, spec.Find("bootstrap", "dataSecretName").Text()) || len(o.Duplicates) > 0 {
+				found = append(found, o.Kind+"/"+o.Name)
+			}
+		}
+	}
+	return found
+}
+
+func incompleteKinds(p *nodepool.Pool) []model.GroupKind {
+	return lists.Filter(referringKinds, func(kind model.GroupKind) bool { return !p.Snapshot.Complete(kind, p.ControlPlaneNamespace) })
+}
+
+// listCommands asks the API itself, because the List of kubectl get does not tell whether it has all objects.
+func listCommands(p *nodepool.Pool) string {
+	version := "v1beta1"
+	if p.Workload != nil {
+		version = p.Workload.Object.Version()
+	}
+
+	commands := lists.Map(incompleteKinds(p), func(kind model.GroupKind) string {
+		return "kubectl get --raw /apis/" + kind.Group + "/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/" + strings.ToLower(kind.Kind) + "s"
+	})
+	return "run explain against the cluster, or add the complete lists, each as a file: " + strings.Join(commands, "; ")
+}

@@ -1,0 +1,65 @@
+package explainrun
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+)
+
+// chooseClusters answers for the missing names that mean a cluster without pools.
+func (v *view) chooseClusters() {
+	v.clusters = nil
+	if len(v.missing) == 0 {
+		return
+	}
+
+	all := slices.Concat(v.snapshot.List(pools.ClusterKind, v.namespace), v.snapshot.List(nodepool.HostedClusterKind, v.namespace))
+	var found []poolname.Ref
+	for _, cluster := range all {
+		names := lists.Filter(v.missing, func(n poolname.Ref) bool { return meansCluster(n, cluster) })
+		ofHostedCluster := cluster.GroupKind() == pools.ClusterKind && pools.Hosted(cluster)
+		if len(names) == 0 || ofHostedCluster || v.hasPools(cluster) {
+			continue
+		}
+
+		found = append(found, names...)
+		v.clusters = append(v.clusters, health.AssessCluster(v.snapshot, cluster, v.Parameters.Now, v.Parameters.Clock))
+	}
+	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool { return !slices.Contains(found, n) })
+}
+
+// meansCluster reports whether a name would select any pool that a cluster gets.
+func meansCluster(n poolname.Ref, cluster *model.Object) bool {
+	// No object has this name, so only the cluster can select it.
+	future := poolname.Pool{Kind: pools.MachineDeploymentKind.Kind, Namespace: cluster.Namespace, Cluster: cluster.Name, Name: "/"}
+	if cluster.GroupKind() == nodepool.HostedClusterKind {
+		future.Kind = nodepool.NodePoolKind.Kind
+	}
+
+	resolved, selects := n.Resolve([]poolname.Pool{future})
+	return selects && resolved.NamesCluster()
+}
+
+func (v *view) hasPools(cluster *model.Object) bool {
+	return slices.ContainsFunc(v.named, func(p poolname.Pool) bool { return p.Namespace == cluster.Namespace && p.Cluster == cluster.Name })
+}
+
+// clusterFindings are those that a pool of the cluster would get, so that --fail-on treats both alike.
+func clusterFindings(r *health.Report) []model.Finding {
+	findings := model.Run(health.Rules(), r).Findings
+
+	rule, _ := catalog.Named("rollout/topology-not-reconciled")
+	for _, problem := range r.Ruled(health.ApplyClass, health.LifecycleHooks) {
+		f := r.Finding(problem, "its topology is not reconciled, so no pool is created")
+		f.Rule = rule.ID
+		f.Severity = rule.Severity
+		findings = append(findings, f)
+	}
+	return findings
+}

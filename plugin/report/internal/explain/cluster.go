@@ -1,0 +1,31 @@
+package explain
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// clusterLine stands for the pools of a cluster that has none.
+func clusterLine(r *health.Report) *Line {
+	return &Line{
+		Status: clusterStatus(r), now: r.Now, object: r.Pool, cluster: r, ref: document.ObjectName(r.Pool.Ref()),
+		Payload: "-", Rollout: "-", Release: "-", generation: "-", platform: "-", upgrade: "-", candidates: []nodepool.State{},
+		story:  func(style display.Style) string { return clusterPage(r).text(style) },
+		values: func() []string { return nil },
+	}
+}
+
+func clusterStatus(r *health.Report) pool.Status {
+	return pool.New(r.Pool, r.Pool.Name, string(pools.Undetermined), r.Assessment)
+}
+
+func clusterPage(r *health.Report) poolPage {
+	return poolPage{
+		Status: clusterStatus(r), now: r.Now, wait: health.WaitOf(r.Assessment),
+		own: func(display.Style) []pageSection { return nil },
+	}
+}

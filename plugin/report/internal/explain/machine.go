@@ -1,0 +1,46 @@
+package explain
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// machineSections answer for the machines that were named. They leave out what the pool's cause says below.
+func (p poolPage) machineSections(s display.Style) []pageSection {
+	var sections []pageSection
+	for _, m := range p.machines {
+		texts := []string{display.Sentence(m.Summary)}
+		if p.leadsPage(m) {
+			texts[0] += " The pool waits for it."
+		} else {
+			texts = append(texts, p.ownAnswer(m)...)
+		}
+
+		title := s.Cyan("Machine " + display.Clean(m.Name))
+		sections = append(sections, pageSection{title: title, entries: plainParagraphs(3, texts...), keep: keepHead})
+	}
+	return sections
+}
+
+func (p poolPage) leadsPage(m health.Machine) bool {
+	if m.Step == "" {
+		return false
+	}
+	if p.Cause != nil && p.Cause.Summary == m.Step {
+		return slices.ContainsFunc(m.Chain, func(l health.Link) bool { return l.Subject() == p.Cause.Object })
+	}
+	return p.wait.Sentence == m.Step
+}
+
+func (p poolPage) ownAnswer(m health.Machine) []string {
+	if m.Step == "" {
+		return nil
+	}
+
+	texts := []string{display.Sentence(m.Step), m.Chain[0].String()}
+	advice := lists.Filter(m.Advice, func(text string) bool { return !slices.Contains(p.Advice, text) })
+	return append(texts, lists.Map(advice, display.Sentence)...)
+}

@@ -1,0 +1,96 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// fewReferences is how many objects a page names without -o wide.
+const fewReferences = 3
+
+func secretPages(all []secretstate.Judgement, s display.Style) string {
+	return strings.Join(lists.Map(all, func(j secretstate.Judgement) string { return secretPage(j, s) }), "\n")
+}
+
+// secretPage says whether a Secret may be deleted, and then whose it is, what boots from it and when it goes.
+func secretPage(j secretstate.Judgement, s display.Style) string {
+	page := &display.Page{Style: s}
+	page.Line(s.Bold(display.Clean("Secret "+j.Namespace+"/"+j.Name)) + "  " + deletableText(j, s))
+	page.Line(s.Wrap(display.Clean(display.Sentence(j.Reason)), "", ""))
+
+	var facts [][2]string
+	if j.NodePool != "" {
+		facts = [][2]string{{"Belongs to", ownerText(j)}, {"Used by", usersText(j, s)}, {"Its fate", fateText(j, s)}}
+	}
+	if j.Next != "" {
+		facts = append(facts, [2]string{"To be sure", j.Next})
+	}
+
+	for i, fact := range facts {
+		if i == 0 {
+			page.Gap()
+		}
+		label := fmt.Sprintf("%-12s", fact[0])
+		indent := strings.Repeat(" ", len(label))
+		page.Line(s.Cyan(label) + strings.TrimPrefix(s.Wrap(display.Clean(fact[1]), indent, indent), indent))
+	}
+	return page.String()
+}
+
+func deletableText(j secretstate.Judgement, s display.Style) string {
+	const question = "Safe to delete: "
+
+	switch j.Deletable {
+	case nodepool.Yes:
+		return question + s.Green("yes")
+	case nodepool.No:
+		return question + s.Red("no")
+	default:
+		return question + s.Yellow("unknown")
+	}
+}
+
+func ownerText(j secretstate.Judgement) string {
+	role := "token"
+	if j.Role == nodepool.UserDataSecret {
+		role = "user data"
+	}
+	return "NodePool " + j.NodePool + ", as the " + role + " of payload " + j.Hash
+}
+
+func usersText(j secretstate.Judgement, s display.Style) string {
+	switch {
+	case len(j.ReferencedBy) > 0 && s.Wide:
+		return strings.Join(j.ReferencedBy, ", ")
+	case len(j.ReferencedBy) > 0:
+		return display.Some(j.ReferencedBy, fewReferences)
+	case j.Complete:
+		return "nothing"
+	}
+	return "nothing in the input"
+}
+
+func fateText(j secretstate.Judgement, s display.Style) string {
+	if j.Fate != nodepool.UnknownFate || s.Wide {
+		return display.Joined(": ", display.Joined(" at ", string(j.Fate), j.At), Plain(strings.Join(j.Why, "; ")))
+	}
+	return unknownFate(j.At)
+}
+
+// unknownFate keeps the time of a token that a return to its payload would save.
+func unknownFate(expiry string) string {
+	if expiry == "" {
+		return string(nodepool.UnknownFate)
+	}
+	return string(nodepool.UnknownFate) + ", marked to expire at " + expiry
+}
+
+func secretsSummary(all []secretstate.Judgement) string {
+	safe := lists.Filter(all, func(j secretstate.Judgement) bool { return j.Deletable == nodepool.Yes })
+	return fmt.Sprintf("%s: %d safe to delete", display.Count(len(all), "Secret"), len(safe))
+}
