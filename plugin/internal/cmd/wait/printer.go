@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"time"
 
 	"golang.org/x/term"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
@@ -25,6 +27,8 @@ type printer struct {
 	display *display
 	// unevaluated are the parts of a change that every result must name.
 	unevaluated []string
+	// clusterFlags make a printed command read the same cluster.
+	clusterFlags string
 
 	last              []pool.Status
 	unsynced, failure string
@@ -169,11 +173,27 @@ func (p *printer) fail(failures []status) error {
 		for _, advice := range s.Advice {
 			lines = append(lines, "  "+advice)
 		}
-		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace))
+		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s%s", strings.ToLower(s.Kind), s.Name, s.Namespace, p.clusterFlags))
 	}
 	healths := lists.Set(lists.Map(failures, func(s status) string { return string(s.Health) }))
 	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
 }
+
+// clusterFlagsOf repeats the flags that chose the cluster, quoted for a shell where they need it.
+func clusterFlagsOf(config *genericclioptions.ConfigFlags) string {
+	flag := func(name string, value *string) string {
+		if value == nil || *value == "" {
+			return ""
+		}
+		if plainWord.MatchString(*value) {
+			return " --" + name + " " + *value
+		}
+		return " --" + name + " '" + strings.ReplaceAll(*value, "'", `'\''`) + "'"
+	}
+	return flag("kubeconfig", config.KubeConfig) + flag("context", config.Context)
+}
+
+var plainWord = regexp.MustCompile(`^[\w./:@-]+$`)
 
 // finish prints the result with the lines that explain it, and returns its exit code.
 func (p *printer) finish(code int, result string, lines []string) error {

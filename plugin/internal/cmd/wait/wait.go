@@ -127,6 +127,7 @@ func (o *Options) Run(ctx context.Context) error {
 
 	r := &reader{}
 	out := newPrinter(o.IOStreams, o.format == "json")
+	out.clusterFlags = clusterFlagsOf(o.Config)
 	var clusters []model.Reference
 	if o.input.given() {
 		plan, err := o.input.plan(ctx)

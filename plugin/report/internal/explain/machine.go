@@ -25,12 +25,15 @@ func (p poolPage) machineSections(s display.Style) []pageSection {
 	return sections
 }
 
+// leadsPage reports whether the pool's cause or wait quotes what holds the machine.
 func (p poolPage) leadsPage(m health.Machine) bool {
 	if m.Step == "" {
 		return false
 	}
-	if p.Cause != nil && p.Cause.Summary == m.Step {
-		return slices.ContainsFunc(m.Chain, func(l health.Link) bool { return l.Subject() == p.Cause.Object })
+
+	deepest := m.Chain[0]
+	if p.Cause != nil && p.Cause.Object == deepest.Subject() {
+		return p.Cause.Text == deepest.Text()
 	}
 	return p.wait.Sentence == m.Step
 }

@@ -32,6 +32,8 @@ func GistOf(t *tree.Tree, d cause.Diagnosis) Gist {
 	switch means := symptomOf(d).Means; {
 	case d.Clue != nil:
 		gist.Sentence += ", probably because " + means
+	case d.Unmet.Step == steps.Drain && gist.Brief != "":
+		// The sentence names the obstacle, which says more than the kind of error.
 	case means != "":
 		gist.Sentence += ": " + means
 	case blamesOtherObject(t, d):

@@ -14,10 +14,11 @@ func Machine(m *tree.Object, chains chain.Reader) string {
 		sentence += ", " + chains.Age(m.Created) + " old"
 	}
 
-	if m.Current {
+	switch {
+	case m.Current:
 		sentence += " and up to date"
-	} else {
-		sentence += " and not known to be up to date"
+	case m.Condition("UpToDate").False():
+		sentence += " and outdated"
 	}
 
 	if !m.HasNode() {
