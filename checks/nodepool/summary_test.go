@@ -41,6 +41,11 @@ func TestSummaryHoldsInEveryState(t *testing.T) {
 			}
 		}
 
+		// A marked state promises that the real one maintains the same payload.
+		if summary.Alike && less.EffectiveHash != "" && full.EffectiveHash != "" {
+			require.Equal(t, full.EffectiveHash, less.EffectiveHash, what)
+		}
+
 		for _, missing := range less.NotEvaluated {
 			require.NotContains(t, missing.How, "HASH", "nobody can look up a hash")
 		}
@@ -102,13 +107,13 @@ func TestSummaryOfARollout(t *testing.T) {
 
 	const (
 		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout)"
-		selected = "kept for payload d19f3a58 unless it is superseded; 6e02b7c4 expires (NewRollout, ContinuedRollout or SupersededRollout)"
+		selected = "kept for payload d19f3a58; 6e02b7c4 expires (probably NewRollout)"
 	)
 	for name, c := range map[string]struct {
 		edits      []string
 		want, hint string
 	}{
-		"a SecretList":            {edits: []string{"kind: List", "kind: SecretList"}, want: certain, hint: "ConfigUpdatePending"},
+		"a SecretList":            {edits: []string{"kind: List", "kind: SecretList"}, want: certain, hint: "a later reading"},
 		"a List of the namespace": {edits: withSecret("etcd-client-tls"), want: certain},
 		"selected Secrets":        {want: selected, hint: "all Secrets"},
 		"with the pull secret":    {edits: withSecret("pull-secret"), want: selected},
@@ -126,8 +131,8 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"drift without UpdatingVersion": {
 			edits: append([]string{"Pending\n    status: 'False'", "Pending\n    status: 'True'"}, noRequest...),
-			want:  "(ManagementDrift or CompletedDrift)",
-			hint:  "once the rollout has completed",
+			want:  "(probably ManagementDrift)",
+			hint:  "a later reading",
 		},
 		"V2 annotations beside leftovers": {
 			edits: []string{"RolloutConfig: ", "RolloutConfigV2: ", "nodePoolCurrentConfig: 3c41d09e", "nodePoolCurrentRolloutConfig: 27aa05cd"},
@@ -135,14 +140,14 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"generation A, selected Secrets": {
 			edits: generationA,
-			want:  "kept for payload d19f3a58 unless it is superseded; 6e02b7c4 expires (Rolling or WillRoll)",
+			want:  "kept for payload d19f3a58; 6e02b7c4 expires (probably Rolling)",
 		},
 		"generation A, the namespace": {
 			edits: slices.Concat(generationA, withSecret("etcd-client-tls")),
 			want:  "kept for payload d19f3a58; 6e02b7c4 expires (Rolling)",
 		},
 		"no MachineDeployment": {edits: []string{"kind: MachineDeployment", "kind: Other"}, want: "unknown (NewRollout", hint: "the MachineDeployment"},
-		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: "perhaps not refreshed", hint: "the condition UpdatingConfig"},
+		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: "(probably ", hint: "the condition UpdatingConfig"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := manifests.Read(strings.NewReplacer(c.edits...).Replace(string(data)))

@@ -136,3 +136,9 @@ func TestHealthyPoolCountsWhatDoesNotLead(t *testing.T) {
 	assert.Regexp(t, `(?s)Healthy.* \d+ more conditions or Events`, program.Run(t, args...).Stdout)
 	assert.Contains(t, program.Run(t, append(args, "-o", "wide")...).Stdout, "Cluster cedar: ControlPlaneReady is Unknown")
 }
+
+func TestMachinesThatFailTogetherAreNoLoop(t *testing.T) {
+	together := strings.NewReplacer("T11:41:", "T11:52:", "T11:30:", "T11:52:", "T11:19:", "T11:51:", "T11:08:", "T11:51:")
+	_, output := program.Explain(t, together.Replace(incident(t, "remediations-in-events-a")), "--now", "2026-12-14T12:00:00Z")
+	assert.Contains(t, output, "hazel-work  Progressing")
+}
