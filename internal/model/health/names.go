@@ -154,6 +154,10 @@ func All() []Health { return cause.AllHealths() }
 // Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
 func Reads(kind model.GroupKind) bool { return tree.Reads(kind) }
 
+// OnlyEvidence reports whether a kind is read for its words, and is no pool. Rancher's control plane
+// has no Machines of its own: its members are in MachineDeployments.
+func OnlyEvidence(kind model.GroupKind) bool { return tree.OfRancher(kind) }
+
 // IsRoutineEvent is true for an Event that no cause can use.
 func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
 

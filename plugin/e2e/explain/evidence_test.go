@@ -118,7 +118,8 @@ func TestNoFailureIsDropped(t *testing.T) {
 			}
 
 			for i, o := range objects {
-				if o.GetKind() == "Event" {
+				// No pool has these.
+				if o.GetKind() == "Event" || o.GetKind() == "ReplicaSet" || o.GroupVersionKind().Group == "karpenter.sh" {
 					continue
 				}
 

@@ -64,7 +64,7 @@ func TestTerminalShowsTheSecretState(t *testing.T) {
 		assert.Regexp(t, ` gpu .* ManagementDrift`, text)
 		assert.Regexp(t, ` mystery .* unknown`, text)
 		assert.Regexp(t, ` Progressing .* NewRollout\* `, text)
-		assert.Contains(t, text, "NewRollout* may also be ContinuedRollout")
+		assert.Contains(t, text, "NewRollout* may also be AdoptedRollout or ContinuedRollout")
 		assert.NotContains(t, text, "Undetermined")
 	}
 }

@@ -162,7 +162,8 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
-	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: fleet.Claims})
+	claimed := func(o *model.Object) bool { return health.OnlyEvidence(o.GroupKind()) || fleet.Claims(o) }
+	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: claimed})
 	if v.holds != nil {
 		all = lists.Filter(all, v.holds)
 		own = lists.Filter(own, func(p *pools.Pool) bool { return v.holds(p.Object) })

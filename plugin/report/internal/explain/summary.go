@@ -57,12 +57,13 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 
 // stateNotes name the other states behind each mark, and warn of those that an unknown state may be.
 func stateNotes(lines []*Line, limit int) []string {
-	var marks, endangered []string
+	others := map[nodepool.State][]nodepool.State{}
+	var endangered []string
 	var hazard string
 	for _, l := range lines {
 		switch text := secretstate.Hazard(l.candidates); {
 		case l.marked():
-			marks = append(marks, secretstate.Footnote(l.candidates))
+			others[l.candidates[0]] = append(others[l.candidates[0]], l.candidates[1:]...)
 		case text != "" && l.Reason() != health.Manifest:
 			hazard = text
 			endangered = append(endangered, l.Namespace+"/"+l.Name)
@@ -70,8 +71,9 @@ func stateNotes(lines []*Line, limit int) []string {
 	}
 
 	var notes []string
-	if len(marks) > 0 {
-		notes = append(notes, strings.Join(lists.Set(marks), ". ")+".")
+	for _, ordinary := range slices.Sorted(maps.Keys(others)) {
+		states := append([]nodepool.State{ordinary}, lists.Set(others[ordinary])...)
+		notes = append(notes, secretstate.Footnote(states)+".")
 	}
 	if len(endangered) > 0 {
 		notes = append(notes, "Warning: for "+display.Some(endangered, limit)+", "+hazard+".")

@@ -141,7 +141,7 @@ func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
 		row := htmlRow{l, "pool-" + strconv.Itoa(i+1)}
 		p.Rows = append(p.Rows, row)
 		switch {
-		case row.Manifest() != nil:
+		case row.Manifest() != nil, l.NodePool() == nil && l.ClusterPool() == nil: // or a cluster without pools
 			p.Cards = append(p.Cards, manifestCard{row})
 		case l.NodePool() != nil:
 			p.Cards = append(p.Cards, htmlCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), drawn), newTimeLine(row.Anchor, l.NodePool())})

@@ -220,10 +220,18 @@ func adviceForCause(t *tree.Tree, u steps.Unmet, link chain.Link) string {
 		advice = stepAdvice[steps.Unpause]
 	case steps.OfDeletion(u.Step):
 		// What holds a deletion is the step, whichever object shows it.
+	case u.Step == steps.ClusterInfrastructure && hasTerminalFailure(link.Object):
+		advice = "the failure is terminal: fix the cause, then remove failureReason and failureMessage from " + name(link.Object) +
+			" and its Cluster, with kubectl edit --subresource=status"
 	case ordinary && liesDeeper:
 		advice = "check " + name(link.Object) + " and the logs of its controller" + logs
 	}
 	return expand(t, u, advice)
+}
+
+func hasTerminalFailure(o *model.Object) bool {
+	_, failed := conditions.Failure(o)
+	return failed
 }
 
 // StepAdvice says what ends an unmet step.

@@ -253,6 +253,11 @@ func (in *Input) read(source *model.Object) *Object {
 		Warnings: in.Relations.warningsOf(source),
 	}
 
+	// A working Node has warnings too, so they are listed, but are no cause.
+	if source.GroupKind() == nodeKind && !in.Whole {
+		o.Warnings = nil
+	}
+
 	o.setConditions(slices.DeleteFunc(conditions.Of(source), func(c Condition) bool { return in.meaningless(source, c) }))
 	return o
 }

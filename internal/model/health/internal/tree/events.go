@@ -65,6 +65,9 @@ func (r *Relations) addEvent(event *model.Object) {
 		namespace: cmp.Or(about.Find("namespace").Text(), event.Namespace),
 		name:      about.Find("name").Text(),
 	}
+	if key.kind == nodeKind.Kind {
+		key.namespace = "" // only its Event has one
+	}
 	if isWarning(event) {
 		r.events[key] = append(r.events[key], event)
 	}

@@ -76,7 +76,15 @@ func (r *Relations) addOwned(o *model.Object) {
 
 // Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
 func Reads(kind model.GroupKind) bool {
+	if OfRancher(kind) {
+		return true
+	}
 	return isEvent(kind) || slices.ContainsFunc(provider.Links(), func(l provider.Link) bool { return targetOf(l) == kind })
+}
+
+// OfRancher reports whether a kind is of Rancher's providers, which have API groups of their own.
+func OfRancher(kind model.GroupKind) bool {
+	return kind.Group == "rke.cattle.io" || kind.Group == "rke-machine.cattle.io"
 }
 
 func targetOf(link provider.Link) model.GroupKind {

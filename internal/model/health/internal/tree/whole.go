@@ -51,6 +51,6 @@ func (t *Tree) Objects() []*Object {
 // Alone reads an object that belongs to no pool.
 func Alone(s *model.Snapshot, relations *Relations, source *model.Object) *Object {
 	relations.index(s)
-	in := Input{Snapshot: s, Relations: relations, Pool: source}
+	in := Input{Snapshot: s, Relations: relations, Pool: source, Whole: true}
 	return in.read(source)
 }
