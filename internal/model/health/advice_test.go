@@ -75,7 +75,8 @@ func TestLogsComeWithTheirCommand(t *testing.T) {
 		for _, advice := range a.Advice {
 			assert.NotContains(t, advice, "{", name)
 			if strings.Contains(ofHost.ReplaceAllString(advice, ""), "logs") {
-				assert.Contains(t, advice, "kubectl logs -n ", name)
+				// Only the managed fields show who wrote a condition that is not Cluster API's.
+				assert.Regexp(t, `kubectl logs -n |kubectl get .* --show-managed-fields`, advice, name)
 			}
 		}
 	}
