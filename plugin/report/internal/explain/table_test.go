@@ -37,14 +37,14 @@ func TestTableSaysWhatTheSecretStatesAgreeOn(t *testing.T) {
 	}
 
 	table := doc.Text(display.Style{Width: 200})
-	assert.Regexp(t, `batch .* kept`, table)
+	assert.Regexp(t, `batch .* NewRollout\* `, table)
 	assert.Regexp(t, `mystery .* unknown`, table)
 
 	var states []string
 	for _, v := range explain.Views(doc) {
 		states = append(states, v.BriefState())
 	}
-	assert.ElementsMatch(t, []string{"Secrets kept", "unknown"}, states)
+	assert.ElementsMatch(t, []string{"NewRollout or ContinuedRollout", "unknown"}, states)
 }
 
 func TestCauseIsCutOnlyToTheTerminal(t *testing.T) {
