@@ -181,7 +181,7 @@ func (p *pool) olderOperator(release string) string {
 
 	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.fresh}, func(s *model.Snapshot) bool { return s != nil })
 	running := install.ReleaseOf("hypershift", shown...).Version
-	if !version.Older(running, version.Read(release), version.CoreOnly) {
+	if running.IsZero() || !version.Older(running, version.Read(release), version.CoreOnly) {
 		return ""
 	}
 	return "an operator before v" + release

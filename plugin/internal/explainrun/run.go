@@ -157,8 +157,11 @@ const largeFleet = 1000
 
 // first looks at the one input, and shows how the reading of a cluster goes on.
 func (o *run) first(ctx context.Context) (*view, error) {
-	o.showProgress()
-	defer o.progress.Stop()
+	if o.Log != nil {
+		o.showProgress()
+		defer o.progress.Stop()
+	}
+
 	v, err := o.look(ctx, o.Config)
 	if err == nil && len(o.Since) > 0 {
 		err = v.compare(ctx)
@@ -177,9 +180,6 @@ func (o *run) first(ctx context.Context) (*view, error) {
 }
 
 func (o *run) showProgress() {
-	if o.Log == nil {
-		return
-	}
 	text := "reading files"
 	if o.live() {
 		text = "reading cluster " + cmp.Or(live.ContextName(o.Config), "(no context)")
