@@ -1,6 +1,7 @@
 package machinepool
 
 import (
+	"fmt"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
@@ -60,8 +61,9 @@ func checkAutoscalingBounds(in *Input, sink *flow.Node, out *model.Sink) {
 	f := findings[0]
 	for _, other := range findings[1:] {
 		f.Related = append(f.Related, model.Related{Position: other.Position, Message: other.Message})
+		f.Fix.Description += ", and " + other.Fix.Description
 	}
-	out.Report(cure(f, "use var.autoscaling.min and var.autoscaling.max while autoscaling is on", nil))
+	out.Report(f)
 }
 
 // wrongLimit reports a limit that is set, but nowhere from var.autoscaling. One such
@@ -76,16 +78,19 @@ func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f 
 		argument := l.argument(arguments)
 		for _, s := range n.Settings(argument) {
 			problem := "does not follow"
+			advice := fmt.Sprintf(whileScaled, argument, "var.autoscaling."+l.field)
 			value, _ := settingText(s)
 			switch {
 			case n.Ignores(argument):
 				problem = "is under ignore_changes, so it does not follow"
+				advice = "take " + argument + " out of ignore_changes"
 			case view.Of(s.Taint, contract.Autoscaling) == flow.No:
 			case value != strconv.Itoa(l.opposite):
 				return model.Finding{}, false
 			}
 			if !wrong {
 				f = found(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s", argument, n.Address(), problem, l.field)
+				f = cure(f, advice, nil)
 				wrong = true
 			}
 		}

@@ -4,10 +4,13 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolAutoscalingIgnoreChanges() Rule {
@@ -74,9 +77,32 @@ func (in *Input) reportContested(group *flow.Node, scalers []*flow.Node, out *mo
 	for _, s := range contested {
 		f := found(s.Attribute.NameRange, group.Address(),
 			"%s of %s is not under ignore_changes: with autoscaling on, every apply resets what the cloud's autoscaler decided", size.Argument, group.Address())
-		out.Report(cure(f, "add it to ignore_changes", in.ignoreEdits(group, size.Argument)))
+		out.Report(in.leaveCountToScaler(f, group, s))
 	}
 	return len(contested) > 0
+}
+
+// leaveCountToScaler advises ignore_changes only if the pool then still follows var.replicas while autoscaling is off.
+func (in *Input) leaveCountToScaler(f model.Finding, group *flow.Node, count flow.Setting) model.Finding {
+	size := group.Row().Size
+	fixed := in.flows().In(sampledMode).Node(group.Address())
+	var b bounds
+	in.addAllBounds(&b, fixed)
+
+	advice := "add " + size.Argument + " to ignore_changes"
+	edits := in.ignoreEdits(group, size.Argument)
+	switch {
+	case fixed.Exists() == flow.No, b.exist && b.pinned != flow.No:
+		return cure(f, advice, edits)
+	case b.exist:
+		return cure(f, advice+", and "+b.advice(), append(edits, lists.Concat(b.loose, in.pinEdits)...))
+	}
+
+	reference, isReference := count.Expr.(*hclsyntax.ScopeTraversalExpr)
+	if size.Computed && count.Root && isReference && isVariable(reference, contract.Replicas) {
+		return cure(f, bothModesAdvice(group), in.replace(reference.Range(), "var.autoscaling.enabled ? null : var.replicas"))
+	}
+	return cure(f, bothModesAdvice(group), nil)
 }
 
 // ignoreEdits adds an argument to ignore_changes.

@@ -7,7 +7,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -19,10 +21,21 @@ const (
 // userData is the analysis of the module's multipart messages, made at first use.
 func (in *Input) userData() *cloudinit.Result {
 	if in.messages == nil {
-		result := cloudinit.Analyze(in.Module)
+		result := in.cloudInit(in.trials().withCloudConfig()...).Analyze()
 		in.messages = &result
 	}
 	return in.messages
+}
+
+// withCloudConfig are the situations with the usual payload whose user data may differ most.
+func (t *trials) withCloudConfig() []*situation {
+	scaled := about(t.all, autoscaled)
+	return []*situation{t.usual, about(t.all, someLabels)[0], scaled[len(scaled)-1]}
+}
+
+func (in *Input) cloudInit(situations ...*situation) cloudinit.Module {
+	runs := lists.Map(situations, func(s *situation) *trial.Run { return s.Run })
+	return cloudinit.Module{Tree: in.Module.Tree, Sites: in.trials().sites, Runs: runs}
 }
 
 // insertHeader writes a header above a Content-Type header that has a line of the file to itself.

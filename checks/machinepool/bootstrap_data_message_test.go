@@ -19,7 +19,7 @@ func messageRules() []Rule {
 
 func userDataModule(t *testing.T, main string) *Input {
 	t.Helper()
-	return input(t, "-- module/main.tf --\nvariable \"bootstrap_data\" {}\nvariable \"other\" {}\n"+main, module.Terraform)
+	return input(t, "-- module/main.tf --\nvariable \"bootstrap_data\" {}\nvariable \"bootstrap_format\" {}\nvariable \"other\" {}\n"+main, module.Terraform)
 }
 
 func launchTemplate(userData string) string {
@@ -123,7 +123,7 @@ func TestUserDataSize(t *testing.T) {
 		`base64gzip(local.large)`:                                              "",
 		`base64gzip(file("${path.module}/noise"))`:                             "warning",
 		`base64encode("a ${base64gzip(local.large)}")`:                         "",
-		`base64encode(replace(local.large, "/#.*/", ""))`:                      "",
+		`base64encode(replace(local.large, "/a+/", ""))`:                       "",
 		`base64encode(join("", [for x in var.other : local.large]))`:           "",
 		`base64encode(var.other ? local.half : "${local.half}a")`:              "",
 		`var.other ? base64encode(local.large) : var.bootstrap_data`:           "warning",

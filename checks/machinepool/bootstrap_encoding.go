@@ -82,7 +82,7 @@ func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload
 	}
 	path := append(t.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 	f := proved(lastPlace(path), n.Address(), path, "%s of %s takes %s, but gets %s", p.Argument, n.Address(), encodingText(want), formText(wrong))
-	out.Report(cure(f, encodingAdvice(want), in.encodingEdits(n, p.Argument, want, wrong)))
+	out.Report(cure(f, encodingAdvice(want, wrong), in.encodingEdits(n, p.Argument, want, wrong)))
 	return true
 }
 
@@ -110,11 +110,16 @@ func formText(wrong flow.Form) string {
 	return "plain text"
 }
 
-func encodingAdvice(want provider.Encoding) string {
-	if want == provider.Plain {
-		return "pass base64decode(var.bootstrap_data)"
+func encodingAdvice(want provider.Encoding, wrong flow.Form) string {
+	switch {
+	case wrong&flow.Twice != 0:
+		return "remove one base64encode(): var.bootstrap_data is base64 already"
+	case want == provider.Plain:
+		return "wrap the value in base64decode()"
+	case wrong&flow.Text != 0:
+		return "remove base64decode(), and pass var.bootstrap_data as it is"
 	}
-	return "pass var.bootstrap_data unchanged, or base64encode the whole text"
+	return "wrap the whole text in base64encode()"
 }
 
 // encodingEdits handle the simple cases: one call too many or too few.

@@ -3,7 +3,6 @@ package machinepool
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -31,49 +30,30 @@ func checkIgnition(in *Input, sink *flow.Node, out *model.Sink) {
 	}
 
 	launches, _ := sink.Launches()
-	for _, holder := range append(launches, sink) {
-		if !in.embedsIgnition(sink, holder) {
-			continue
-		}
-		at, wrapped := cloudinit.WrapsIgnition(in.Module, holder.Address())
-		if !wrapped || in.rejectsIgnitionPayload() {
-			continue
-		}
+	for _, s := range about(in.trials().all, ignitionPayload) {
+		for _, holder := range append(launches, sink) {
+			at, wrapped := in.cloudInit(s).WrapsIgnition(holder.Address())
+			if !wrapped || in.mayRejectIgnition(s, sink) {
+				continue
+			}
 
-		f := found(at, sink.Address(), "with bootstrap_format ignition, %s still wraps the payload for cloud-init, and no precondition rejects that: no node joins", holder.Address())
-		out.Report(cure(f, "pass an Ignition payload as it is, or reject the format with a precondition", nil))
-		return
+			f := found(at, sink.Address(), "with bootstrap_format ignition, %s still wraps the payload for cloud-init, and no precondition rejects that: no node joins", holder.Address())
+			out.Report(cure(f, `add a precondition that var.bootstrap_format == "cloud-config", or pass any other payload as it is`, nil))
+			return
+		}
 	}
 }
 
-// embedsIgnition reports whether the user data of holder has an Ignition payload only
-// inside a larger text, in a pool with or without labels that the module accepts.
-func (in *Input) embedsIgnition(sink, holder *flow.Node) bool {
-	for _, mode := range []string{ignitionFormat, ignitionFormat + withLabels} {
-		view := in.flows().OfIn(contract.BootstrapData, mode)
-		n := view.Node(holder.Address())
-		if n.Exists() == flow.No || in.refuses(mode, sink) != flow.No {
-			continue
-		}
-
-		var forms flow.Form
-		for _, p := range n.Row().Payloads {
-			forms |= n.Written(p.Argument).Forms()
-		}
-		if forms&flow.Edited != 0 {
-			return false // pool/bootstrap-parsed reports it
-		}
-		if forms&(flow.Mixed|flow.MixedBase64) != 0 && forms&(flow.AsGiven|flow.Text) == 0 {
-			return true
-		}
-	}
-	return false
-}
-
-// rejectsIgnitionPayload reports a plan that fails for the content of the payload, or in an
-// expression such as a lookup by format.
-func (in *Input) rejectsIgnitionPayload() bool {
+// mayRejectIgnition also asks the flow analysis, which sees the conditions of a resource whose count is unknown.
+func (in *Input) mayRejectIgnition(s *situation, sink *flow.Node) bool {
 	t := in.trials()
-	s := about(t.all, ignitionPayload)[0]
-	return len(t.failures(s, trial.Broken))+len(t.failures(s, trial.Rejected)) > 0
+	if len(t.failures(s, trial.Broken))+len(t.failures(s, trial.Rejected)) > 0 {
+		return true
+	}
+
+	mode := ignitionFormat
+	if s.Inputs[contract.NodeLabels].LengthInt() > 0 {
+		mode += withLabels
+	}
+	return in.refuses(mode, sink) != flow.No || in.flows().In(mode).Node(sink.Address()).Exists() == flow.No
 }

@@ -2,12 +2,14 @@ package machinepool
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolBootstrapStale() Rule {
@@ -32,7 +34,7 @@ func poolBootstrapStale() Rule {
 			case lost != nil && lost.Stuck == "" && inService(sink):
 				// The service joins nodes that are given no payload.
 			case lost != nil:
-				out.Report(staleFinding(sink, lost))
+				out.Report(cure(staleFinding(sink, lost), in.staleAdvice(sink, lost), nil))
 			case open:
 				in.skipSink(sink, contract.BootstrapData, out)
 			}
@@ -49,6 +51,37 @@ func staleFinding(sink *flow.Node, d *lacking) model.Finding {
 	if at == (hcl.Range{}) {
 		at = sink.Resource().Block.DefRange()
 	}
-	f := proved(at, sink.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", sink.Address(), d.inFormat(), why)
-	return cure(f, "write the payload to the launch configuration, and make the group use its latest version", nil)
+	return proved(at, sink.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", sink.Address(), d.inFormat(), why)
+}
+
+// staleAdvice goes by the place at which the old payload stays.
+func (in *Input) staleAdvice(sink *flow.Node, d *lacking) string {
+	for _, n := range in.resources() {
+		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == d.At.Range {
+			return "take what carries the payload out of ignore_changes of " + n.Address()
+		}
+		for _, argument := range lists.Filter(n.Arguments(), n.WriteOnly) {
+			if n.RangeOf(argument) == d.At.Range {
+				return "derive the version of " + argument + " from the payload: parseint(substr(sha256(var.bootstrap_data), 0, 8), 16)"
+			}
+		}
+	}
+
+	for _, l := range sink.Row().Launches {
+		if d.Stuck != "" && len(l.Latest) > 0 && len(lists.Concat(l.Arguments, sink.Settings)) > 0 {
+			return "set " + l.Version + " = " + strconv.Quote(l.Latest[0])
+		}
+	}
+	return "pass var.bootstrap_data in " + userDataArgument(sink) + d.inFormat()
+}
+
+// userDataArgument names the usual place of the user data of a sink.
+func userDataArgument(sink *flow.Node) string {
+	launches, _ := sink.Launches()
+	for _, n := range append([]*flow.Node{sink}, launches...) {
+		if payloads := n.Row().Payloads; len(payloads) > 0 {
+			return payloads[0].Argument + " of " + n.Address()
+		}
+	}
+	return "the user data"
 }

@@ -2,6 +2,7 @@ package machinepool
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
@@ -11,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // bounds says what sets the size of a group in fixed mode.
@@ -24,6 +26,8 @@ type bounds struct {
 	pinned flow.Certainty
 	// loose are settings that are certainly something else.
 	loose []flow.Setting
+	// frozen are the limits under ignore_changes.
+	frozen []string
 }
 
 // unpinned reports limits that must hold a fixed pool at its size, and do not.
@@ -37,15 +41,18 @@ func (in *Input) boundsOf(sink *flow.Node) bounds {
 	}
 	b := bounds{ignored: group.Ignores(group.Row().Size.Argument)}
 	b.needed = b.ignored || unset(group.Settings(group.Row().Size.Argument))
-	if !b.needed {
-		return b
-	}
-	for _, n := range view.Nodes() {
-		if n == group || scalerOf(n, group) {
-			in.addBounds(&b, n)
-		}
+	if b.needed {
+		in.addAllBounds(&b, group)
 	}
 	return b
+}
+
+func (in *Input) addAllBounds(b *bounds, group *flow.Node) {
+	for _, n := range in.flows().In(sampledMode).Nodes() {
+		if n == group || scalerOf(n, group) {
+			in.addBounds(b, n)
+		}
+	}
 }
 
 func unset(settings []flow.Setting) bool {
@@ -77,7 +84,8 @@ func (in *Input) addBounds(b *bounds, n *flow.Node) {
 	}
 	b.exist = true
 	pinned := flow.Yes
-	if n.Ignores(limits.Min) || n.Ignores(limits.Max) {
+	if frozen := lists.Filter([]string{limits.Min, limits.Max}, n.Ignores); len(frozen) > 0 {
+		b.frozen = frozen
 		pinned = flow.No
 	}
 	for _, s := range append(low, high...) {
@@ -115,16 +123,39 @@ func (in *Input) pinned(n *flow.Node, s flow.Setting) flow.Certainty {
 
 func (in *Input) boundsFinding(sink *flow.Node, b bounds) model.Finding {
 	at := sink.Resource().Block.DefRange()
+	problem := "are under ignore_changes"
 	if len(b.loose) > 0 {
 		at = b.loose[0].Attribute.NameRange
+		problem = "are not var.replicas"
 	}
 	f := found(at, sink.Address(),
-		"while autoscaling is off, the minimum and maximum size of %s are not var.replicas, and its desired count is not set: the pool ignores spec.replicas", sink.Address())
-	var edits []model.Edit
-	for _, s := range b.loose {
-		edits = append(edits, in.pinEdits(s)...)
+		"while autoscaling is off, the minimum and maximum size of %s %s, and its desired count is not set: the pool ignores spec.replicas", sink.Address(), problem)
+	return cure(f, b.advice(), lists.Concat(b.loose, in.pinEdits))
+}
+
+// advice says how to make the limits hold a fixed pool at its size.
+func (b bounds) advice() string {
+	var steps []string
+	if len(b.frozen) > 0 {
+		steps = append(steps, "take "+enumerate(b.frozen)+" out of ignore_changes")
 	}
-	return cure(f, "pin both to var.replicas while autoscaling is off", edits)
+	if len(b.loose) > 0 {
+		names := lists.Map(b.loose, func(s flow.Setting) string { return s.Attribute.Name })
+		steps = append(steps, "set "+enumerate(lists.Distinct(names))+" to var.replicas while autoscaling is off")
+	}
+	return strings.Join(steps, ", and ")
+}
+
+// bothModesAdvice says how a group without limits of its own can follow var.replicas and a scaler in turn.
+func bothModesAdvice(group *flow.Node) string {
+	size := group.Row().Size
+	switch {
+	case size.Computed:
+		return "set " + size.Argument + " = var.autoscaling.enabled ? null : var.replicas, with the scaler's own condition, and do not ignore it"
+	case group.File().Provider == "azurerm":
+		return "ignore " + size.Argument + ", and keep an autoscale setting while autoscaling is off, with minimum, maximum and default at var.replicas"
+	}
+	return "use one group for each value of var.autoscaling.enabled, and ignore " + size.Argument + " only in the autoscaled one"
 }
 
 // pinEdits makes a limit that is var.autoscaling.min or max conditional.
@@ -150,4 +181,17 @@ func hasDesiredCount(n *flow.Node) bool { return isGroup(n) && n.Row().Size != n
 
 func scalerOf(n, group *flow.Node) bool {
 	return n.Kind() == provider.Scaler && n.Targets(group) != flow.No
+}
+
+// scaledGroup returns a sink as it is while autoscaling is on. It is nil for single
+// machines, and for a group that does not exist in that mode or rejects it.
+func (in *Input) scaledGroup(sink *flow.Node) *flow.Node {
+	if !isGroup(sink) || in.Module.Variable(contract.Autoscaling) == nil {
+		return nil
+	}
+	group := in.flows().In(scaledMode).Node(sink.Address())
+	if group.Exists() == flow.No || in.refuses(scaledMode, sink) == flow.Yes {
+		return nil
+	}
+	return group
 }

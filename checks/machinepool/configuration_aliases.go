@@ -34,3 +34,18 @@ terraform {
   }
 }
 `
+
+const moduleConfigurationAliasesPasses = `-- module/main.tf --
+terraform {
+  required_providers {
+    aws = {
+      source  = "hashicorp/aws"
+      version = "~> 5.60"
+    }
+  }
+}
+provider "aws" {
+  alias  = "images"
+  region = "eu-west-1"
+}
+`

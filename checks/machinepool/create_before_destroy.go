@@ -58,20 +58,27 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 		switch first, heir := view.CreatesFirst(n); {
 		case (!first || heir != nil) && n.Kind() == provider.Launch && immutable(n.Row()):
 			f := proved(n.RangeOf("lifecycle"), address, t.Steps(), "%s", replacedInUse(address, input, heir))
-			out.Report(cure(f, "set create_before_destroy = true", in.createFirstEdits(n)))
+			if fixedName(view, n, input) {
+				out.Report(cure(f, "set create_before_destroy = true, and "+renameAdvice(n, input), nil))
+			} else {
+				out.Report(cure(f, "set create_before_destroy = true", in.createFirstEdits(n)))
+			}
 			return
 		case first && fixedName(view, n, input):
 			named := nameOf(n.Row())
 			f := proved(n.RangeOf(named.Argument), address, t.Steps(),
 				"a change to var.%s replaces %s, and its fixed name collides with the old resource", input, address)
-			advice := "let the name change with var." + input
-			if named.Prefix != "" {
-				advice = "use " + named.Prefix + " instead of " + named.Argument
-			}
-			out.Report(cure(f, advice, nil))
+			out.Report(cure(f, renameAdvice(n, input), nil))
 			return
 		}
 	}
+}
+
+func renameAdvice(n *flow.Node, input string) string {
+	if named := nameOf(n.Row()); named.Prefix != "" {
+		return "use " + named.Prefix + " instead of " + named.Argument + " in " + n.Address()
+	}
+	return "let the name of " + n.Address() + " change with var." + input
 }
 
 // replacedInUse tells what is missing. The runtimes hand create_before_destroy

@@ -4,7 +4,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolDomainsEmpty() Rule {
@@ -53,31 +52,8 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 // emptyPlacement is the argument that leaves a sink without any zone, or nil.
 func (in *Input) emptyPlacement(s *situation, sink *flow.Node) *trial.Argument {
 	t := in.trials()
-	if p := s.placement(sink); p != nil && t.accepts(s) {
-		if p.empty() && !t.usual.placement(sink).empty() {
-			return &p.Argument
-		}
-		return nil
+	if p := s.placement(sink); p.empty() && !t.usual.placement(sink).empty() {
+		return &p.Argument
 	}
-
-	// The flow analysis also sees a group whose instances a trial cannot list.
-	view := in.flows().In(noDomainsMode)
-	group := view.Node(sink.Address())
-	if group.Exists() != flow.Yes {
-		return nil
-	}
-
-	var empty *trial.Argument
-	for _, setting := range lists.Concat(placementArguments, group.Settings) {
-		if setting.Value.IsNull() {
-			continue
-		}
-		if items, known := trial.List(setting.Value); !known || len(items) > 0 {
-			return nil
-		}
-		if view.Of(setting.Taint, failureDomains) != flow.No {
-			empty = &trial.Argument{Path: setting.Attribute.Name, At: setting.Attribute.NameRange}
-		}
-	}
-	return empty
+	return nil
 }

@@ -18,7 +18,7 @@ func poolDomainsMismatch() Rule {
 			Source: "CAPTF MachinePool role, failure_domains (input)",
 			Fails:  model.Example{Args: lint, Files: awsPool("? var.failure_domains :", "? [var.failure_domains[0]] :")},
 		},
-		Check: firstBreach("use exactly the zones of var.failure_domains", placedAsListed),
+		Check: firstBreach(placedAsListed),
 	}
 }
 
@@ -40,7 +40,7 @@ func placedAsListed(in *Input, s *situation) *breach {
 	wrong := func(format string, args ...any) *breach {
 		b := breachAt(p.At, sink.Address(), "%s of %s %s", p.Path, sink.Address(), fmt.Sprintf(format, args...))
 		b.with = fmt.Sprintf("%d of the cluster's 3 zones in failure_domains", len(wanted))
-		return b
+		return b.advising("derive %s from every entry of var.failure_domains, and from no other zone", p.Path)
 	}
 
 	for _, entry := range p.entries {
@@ -64,7 +64,7 @@ func placedAsListed(in *Input, s *situation) *breach {
 
 	// Elsewhere new zones replace the group, which is a reason to ignore them.
 	if sink.Resource().Type == "aws_autoscaling_group" && sink.Ignores(p.Path) {
-		return wrong("keeps its first value, because it is under ignore_changes")
+		return wrong("keeps its first value, because it is under ignore_changes").advising("take %s out of ignore_changes", p.Path)
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -106,4 +107,12 @@ func lastPlace(path []flow.Step) hcl.Range {
 		}
 	}
 	return hcl.Range{}
+}
+
+// wrap puts text around an expression; JSON files are left to people.
+func (in *Input) wrap(n shape.Node, before, after string) []model.Edit {
+	if f := in.fileOf(n.Expr.Range()); f == nil || f.JSON {
+		return nil
+	}
+	return fix.Wrap(n.Expr.Range(), before, after)
 }

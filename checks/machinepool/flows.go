@@ -60,16 +60,9 @@ const (
 	emptyMode = "empty"
 	// sampledMode is the fixed mode with a known number of replicas.
 	sampledMode = "sampled"
-	// zeroMode is the fixed mode without replicas.
-	zeroMode = "zero"
-	// noDomainsMode leaves the choice of failure domains to the module.
-	noDomainsMode = "no domains"
 	// anyVersion begins the name of a mode in which the version is left open.
 	anyVersion = "any version, "
 )
-
-// withLabel names the mode in which the pool has one of restrictedLabels.
-func withLabel(key string) string { return "label " + key }
 
 // formats are the values of bootstrap_format, each a mode without labels and, with
 // this ending, one with some.
@@ -104,11 +97,6 @@ var modes = sync.OnceValue(func() map[string]map[string]cty.Value {
 		emptyMode:   {contract.Autoscaling: autoscaling(true, cty.Zero, cty.Zero)},
 		sampledMode: {contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.NumberIntVal(sampleSize)},
 	}
-	out[zeroMode] = inputs{contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.Zero}
-	out[noDomainsMode] = inputs{failureDomains: cty.ListValEmpty(cty.String)}
-	for _, key := range restrictedLabels {
-		out[withLabel(key)] = inputs{contract.NodeLabels: stringMap("team", "a", key, "a")}
-	}
 	for _, f := range formats {
 		out[f] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: cty.MapValEmpty(cty.String)}
 		out[f+withLabels] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: stringMap("team", "a")}
@@ -140,4 +128,14 @@ func autoscaling(enabled bool, low, high cty.Value) cty.Value {
 func (in *Input) refuses(mode string, n *flow.Node) flow.Certainty {
 	view := in.flows().In(mode)
 	return view.Refuses(view.Node(n.Address()))
+}
+
+// settingText is the value of a setting as text, user variables at their
+// defaults.
+func settingText(s flow.Setting) (text string, known bool) {
+	v := s.Value
+	if !v.IsWhollyKnown() {
+		v = s.Usual
+	}
+	return flow.Scalar(v)
 }

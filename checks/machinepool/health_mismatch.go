@@ -3,10 +3,12 @@ package machinepool
 import (
 	"slices"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -23,7 +25,7 @@ func outputHealthMismatch() Rule {
 			Source: "CAPTF MachinePool role, Per-instance state",
 			Fails:  model.Example{Args: lint, Files: awsPool("length(local.ids) == local.desired", "length(local.ids) == var.replicas")},
 		},
-		Check: firstBreach("derive health from the desired count and the states of all instances", healthyWhenSettled, unhealthyWhenShort, worstInstanceCounts, statesAsInCloud),
+		Check: firstBreach(healthyWhenSettled, unhealthyWhenShort, worstInstanceCounts, statesAsInCloud),
 	}
 }
 
@@ -44,14 +46,6 @@ func (s *situation) health() reportedHealth {
 	v := trial.Exact(s.Output(contract.Health))
 	state, _ := trial.Text(trial.Field(v, "state"))
 	return reportedHealth{state, trial.Field(v, "healthy"), trial.Field(v, "reasons")}
-}
-
-// hasCloud reports whether the module sees the cloud that a situation describes.
-func (in *Input) hasCloud(s *situation) bool {
-	if s.topic == noDomains || len(in.sinks()) == 0 {
-		return false
-	}
-	return s.Platform() != nil || len(s.Cloud.Members) == s.replicas()
 }
 
 // settled reports a group with a desired count in its range, and that many running members.
@@ -79,9 +73,11 @@ func healthyWhenSettled(in *Input, s *situation) *breach {
 
 	switch {
 	case h.notRunning():
-		return in.outputBreach(contract.Health, "health.state is %s although all desired instances run", shown(h.state))
+		return in.outputBreach(contract.Health, "health.state is %s although all desired instances run", shown(h.state)).
+			advising("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
 	case h.unhealthy():
-		return in.outputBreach(contract.Health, "healthy is false although all desired instances run")
+		return in.outputBreach(contract.Health, "healthy is false although all desired instances run").
+			advising("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
 	}
 	return nil
 }
@@ -96,11 +92,12 @@ func unhealthyWhenShort(in *Input, s *situation) *breach {
 	if len(s.Cloud.Members) > 0 && !in.healthReadsStates() {
 		return nil // the role lets such a module report a working group as healthy
 	}
-	return in.outputBreach(contract.Health, "healthy is true although the group has not reached its desired capacity")
+	return in.outputBreach(contract.Health, "healthy is true although the group has not reached its desired capacity").
+		advising("let healthy also require as many instances as the group desires")
 }
 
 func (in *Input) healthReadsStates() bool {
-	return slices.ContainsFunc(in.trials().accepted, func(s *situation) bool { return s.has(trial.Stopped) && s.health().unhealthy() })
+	return slices.ContainsFunc(in.trials().accepted, func(s *situation) bool { return in.has(s, trial.Stopped) && s.health().unhealthy() })
 }
 
 // worstInstanceCounts compares health with what the module itself reports of its instances.
@@ -110,7 +107,8 @@ func worstInstanceCounts(in *Input, s *situation) *breach {
 		return nil // output/health-pending reports it
 	}
 	if h.healthy() && h.notRunning() {
-		return in.outputBreach(contract.Health, "healthy is true while health.state is %s", shown(h.state))
+		return in.outputBreach(contract.Health, "healthy is true while health.state is %s", shown(h.state)).
+			advising("set healthy to true only while state is running")
 	}
 
 	for _, state := range s.instanceStates() {
@@ -119,11 +117,14 @@ func worstInstanceCounts(in *Input, s *situation) *breach {
 		}
 		switch {
 		case h.healthy():
-			return in.outputBreach(contract.Health, "healthy is true although instances has one that is %s", state)
+			return in.outputBreach(contract.Health, "healthy is true although instances has one that is %s", state).
+				advising("let healthy also require that every instance runs")
 		case h.state == "running":
-			return in.outputBreach(contract.Health, "health.state is running although instances has one that is %s", state)
+			return in.outputBreach(contract.Health, "health.state is running although instances has one that is %s", state).
+				advising("set state to that of the worst instance")
 		case h.unhealthy() && trial.Sketch(h.reasons) == "":
-			return in.outputBreach(contract.Health, "health.reasons is empty although instances has one that is %s", state)
+			return in.outputBreach(contract.Health, "health.reasons is empty although instances has one that is %s", state).
+				advising("name the instances that do not run in reasons")
 		}
 	}
 	return stoppedMemberCounts(in, s)
@@ -131,7 +132,7 @@ func worstInstanceCounts(in *Input, s *situation) *breach {
 
 // stoppedMemberCounts looks for health that notices when all members are stopped, but not when one is.
 func stoppedMemberCounts(in *Input, s *situation) *breach {
-	if !s.has(trial.Stopped) || !s.health().healthy() {
+	if !in.has(s, trial.Stopped) || !s.health().healthy() {
 		return nil
 	}
 
@@ -142,7 +143,8 @@ func stoppedMemberCounts(in *Input, s *situation) *breach {
 	}
 	in.trials().start(all)
 	if all.health().unhealthy() {
-		return in.outputBreach(contract.Health, "healthy is true as long as another instance runs")
+		return in.outputBreach(contract.Health, "healthy is true as long as another instance runs").
+			advising("let healthy require that every instance runs, as with alltrue()")
 	}
 	return nil
 }
@@ -153,25 +155,39 @@ func (s *situation) instanceStates() []string {
 	return lists.Pick(instances, func(v cty.Value) (string, bool) { return trial.Text(trial.Exact(trial.Field(v, "state"))) })
 }
 
-func (s *situation) has(state trial.State) bool {
-	return slices.ContainsFunc(s.Cloud.Members, func(m trial.Member) bool { return m.State == state })
-}
-
 // statesAsInCloud looks for a stopped instance that passes for another kind, in a module that tells states apart.
 func statesAsInCloud(in *Input, s *situation) *breach {
 	states := s.instanceStates()
-	if !s.has(trial.Stopped) || len(states) != len(s.Cloud.Members) {
+	if !in.has(s, trial.Stopped) || len(states) != len(s.Cloud.Members) {
 		return nil
 	}
 	if slices.Contains(states, "terminated") {
-		return in.outputBreach(contract.Instances, "instances says that it is terminated")
+		return in.outputBreach(contract.Instances, "instances says that it is terminated").
+			advising("give a stopped instance the state stopped")
 	}
 
 	allRunning := slices.Equal(lists.Set(states), []string{"running"})
 	for _, other := range about(in.trials().accepted, refreshed) {
 		if allRunning && len(lists.Set(other.instanceStates())) > 1 {
-			return in.outputBreach(contract.Instances, "instances says that it is running")
+			return in.outputBreach(contract.Instances, "instances says that it is running").
+				advising("give a stopped instance the state stopped")
 		}
 	}
 	return nil
+}
+
+// healthPlace is where an attribute of the health output gets a literal value, or else any value.
+func (in *Input) healthPlace(attribute, value string) hcl.Range {
+	output, _ := in.output(contract.Health)
+	at := output.Expr.Range()
+	for _, a := range shape.Attribute(output, attribute) {
+		if a.Expr == nil || a.Expr.Range().Filename == "" {
+			continue
+		}
+		at = a.Expr.Range()
+		if v, ok := literal(a.Expr); ok && trial.Sketch(v) == value {
+			break
+		}
+	}
+	return at
 }

@@ -2,14 +2,13 @@ package machinepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputHealthPending() Rule {
 	return Rule{
 		Meta: model.Meta{
-			ID: "output/health-pending", Severity: model.Info,
+			ID: "output/health-pending", Severity: model.Warning,
 			Title: "health is pending although the pool exists",
 			Why: "A pool scaled to zero is running and healthy; if it reports pending, it never counts as provisioned. While instances are starting, " +
 				"the controller already refreshes every 30 seconds, and reporting pending makes the health flap.",
@@ -23,8 +22,7 @@ func outputHealthPending() Rule {
 }
 
 func checkHealthPending(in *Input, out *model.Sink) {
-	health, ok := in.observedOutput(contract.Health, out)
-	if !ok {
+	if _, ok := in.observedOutput(contract.Health, out); !ok {
 		return
 	}
 
@@ -39,32 +37,12 @@ func checkHealthPending(in *Input, out *model.Sink) {
 			continue
 		}
 
-		if in.isPending(s, health) {
+		if in.hasCloud(s) && s.health().state == "pending" {
 			f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
-			out.Report(cure(f, "report pending only while the group should have instances and has none", nil))
+			out.Report(cure(f, "report pending only while the desired count is above 0 and no instance is listed", nil))
 			return
 		}
 	}
-}
-
-// isPending goes by the conditions around that word if the trial leaves the state unknown.
-func (in *Input) isPending(s *situation, health shape.Node) bool {
-	if state := s.health().state; state != "" && in.hasCloud(s) {
-		return state == "pending"
-	}
-
-	short := len(s.Cloud.Members) < s.Cloud.Desired
-	if !short && s.topic != zeroReplicas {
-		return false
-	}
-
-	w := world{desired: int64(s.Cloud.Desired), members: int64(len(s.Cloud.Members))}
-	for _, a := range shape.Attribute(health, "state") {
-		if word, _ := literalText(a.Expr); word == "pending" && w.holds(in, a.Guards) {
-			return true
-		}
-	}
-	return false
 }
 
 const outputHealthPendingFails = `-- module/main.tf --

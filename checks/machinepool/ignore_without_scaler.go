@@ -22,7 +22,11 @@ func poolIgnoreWithoutScaler() Rule {
 			if in.boundsOf(sink).unsized() {
 				f := found(sink.RangeOf("lifecycle"), sink.Address(),
 					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", sink.Address())
-				out.Report(cure(f, "pin the size in another way while autoscaling is off", nil))
+				advice := bothModesAdvice(sink)
+				if in.scaledGroup(sink) == nil {
+					advice = "take " + sink.Row().Size.Argument + " out of ignore_changes: this group is never autoscaled"
+				}
+				out.Report(cure(f, advice, nil))
 			}
 		}),
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/zclconf/go-cty/cty"
 
@@ -23,7 +24,7 @@ func outputInvalidValue() Rule {
 			Source: "CAPTF MachinePool role, Outputs",
 			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
 		},
-		Check: firstBreach("use the types and values that the contract defines", validOutputs),
+		Check: firstBreach(validOutputs),
 	}
 }
 
@@ -69,10 +70,25 @@ func validOutputs(in *Input, s *situation) *breach {
 			continue
 		}
 		if _, hasValue := in.output(o.Name); hasValue { // output/null-literal reports the others
-			return in.outputBreach(o.Name, "%s", problem)
+			return in.outputBreach(o.Name, "%s", problem).advising("%s", in.valueAdvice(o.Name))
 		}
 	}
 	return nil
+}
+
+func (in *Input) valueAdvice(output string) string {
+	states := "map each state of the cloud to " + strings.Join(in.Contract.States, ", ")
+	switch output {
+	case contract.ProviderID:
+		return "report the ID of the group, or null"
+	case contract.ProviderIDList:
+		return "report a list of strings, and [] for an empty pool"
+	case contract.Replicas:
+		return "report a number, and 0 for an empty pool"
+	case contract.Instances:
+		return "give each instance a provider_id, and " + states
+	}
+	return "report healthy as a boolean and reasons as a list of strings, and " + states
 }
 
 // problem is empty for a value that is valid or unknown.

@@ -23,20 +23,20 @@ func poolLabelsMismatch() Rule {
 			Source: "CAPTF MachinePool role, node_labels (input)",
 			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
 		},
-		Check: firstBreach("register exactly the labels that a kubelet may set", eachUserData(noOwnRestrictedLabel), eachUserData(labelsArrive)),
+		Check: judging(theLabels, firstBreach(eachUserData(noOwnRestrictedLabel), eachUserData(labelsArrive))),
 	}
 }
 
-func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) string {
+func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) *breach {
 	if s.topic == restrictedLabel {
-		return "" // pool/labels-restricted is about those of the input
+		return nil // pool/labels-restricted is about those of the input
 	}
 	for _, key := range data.labelKeys {
 		if userdata.Restricted(key) {
-			return "registers the restricted label " + key + ", with which no kubelet starts"
+			return data.breach("registers the restricted label %s, with which no kubelet starts", key).advising("remove the label %s", key)
 		}
 	}
-	return ""
+	return nil
 }
 
 // registration matches what may take labels to the kubelet, in lower case.
@@ -49,12 +49,20 @@ func onlyStored(code string) bool {
 	return !registration.MatchString(strings.ToLower(code)) && intoFile.MatchString(code)
 }
 
-func labelsArrive(in *Input, s *situation, data *userData) string {
+func labelsArrive(in *Input, s *situation, data *userData) *breach {
+	problem := labelsProblem(in, s, data)
+	if problem == "" {
+		return nil
+	}
+	return data.breach("%s", problem).advising(`pass join(",", [for k, v in LABELS : "${k}=${v}"]) to the kubelet's --node-labels, and leave out only restricted keys`)
+}
+
+func labelsProblem(in *Input, s *situation, data *userData) string {
 	labels := s.Inputs[contract.NodeLabels].AsValueMap()
 	if len(labels) == 0 || s.topic == restrictedLabel {
 		return ""
 	}
-	if inService(data.sink) || s.mayReject(contract.NodeLabels) {
+	if inService(data.sink) {
 		return ""
 	}
 
@@ -71,6 +79,9 @@ func labelsArrive(in *Input, s *situation, data *userData) string {
 		return ""
 	}
 	if len(missing) > 0 {
+		if s.mayReject(contract.NodeLabels) || s.mayReject(contract.BootstrapData) && !s.topic.ordinary() {
+			return ""
+		}
 		return fmt.Sprintf("lacks the label %q", missing[0])
 	}
 	if data.complete() && onlyStored(data.code) {

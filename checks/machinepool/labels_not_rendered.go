@@ -1,6 +1,8 @@
 package machinepool
 
 import (
+	"strconv"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -29,7 +31,11 @@ func poolLabelsNotRendered() Rule {
 				f := found(sink.Resource().Block.DefRange(), sink.Address(),
 					"var.%s does not reach the user data of %s, and no precondition rejects labels%s: they are silently ignored", contract.NodeLabels, sink.Address(), lost.inFormat())
 				f.Related = append(f.Related, related(v.Block.DefRange(), "var."+v.Name, "the input"))
-				out.Report(cure(f, "render the labels into the registration of the kubelet, or reject them with a precondition", nil))
+				advice := "pass the labels to the kubelet's --node-labels in " + userDataArgument(sink) + ", or reject them with a precondition"
+				if lost.format != "" {
+					advice = "add a precondition: var.bootstrap_format != " + strconv.Quote(lost.format) + " || length(var.node_labels) == 0"
+				}
+				out.Report(cure(f, advice, nil))
 			case lost == nil && open:
 				in.skipSink(sink, contract.NodeLabels, out)
 			}

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/zclconf/go-cty/cty"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -15,7 +13,7 @@ import (
 func poolLabelsRestricted() Rule {
 	return Rule{
 		Meta: model.Meta{
-			ID: "pool/labels-restricted", Severity: model.Info,
+			ID: "pool/labels-restricted", Severity: model.Warning,
 			Title: "Node labels are not filtered",
 			Why: "A kubelet may set only a few kubernetes.io and k8s.io labels on its Node, and fails to start if it is given others. The module " +
 				"must filter them out.",
@@ -44,42 +42,20 @@ func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
 		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
 		f := proved(cmp.Or(lastPlace(steps), t.userData(s, sink).at), sink.Address(), steps,
 			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
-		out.Report(cure(f, "leave out keys of kubernetes.io and k8s.io", nil))
+		out.Report(cure(f, `filter the labels with: if !can(regex("(^|[.])(kubernetes|k8s)[.]io/", k))`, nil))
 		return
 	}
 }
 
-// passesLabel reports that the only label of a situation reaches the user data. It is traced
-// if unknown values hide the labels from a trial.
+// passesLabel reports that the only label of a situation reaches the user data.
 func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
 	t := in.trials()
-	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
-	if t.accepts(s) && !s.mayReject(contract.NodeLabels) {
-		code := t.userData(s, sink).code
-		if strings.Contains(code, key) && strings.Contains(code, restrictedValue) {
-			return true
-		}
-
-		labelled := about(t.all, someLabels)[0]
-		if strings.Contains(t.userData(labelled, sink).code, sampleLabels[0]) {
-			return false
-		}
-	}
-
-	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
+	if !t.accepts(s) || s.mayReject(contract.NodeLabels) {
 		return false
 	}
-	return in.labelDelivery(sink, key).Certainty == flow.Yes && in.refuses(withLabel(key), sink) == flow.No
-}
-
-// labelDelivery follows one label. Its key changes too, since a filter may look at keys alone.
-func (in *Input) labelDelivery(sink *flow.Node, key string) flow.Delivery {
-	view := in.flows().Following(withLabel(key), flow.Source{
-		Name:  contract.NodeLabels,
-		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
-		Mark:  key,
-	})
-	return labelsIn(view, sink)
+	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
+	code := t.userData(s, sink).code
+	return strings.Contains(code, key) && strings.Contains(code, restrictedValue)
 }
 
 // labelsIn looks at the user data, and at the objects that it fetches.
@@ -90,3 +66,10 @@ func labelsIn(view *flow.View, sink *flow.Node) flow.Delivery {
 	}
 	return view.Fetches(group, contract.NodeLabels)
 }
+
+// restrictedLabels has a key from each namespace that a filter may forget.
+var restrictedLabels = []string{
+	"node-role.kubernetes.io/worker", "node-restriction.kubernetes.io/pool", "example.k8s.io/pool", "kubernetes.io/role", "example.kubernetes.io/pool",
+}
+
+const restrictedValue = "restricted-value"

@@ -40,21 +40,25 @@ func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	if r.Source == nil {
 		f := found(r.At, "output."+contract.ProviderIDList,
 			"a filter in provider_id_list excludes instances (%s): Cluster API deletes the Nodes of instances that leave the list", missing)
-		return cure(rated(f, model.Warning), "list every instance that is not terminated", nil)
+		if missing == "unhealthy" {
+			f.Severity = model.Warning // only the name of a flag suggests it
+		}
+		return cure(f, "remove this condition, or let it exclude only terminated instances", nil)
 	}
+
 	what := "lists only some states"
 	if r.Default {
 		what = "lists only running machines by default"
 	}
 	f := found(r.At, r.Source.Address(), "%s %s and leaves out %s: Cluster API deletes the Nodes of instances that leave provider_id_list", r.Source.Address(), what, missing)
-	return cure(f, "list every state except terminated", in.statesEdits(r))
-}
 
-// statesEdits writes all live states into the argument of the data source.
-func (in *Input) statesEdits(r flow.Restriction) []model.Edit {
-	m := r.Source.Row().Members
-	if m.States == "" {
-		return nil
+	members := r.Source.Row().Members
+	if !r.Default && r.At != r.Source.RangeOf(members.States) {
+		return cure(f, "remove this filter", nil)
 	}
-	return in.setArgument(r.Source, m.States, "["+strings.Join(lists.Map(m.Live, strconv.Quote), ", ")+"]")
+	if len(members.Default) == 0 {
+		return cure(f, "remove "+members.States, nil) // it takes one state, and all are listed without it
+	}
+	states := "[" + strings.Join(lists.Map(members.Live, strconv.Quote), ", ") + "]"
+	return cure(f, "set "+members.States+" = "+states, in.setArgument(r.Source, members.States, states))
 }

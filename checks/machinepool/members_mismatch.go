@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -15,15 +14,15 @@ import (
 func outputMembersMismatch() Rule {
 	return Rule{
 		Meta: model.Meta{
-			ID: "output/members-mismatch", Severity: model.Warning,
+			ID: "output/members-mismatch", Severity: model.Error,
 			Title: "provider_id_list is not the list of live instances",
 			Why: "Cluster API deletes the Node of a live instance that is left out, even if the group has more than it should. A terminated or " +
-				"foreign instance in the list keeps the pool from converging.",
+				"foreign instance in the list keeps the pool from converging, which is a warning.",
 			Fix:    "List every instance of the group that is not terminated, whatever the desired count, its zone or its age.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
 			Fails:  model.Example{Args: lint, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
 		},
-		Check: firstBreach("list every instance of the group that is not terminated", listsLiveMembers, listsLargePool, listsOwnMembers),
+		Check: judging(theMembers, firstBreach(listsLiveMembers, listsLargePool, listsOwnMembers)),
 	}
 }
 
@@ -34,25 +33,29 @@ func listsLiveMembers(in *Input, s *situation) *breach {
 	}
 
 	live := len(s.liveMembers())
+	doubt := s.GuessesMembers(contract.ProviderIDList)
 	if s.Platform() == nil {
 		// Single machines are their own list.
-		sink := in.onlySink(s)
-		if sink == nil || isGroup(sink) {
+		sinks := in.sinks()
+		if len(sinks) == 0 || slices.ContainsFunc(sinks, isGroup) {
 			return nil
 		}
-		if live != len(s.Cloud.Members) {
+		if live != len(s.Cloud.Members) || in.uncountedSink(s) != nil {
 			return nil
 		}
-		live = len(s.instancesOf(sink))
+		live = len(s.instancesOf(sinks...))
+		doubt = len(sinks) > 1 // some may be no Nodes
 	}
 
 	// The controller removes duplicates.
 	listed := lists.Map(ids, trial.Sketch)
 	if n := mostDistinct(listed); n < live {
-		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live)
+		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live).
+			advising("list every instance that is not terminated, whatever its state, zone or age and the desired count").suspectedIf(doubt || in.staysInFewerZones(s))
 	}
 	if n := len(lists.Set(listed)); n > live {
-		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d entries for %d live instances", n, live)
+		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d entries for %d live instances", n, live).
+			advising("list only the instances of the pool, and leave out terminated ones").suspectedIf(true)
 	}
 	return nil
 }
@@ -73,6 +76,7 @@ func listsLargePool(in *Input, s *situation) *breach {
 
 	large := withReplicas(otherSize, size)
 	apart := trials{sample: in.trials().sample, evaluator: trial.New(in.Module, in.Contract)}
+	apart.base = apart.evaluator.Try(s.Inputs, trial.Cloud{})
 	apart.start(large)
 	b := listsLiveMembers(in, large)
 	if b == nil || !in.trials().accepts(large) {
@@ -91,14 +95,12 @@ func listsOwnMembers(in *Input, s *situation) *breach {
 	if s.topic != usualPool || !declared {
 		return nil
 	}
-	read := in.flows().Free().SourcesOf(list).Nodes
-	read = lists.Distinct(slices.Concat(read, lists.Concat(read, (*flow.Node).Behind)))
-	sources := lists.Filter(read, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
-	if len(sources) != 1 {
+	source := in.memberQuery(list)
+	if source == nil {
 		return nil
 	}
 
-	address := sources[0].Address()
+	address := source.Address()
 	query := s.written(address, "filter", "instance_tags")
 	if strings.Contains(query, trial.Gap) || strings.Contains(query, samplePool) {
 		return nil
@@ -106,7 +108,7 @@ func listsOwnMembers(in *Input, s *situation) *breach {
 	if !strings.Contains(query, sampleCluster) || poolTag.MatchString(query) {
 		return nil
 	}
-	b := breachAt(sources[0].Resource().Block.DefRange(), address, "%s lists the instances of both", address)
+	b := breachAt(source.Resource().Block.DefRange(), address, "%s lists the instances of both", address)
 	b.with = "two pools in one cluster"
-	return b
+	return b.advising("filter by the tag aws:autoscaling:groupName").suspectedIf(true)
 }

@@ -42,7 +42,9 @@ func judged(findings []model.Finding, want []string) []string {
 func testMutations(t *testing.T, base string, list []mutation) {
 	clean := Evaluate(input(t, base, module.Terraform))
 	require.Empty(t, judged(clean.Findings, nil), "the module must be clean before it is changed")
-	assert.Empty(t, clean.NotEvaluated)
+	for _, note := range clean.NotEvaluated {
+		assert.Contains(t, note.Because, "so the members and the provider IDs cannot be judged", "as in the node pool of a service")
+	}
 	for _, m := range list {
 		t.Run(m.name, func(t *testing.T) {
 			require.True(t, m.missed == "" || m.want == nil)
@@ -69,11 +71,11 @@ var sharedMutations = []mutation{
 	{name: "labels of an empty map", old: `join(",", [for k, v in local.labels : "${k}=${v}"])`, new: `""`, want: []string{"error pool/labels-not-rendered"}},
 	{
 		name: "labels unfiltered", old: `{ for k, v in var.node_labels : k => v if !can(regex("(kubernetes|k8s)\\.io/", k)) }`, new: "var.node_labels",
-		want: []string{"info pool/labels-restricted"},
+		want: []string{"warning pool/labels-restricted"},
 	},
 	{
 		name: "payload decoded into a part that is marked base64", old: "payload = var.bootstrap_data", new: "payload = base64decode(var.bootstrap_data)",
-		want: []string{"warning pool/bootstrap-mismatch"},
+		want: []string{"error pool/bootstrap-mismatch"},
 	},
 	{name: "payload encoded twice for ignition", old: `: var.bootstrap_data
 }`, new: `: base64encode(var.bootstrap_data)
@@ -328,8 +330,8 @@ func TestMutationsOfAWS(t *testing.T) {
 		{name: "replicas as text", old: `variable "replicas" { type = number }`, new: `variable "replicas" { type = string }`, want: []string{"error input/type"}},
 		{name: "members and dying ones", old: `["pending", "running", "stopping", "stopped"]`, new: `["pending", "running", "shutting-down", "stopping", "stopped"]`, want: nil},
 		{
-			name: "members by a condition on the id", old: "for id in data.aws_instances.members.ids : \"aws:///${var.captf_cluster_outputs.zone}/${id}\"",
-			new: "for id in data.aws_instances.members.ids : \"aws:///${var.captf_cluster_outputs.zone}/${id}\" if id != \"\"", want: nil,
+			name: "members by a condition on the id", old: "for id in data.aws_instances.members.ids : \"aws:///${data.aws_instance.member[id].availability_zone}/${id}\"",
+			new: "for id in data.aws_instances.members.ids : \"aws:///${data.aws_instance.member[id].availability_zone}/${id}\" if id != \"\"", want: nil,
 		},
 		{name: "list not sorted", old: "sort(local.ids)", new: "local.ids", want: []string{"warning output/provider-id-list-shape"}},
 		{name: "replicas counts members", old: "value = local.desired", new: "value = length(local.ids)", want: []string{"warning output/replicas-source"}},
@@ -357,7 +359,7 @@ func TestMutationsOfGoogle(t *testing.T) {
 		},
 		{name: "payload as a label of the template", old: "  metadata = {}\n", new: "  labels = { payload = substr(md5(var.bootstrap_data), 0, 8) }\n", want: nil},
 		{name: "compression as a label of the template", old: "  metadata = {}\n", new: "  labels = { gzip = startswith(var.bootstrap_data, \"H4sI\") ? \"yes\" : \"no\" }\n", want: nil},
-		{name: "labels in the template", old: "  metadata = {}\n", new: "  metadata = { labels = jsonencode(var.node_labels) }\n", want: nil},
+		{name: "labels in the template", old: "  metadata = {}\n", new: "  metadata = { labels = jsonencode(var.node_labels) }\n", want: []string{"warning pool/labels-restricted"}},
 		{name: "tags in the template", old: "  metadata = {}\n", new: "  labels = local.tags\n", want: nil},
 		{
 			name: "tags in the template, ignored", old: "  metadata = {}\n", new: "  labels = local.tags\n",
@@ -452,13 +454,13 @@ func TestMutationsOfGoogle(t *testing.T) {
 		},
 		{
 			name: "members running only", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"", new: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if m.status == \"RUNNING\"",
-			want: []string{"warning pool/members-filtered"},
+			want: []string{"error pool/members-filtered"},
 		},
 		{name: "members without stopped ones", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"", new: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if m.status != \"TERMINATED\"", want: nil},
 		{
 			name: "members listed by state", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"",
 			new:  "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if contains([\"RUNNING\", \"STAGING\"], m.status)",
-			want: []string{"warning pool/members-filtered"},
+			want: []string{"error pool/members-filtered"},
 		},
 		{name: "zones of the group", old: "distribution_policy_zones = local.domains", new: "distribution_policy_target_shape = \"EVEN\"", want: []string{"info pool/domains-unused"}},
 		{name: "uuid in the name", old: "  base_instance_name = var.machinepool_name\n", new: "  base_instance_name = \"p-${uuid()}\"\n", want: []string{"error pool/never-converges"}},
@@ -549,12 +551,12 @@ func TestMutationsOfAzure(t *testing.T) {
 		},
 		{name: "set not tagged", old: "/versions/${trimprefix(local.release, \"v\")}\"\n  tags                = local.tags\n", new: "/versions/${trimprefix(local.release, \"v\")}\"\n", want: []string{"warning pool/tags-coverage"}},
 		{name: "scaler not tagged", old: "azurerm_linux_virtual_machine_scale_set.set.id\n  tags                = local.tags\n", new: "azurerm_linux_virtual_machine_scale_set.set.id\n", want: []string{"warning pool/tags-coverage"}},
-		{name: "members running only", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.power_state == \"VM running\"]", want: []string{"warning pool/members-filtered"}},
-		{name: "members running only, by another word", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if lower(m.power_state) == \"vm running\"]", want: []string{"warning pool/members-filtered"}},
+		{name: "members running only", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.power_state == \"VM running\"]", want: []string{"error pool/members-filtered", "warning output/health-pending"}},
+		{name: "members running only, by another word", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if lower(m.power_state) == \"vm running\"]", want: []string{"error pool/members-filtered", "warning output/health-pending"}},
 		{name: "members that are not going", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.power_state != \"VM deleting\"]", want: nil},
 		{
 			name: "members with the latest model", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.latest_model_applied]",
-			want: []string{"warning output/members-mismatch"},
+			want: []string{"error output/members-mismatch"},
 		},
 		{name: "bcrypt in a tag", old: "{ for k, v in var.captf_tags : replace(k, \"/\", \"_\") => v }", new: "merge(var.captf_tags, { h = bcrypt(\"x\") })", want: []string{"error pool/never-converges"}},
 		{name: "disk type of the exports", old: "\"Premium_LRS\"", new: "var.captf_cluster_outputs.disk", want: []string{"info pool/unexpected-roll"}},
@@ -650,7 +652,7 @@ func TestMutationsOfOCI(t *testing.T) {
 		{name: "launched machines not tagged", old: "      freeform_tags  = local.tags\n      metadata", new: "      metadata", want: []string{"warning pool/tags-coverage"}},
 		{name: "network interfaces not tagged", old: "        subnet_id     = var.captf_cluster_outputs.subnet_id\n        freeform_tags = local.tags\n", new: "        subnet_id = var.captf_cluster_outputs.subnet_id\n", want: []string{"warning pool/tags-coverage"}},
 		{name: "configuration not tagged", old: "  display_name   = var.machinepool_name\n  freeform_tags  = local.tags\n", new: "  display_name   = var.machinepool_name\n", want: []string{"warning pool/tags-coverage"}},
-		{name: "members running only", old: "\"oci://${m.id}\"", new: "\"oci://${m.id}\" if m.state == \"Running\"", want: []string{"warning pool/members-filtered"}},
+		{name: "members running only", old: "\"oci://${m.id}\"", new: "\"oci://${m.id}\" if m.state == \"Running\"", want: []string{"error pool/members-filtered"}},
 		{
 			name: "members by a filter block", old: "  instance_pool_id = local.pool.id\n", new: "  instance_pool_id = local.pool.id\n  filter {\n    name   = \"state\"\n    values = [\"Running\"]\n  }\n",
 			want: []string{"error pool/members-filtered"},
@@ -658,7 +660,7 @@ func TestMutationsOfOCI(t *testing.T) {
 		{name: "members without terminated ones", old: "\"oci://${m.id}\"", new: "\"oci://${m.id}\" if !contains([\"terminating\", \"terminated\"], lower(m.state))", want: nil},
 		{
 			name: "members through two locals", old: "for m in local.members : \"oci://${m.id}\"", new: "for m in local.awake : \"oci://${m.id}\"",
-			also: []string{"  desired = local.pool.actual_size\n", "  desired = local.pool.actual_size\n  awake   = local.up\n  up      = [for m in local.members : m if lower(m.state) == \"running\"]\n"}, want: []string{"warning pool/members-filtered"},
+			also: []string{"  desired = local.pool.actual_size\n", "  desired = local.pool.actual_size\n  awake   = local.up\n  up      = [for m in local.members : m if lower(m.state) == \"running\"]\n"}, want: []string{"error pool/members-filtered"},
 		},
 		{name: "replicas of the configuration", old: "value = local.desired", new: "value = local.pool.size", want: nil},
 		{name: "timestamp in the display name", old: "  display_name   = var.machinepool_name\n", new: "  display_name   = \"p-${formatdate(\"YYYYMMDD\", timestamp())}\"\n", want: []string{"error pool/never-converges"}},

@@ -9,11 +9,11 @@ import (
 func poolNoNativeGroup() Rule {
 	return Rule{
 		Meta: model.Meta{
-			ID: "pool/no-native-group", Severity: model.Warning,
+			ID: "pool/no-native-group", Severity: model.Info,
 			Title: "The module uses individual machines instead of a scaling group",
-			Why: "A resource count cannot be ignored while autoscaling is on, rollouts are not paced, and on many clouds new user data replaces a " +
-				"machine.",
-			Fix:    "Use the cloud's scaling group.",
+			Why: "The role allows that, but the module must then do what a group would: nothing scales the machines, paces their replacement " +
+				"or keeps them when the user data changes.",
+			Fix:    "Reject autoscaling with a precondition, put the user data under ignore_changes, and replace the machines for a new version.",
 			Source: "schemas and documentation of the providers",
 			Fails:  model.Example{Args: lint, Files: machines()},
 		},
@@ -32,6 +32,6 @@ func singleMachines(n *flow.Node) model.Finding {
 	if n.Resource().ForEach != nil {
 		at = n.RangeOf("for_each")
 	}
-	f := found(at, n.Address(), "var.replicas sets the number of individual machines (%s): no scaling group maintains or rolls them", n.Address())
-	return cure(f, "use the cloud's scaling group", nil)
+	return found(at, n.Address(), "no scaling group maintains %s, so the module itself must reject or handle autoscaling, "+
+		"keep the machines when the payload changes, and replace them for a new version", n.Address())
 }

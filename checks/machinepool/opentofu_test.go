@@ -29,10 +29,13 @@ import (
 )
 
 // grammar has the expressions of each type: string, number, boolean, list and map. The first row has no operands.
-// captf_cluster_outputs is unknown to us and known to OpenTofu, as the cloud's values are.
+// We make captf_cluster_outputs up as it is read, and OpenTofu gets exports of that shape.
 var grammar = map[string][2][]string{
 	"<S>": {
-		{"var.kubernetes_version", "var.machinepool_name", "var.bootstrap_format", `""`, `"7"`, "var.captf_cluster_outputs.zone", `"a-${var.captf_cluster_outputs.zone}"`},
+		{
+			"var.kubernetes_version", "var.machinepool_name", "var.bootstrap_format", `""`, `"7"`, "var.captf_cluster_outputs.zone", `"a-${var.captf_cluster_outputs.zone}"`,
+			`lookup(var.captf_cluster_outputs, "zone", "")`, `try(var.captf_cluster_outputs.zones[0], "")`, "element(var.captf_cluster_outputs.zones, 4)",
+		},
 		{
 			`"${<S>}-${<N>}"`, "(<L>)[<N>]", "element(<L>, <N>)", `join(",", <L>)`, "coalesce(<S>, <S>)", "try(<S>, <S>)", "(<B> ? <S> : <S>)", "(<B> ? <N> : <S>)",
 			"lookup(<M>, <S>, <S>)", "lookup(<M>, <S>, <N>)", "(<M>).squad", `trimprefix(<S>, "v")`, `replace(<S>, "/[+].*/", "")`, `regex("^v[0-9.]+$", <S>)`,
@@ -49,7 +52,10 @@ var grammar = map[string][2][]string{
 		{"(<S> == <S>)", "(<L> == <L>)", "(<N> > <N>)", "(<B> && <B>)", "(<B> || <B>)", "!<B>", "can(<S>)", "contains(<L>, <S>)", `startswith(<S>, "v")`, "alltrue([for x in <L> : x != <S>])"},
 	},
 	"<L>": {
-		{"var.failure_domains", "var.cluster_failure_domains"},
+		{
+			"var.failure_domains", "var.cluster_failure_domains", "keys(var.captf_cluster_outputs.subnet_ids)", "sort(var.captf_cluster_outputs.zones)",
+			"[for zone, id in var.captf_cluster_outputs.subnet_ids : zone]", "[for zone in var.failure_domains : var.captf_cluster_outputs.subnet_ids[zone]]",
+		},
 		{
 			"[<S>, <S>]", `split(".", <S>)`, "keys(<M>)", "values(<M>)", "sort(<L>)", "distinct(<L>)", "compact(<L>)", "concat(<L>, <L>)", "slice(<L>, 0, <N>)", "coalescelist(<L>, <L>)",
 			`[for x in <L> : "${<S>}/${x}" if <B>]`, "(<B> ? <L> : [])", "tolist(toset(<L>))", `formatlist("x-%s", <L>)`, "flatten([for x in <L> : { a = x }][*].a)",
@@ -138,13 +144,21 @@ func TestIntegrationOpenTofu(t *testing.T) {
 	assert.Greater(t, values, 300)
 }
 
+func exportsFor(zones cty.Value) cty.Value {
+	subnets := map[string]cty.Value{}
+	for _, zone := range zones.AsValueSlice() {
+		subnets[zone.AsString()] = cty.StringVal("subnet-" + zone.AsString())
+	}
+	return cty.ObjectVal(map[string]cty.Value{"zone": cty.StringVal("2"), "zones": zones, "subnet_ids": cty.ObjectVal(subnets)})
+}
+
 type tofuOutputs map[string]struct{ Value json.RawMessage }
 
 // applyWithOpenTofu removes the files that fail until the rest applies.
 func applyWithOpenTofu(t *testing.T, program string, tree *module.Tree, given inputs) (failed map[string]bool, outputs tofuOutputs) {
 	t.Helper()
 	given = maps.Clone(given)
-	given[contract.ClusterOutputs] = stringMap("zone", "2")
+	given[contract.ClusterOutputs] = exportsFor(given[clusterFailureDomains])
 	variables, err := ctyjson.SimpleJSONValue{Value: cty.ObjectVal(given)}.MarshalJSON()
 	require.NoError(t, err)
 

@@ -155,3 +155,17 @@ func atNode(n shape.Node, fallback hcl.Range, subject, format string, args ...an
 	}
 	return found(at, subject, format, args...)
 }
+
+// observedOutput returns the value of an output that must look at the pool. It
+// tells what is missing when there is no known group to look at.
+func (in *Input) observedOutput(name string, out *model.Sink) (shape.Node, bool) {
+	value, ok := in.output(name)
+	if !ok {
+		return value, false
+	}
+	if len(in.sinks()) == 0 {
+		in.skipUnknown(out)
+		return value, false
+	}
+	return value, true
+}

@@ -57,7 +57,7 @@ func TestPoolVectors(t *testing.T) {
 		{"V20", ociPool("    create_before_destroy = true\n", ""), []string{"warning pool/create-before-destroy oci_core_instance_configuration.cfg"}},
 		{"V21", awsPool("  instance_state_names = [\"pending\", \"running\", \"stopping\", \"stopped\"]\n", ""), []string{"error pool/members-filtered data.aws_instances.members"}},
 		{"V22", ociPool("sort(local.ids)", `sort([for i in local.live : "oci://${i.id}"])`, "  members = data",
-			"  live    = [for i in local.members : i if i.state == \"running\"]\n  members = data"), []string{"warning pool/members-filtered output.provider_id_list"}},
+			"  live    = [for i in local.members : i if i.state == \"running\"]\n  members = data"), []string{"error pool/members-filtered output.provider_id_list"}},
 		{
 			"V37", awsPool("= local.user_data", "= base64encode(var.bootstrap_data)",
 				`var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, "length(var.node_labels) == 0"),
@@ -77,13 +77,13 @@ func TestPoolVectors(t *testing.T) {
 			"propagate_at_launch = true", "propagate_at_launch = false"), []string{"warning pool/tags-coverage " + asg}},
 		{
 			"V41", machines("  user_data_base64 = local.user_data\n", "  user_data_base64 = local.user_data\n  user_data_replace_on_change = true\n"),
-			[]string{"error pool/bootstrap-rolls aws_instance.member", "error pool/labels-roll aws_instance.member", "warning pool/no-native-group aws_instance.member"},
+			[]string{"error pool/bootstrap-rolls aws_instance.member", "error pool/labels-roll aws_instance.member", "info pool/no-native-group aws_instance.member"},
 		},
 		{"V42", awsPool("user_data              = local.user_data", `user_data              = base64encode("fetch ${aws_s3_object.payload.key} ${jsonencode(local.labels)}")`,
 			"resource \"terraform_data\" \"roll\" {", "resource \"aws_s3_object\" \"payload\" {\n  bucket         = \"b\"\n  key            = var.machinepool_name\n  content_base64 = var.bootstrap_data\n  tags           = var.captf_tags\n}\nresource \"terraform_data\" \"roll\" {",
 			`var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, `!startswith(var.bootstrap_data, "H4sI")`), nil},
-		{"V45", awsPool("locals {\n  ids     = [for id in data.aws_instances.members.ids : \"aws:///${var.captf_cluster_outputs.zone}/${id}\"]\n",
-			"data \"aws_instances\" \"up\" {}\nlocals {\n  up      = toset(data.aws_instances.up.ids)\n  states  = [for id in data.aws_instances.members.ids : contains(local.up, id) ? \"running\" : \"pending\"]\n  ids     = [for id in data.aws_instances.members.ids : \"aws:///${var.captf_cluster_outputs.zone}/${id}\"]\n",
+		{"V45", awsPool("locals {\n  ids     = [for id in data.aws_instances.members.ids : \"aws:///${data.aws_instance.member[id].availability_zone}/${id}\"]\n",
+			"data \"aws_instances\" \"up\" {}\nlocals {\n  up      = toset(data.aws_instances.up.ids)\n  states  = [for id in data.aws_instances.members.ids : contains(local.up, id) ? \"running\" : \"pending\"]\n  ids     = [for id in data.aws_instances.members.ids : \"aws:///${data.aws_instance.member[id].availability_zone}/${id}\"]\n",
 			"[for id in local.ids : { provider_id = id }]", "[for n, id in local.ids : { provider_id = id, state = local.states[n] }]"), nil},
 		{
 			"V46", azurePool("default = var.autoscaling.enabled ? var.autoscaling.min : var.replicas", "default = var.replicas"),

@@ -100,3 +100,31 @@ provider "aws" {
   region = var.region
 }
 `
+
+// arguments visits every argument of a body, of its nested blocks, and every
+// attribute of objects in it.
+func arguments(b *hclsyntax.Body, visit func(name string, expr hclsyntax.Expression)) {
+	for _, a := range module.SortedAttributes(b) {
+		members(a.Name, a.Expr, visit)
+	}
+	for _, n := range b.Blocks {
+		arguments(n.Body, visit)
+	}
+}
+
+func members(name string, expr hclsyntax.Expression, visit func(name string, expr hclsyntax.Expression)) {
+	switch e := expr.(type) {
+	case *hclsyntax.ObjectConsExpr:
+		for _, item := range e.Items {
+			members(module.KeyText(item.KeyExpr), item.ValueExpr, visit)
+		}
+	case *hclsyntax.TupleConsExpr:
+		for _, item := range e.Exprs {
+			members(name, item, visit)
+		}
+	case *hclsyntax.ParenthesesExpr:
+		members(name, e.Expression, visit)
+	default:
+		visit(name, expr)
+	}
+}

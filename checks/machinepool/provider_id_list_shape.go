@@ -53,3 +53,10 @@ output "provider_id_list" {
   value = [for id in data.aws_instances.members.ids : "aws:///eu-west-1a/${id}"]
 }
 `
+
+const outputProviderIDListPasses = `-- module/outputs.tf --
+data "aws_instances" "members" {}
+output "provider_id_list" {
+  value = sort([for id in data.aws_instances.members.ids : "aws:///eu-west-1a/${id}"])
+}
+`

@@ -55,7 +55,7 @@ func TestFaultsOfPublished(t *testing.T) {
 			{name: "labels not written, whatever their size", old: "    labels  = join(\",\", [for k in sort(keys(local.labels)) : \"${k}=${local.labels[k]}\"])\n", new: "    labels  = \"\"\n", want: []string{"error pool/labels-not-rendered"}},
 			{name: "payload twice encoded without labels", old: ": var.bootstrap_data) :", new: ": base64encode(var.bootstrap_data)) :", want: []string{"error pool/bootstrap-encoding"}},
 			{name: "an image for every version", old: "= local.image\n", new: "= \"node\"\n", want: []string{"error pool/version-no-roll", "warning pool/version-unused"}},
-			{name: "members that run", old: `if m.well.state != "terminated"`, new: `if m.well.state == "running"`, want: []string{"warning pool/members-filtered"}},
+			{name: "members that run", old: `if m.well.state != "terminated"`, new: `if m.well.state == "running"`, want: []string{"error pool/members-filtered"}},
 			{name: "first line of the payload", old: `join("\n", regexall(".{1,76}", var.bootstrap_data))`, new: `regexall(".{1,76}", var.bootstrap_data)[1]`, want: []string{"warning pool/bootstrap-parsed"}},
 			{name: "replacement not allowed", old: `most_disruptive_allowed_action = "REPLACE"`, new: `most_disruptive_allowed_action = "RESTART"`, want: []string{"error pool/version-no-roll"}},
 			{name: "waits", old: "wait_for_instances        = false", new: "wait_for_instances        = true", want: []string{"info pool/wait-for-capacity"}},

@@ -17,7 +17,7 @@ func outputReplicasMismatch() Rule {
 			Source: "CAPTF MachinePool role, replicas (output)",
 			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
 		},
-		Check: firstBreach("report the desired count of the group resource as it is", replicasAsDesired),
+		Check: firstBreach(replicasAsDesired),
 	}
 }
 
@@ -29,7 +29,7 @@ func replicasAsDesired(in *Input, s *situation) *breach {
 
 	if s.Platform() != nil {
 		if got != s.Cloud.Desired {
-			return in.outputBreach(contract.Replicas, "the replicas output is %d, but the desired capacity is %d", got, s.Cloud.Desired)
+			return in.outputBreach(contract.Replicas, "the replicas output is %d, but the desired capacity is %d", got, s.Cloud.Desired).advising("%s", in.replicasAdvice())
 		}
 		return nil
 	}
@@ -39,7 +39,7 @@ func replicasAsDesired(in *Input, s *situation) *breach {
 		return nil
 	}
 	if got != len(ids) && len(ids) > 0 {
-		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, len(ids))
+		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, len(ids)).advising("%s", in.replicasAdvice())
 	}
 	return nil
 }

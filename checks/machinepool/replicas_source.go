@@ -43,7 +43,17 @@ func checkReplicasSource(in *Input, out *model.Sink) {
 		return
 	}
 	f := found(value.Expr.Range(), "output."+contract.Replicas, "replicas %s: it must be the desired capacity that the group has in the cloud", what)
-	out.Report(cure(f, "report the desired count of the group resource", nil))
+	out.Report(cure(f, in.replicasAdvice(), nil))
+}
+
+// replicasAdvice names the attribute that has the desired count.
+func (in *Input) replicasAdvice() string {
+	for _, sink := range in.sinks() {
+		if hasDesiredCount(sink) {
+			return "report " + sink.Row().Size.Argument + " of " + sink.Address() + " as it is"
+		}
+	}
+	return "report var.replicas, or the number of machines"
 }
 
 // replicasSource says what is wrong with one form of the count, "" for a form

@@ -24,3 +24,9 @@ func inputRequired() Rule {
 		},
 	}
 }
+
+const inputRequiredFails = `-- module/variables.tf --
+variable "replicas" {
+  type = number
+}
+`

@@ -39,3 +39,10 @@ variable "captf_region" {
   default = "eu-west-1"
 }
 `
+
+const inputReservedPasses = `-- module/variables.tf --
+variable "region" {
+  type    = string
+  default = "eu-west-1"
+}
+`

@@ -48,20 +48,9 @@ func reportsRolls(input, what string, special func(r flow.Roll) bool) func(*Inpu
 		}
 		rolls = slices.DeleteFunc(rolls, special)
 		if len(rolls) > 0 {
-			out.Report(cure(rollFinding(sink, rolls[0], input, what), inPlaceAdvice(sink, input), nil))
+			out.Report(cure(rollFinding(sink, rolls[0], input, what), in.inPlaceAdvice(sink, rolls[0], input), nil))
 		}
 	})
-}
-
-// inPlaceAdvice says how to deliver an input without rolling a sink.
-func inPlaceAdvice(sink *flow.Node, input string) string {
-	switch {
-	case !inService(sink):
-		return "let the launch configuration change in place, so that only new instances get it: \"$Latest\" on AWS, minimal_action REFRESH on Google, the features flags off on Azure"
-	case input == contract.NodeLabels:
-		return "pass the labels only in " + sink.Row().Service.NodeLabels + ", which the service updates on running nodes"
-	}
-	return "leave the payload out, because the service joins the nodes itself, or let constant user data fetch it from a bucket"
 }
 
 func rollFinding(sink *flow.Node, r flow.Roll, input, what string) model.Finding {
@@ -76,3 +65,25 @@ func noRule(flow.Roll) bool { return false }
 
 // ownRule reports ways of rolling that a more special rule speaks of.
 func ownRule(r flow.Roll) bool { return r.Effect.Rule != "" }
+
+// reportsPolicy makes the body of a rule about a way of rolling that has a rule
+// of its own.
+func reportsPolicy(id string, amend func(*Input, *flow.Node, *model.Finding)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
+		for _, sink := range in.sinks() {
+			rolls := in.provedRolls(sink, contract.BootstrapData)
+			i := slices.IndexFunc(rolls, func(r flow.Roll) bool { return r.Effect.Rule == id })
+			if i < 0 {
+				continue
+			}
+			f := cure(rollFinding(sink, rolls[i], contract.BootstrapData, tokenHarm), in.inPlaceAdvice(sink, rolls[i], contract.BootstrapData), nil)
+			f.Related = append(f.Related, model.Related{
+				Subject: sink.Address(), Rule: "pool/bootstrap-rolls", Position: f.Position, Message: "this includes pool/bootstrap-rolls",
+			})
+			if amend != nil {
+				amend(in, sink, &f)
+			}
+			out.Report(f)
+		}
+	}
+}

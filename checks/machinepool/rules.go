@@ -5,21 +5,18 @@
 // A rule has two sources. Package flow says what a change of an input replaces. Package trial says
 // what the module computes in each situation of the table in situations.go.
 //
-// Files are named after the sections of the role:
+// A rule's file is named after its id: pool/zero-replicas is in zero_replicas.go. Where two ids end
+// alike, one keeps its group, as in output_required.go. The other files hold what rules share:
 //
-//	Inputs                     input*.go
-//	replicas (input)           replicas_*.go
-//	bootstrap_data             bootstrap_data_*.go
-//	failure_domains            failure_domains.go
-//	kubernetes_version         kubernetes_version_*.go
-//	node_labels                node_labels*.go
-//	autoscaling, Module note   autoscaling_*.go
-//	provider_id_list, 1 to 3   output_provider_id_list_{members,format,order}.go
-//	replicas (output)          output_replicas.go
-//	instances                  output_instances_shape.go
-//	Per-instance state         output_health*.go
-//	Bootstrap rotation         bootstrap_rotation*.go
-//	Lifecycle, the rest        lifecycle_*.go
+//	input.go, output.go, pool.go, module.go   the lists of rules
+//	flows.go, sources.go                      what package flow follows, and in which modes
+//	sinks.go, rolls*.go, delivery.go          the groups, what rolls them, and what reaches new members
+//	bounds.go, reach.go                       the limits of their size, and which inputs are used
+//	situations.go, trials.go                  what package trial tries
+//	members.go, user_data.go                  what it gives for the members and their user data
+//	bootstrap_data_message.go                 what cloud-init makes of that
+//	shapes.go                                 the literals in outputs
+//	undecided.go, not_judged.go               what flow and trial cannot judge
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package machinepool
@@ -53,6 +50,8 @@ type Input struct {
 	managed []*flow.Node
 	// tried remembers trials.
 	tried *trials
+	// blind remembers what they cannot judge.
+	blind map[aspect]blindSpot
 }
 
 // Rule is one rule about a module.

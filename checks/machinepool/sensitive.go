@@ -36,3 +36,9 @@ func inputSensitive() Rule {
 const inputSensitiveFails = `-- module/variables.tf --
 variable "bootstrap_data" { type = string }
 `
+
+const inputSensitivePasses = `-- module/variables.tf --
+variable "bootstrap_data" { type = string }
+-- module/variables_override.tf --
+variable "bootstrap_data" { sensitive = true }
+`

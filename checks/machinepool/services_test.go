@@ -71,5 +71,5 @@ func TestNodePoolsOfServices(t *testing.T) {
 func TestEmptyGKEPoolIsNotPending(t *testing.T) {
 	files := strings.Replace(servicePool(t, "gke"), `state = "running"`, `state = length(data.google_compute_instance_group.m.instances) == 0 ? "pending" : "running"`, 1)
 	files += `data "google_compute_instance_group" "m" {}`
-	require.Contains(t, ids(Evaluate(input(t, files, module.Terraform)).Findings), "info output/health-pending")
+	require.Contains(t, ids(Evaluate(input(t, files, module.Terraform)).Findings), "warning output/health-pending")
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -156,4 +157,23 @@ func (in *Input) skipSink(n *flow.Node, input string, out *model.Sink) {
 		return
 	}
 	in.skipOpen(n, input, out)
+}
+
+// utilityPrefixes begin resource types that exist in the state only.
+var utilityPrefixes = []string{"terraform_data", "null_", "random_", "time_", "local_", "tls_", "archive_", "external_", "http_"}
+
+// native reports whether a module, or a local module that it calls, manages
+// something outside the state.
+func native(m *module.Module) bool {
+	out := false
+	m.Walk(func(m *module.Module) {
+		for _, r := range m.Resources {
+			out = out || !utility(r.Type)
+		}
+	})
+	return out
+}
+
+func utility(resourceType string) bool {
+	return slices.ContainsFunc(utilityPrefixes, func(p string) bool { return strings.HasPrefix(resourceType, p) })
 }

@@ -5,12 +5,14 @@ import (
 	"encoding/base64"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // inputs are values of variables by name.
@@ -37,6 +39,11 @@ const (
 	refreshed
 )
 
+// ordinary reports a topic that any pool meets sooner or later.
+func (t topic) ordinary() bool {
+	return !slices.Contains([]topic{nullVersion, suffixedVersion, restrictedLabel, gzipPayload, ignitionPayload}, t)
+}
+
 // situation is a set of inputs that the contract allows, with what the cloud has meanwhile.
 type situation struct {
 	topic topic
@@ -56,6 +63,7 @@ const usualReplicas = 3
 type sample struct {
 	// zones are those of the cluster. The pool usually has the first two.
 	zones        []string
+	region       string
 	minor, patch int
 }
 
@@ -63,6 +71,8 @@ var sampleZones = map[string][]string{
 	"aws":    {"ap-south-1a", "ap-south-1b", "ap-south-1c"},
 	"google": {"asia-south1-a", "asia-south1-b", "asia-south1-c"},
 }
+
+var sampleRegions = map[string]string{"aws": "ap-south-1", "google": "asia-south1"}
 
 // namedVersion matches a release that a module looks up or compares with.
 var namedVersion = regexp.MustCompile(`"v?1\.([2-9]\d)\.(\d\d?)"`)
@@ -72,6 +82,7 @@ func (in *Input) sample() sample {
 	for _, sink := range in.sinks() {
 		if zones := sampleZones[sink.File().Provider]; zones != nil {
 			s.zones = zones
+			s.region = sampleRegions[sink.File().Provider]
 		}
 	}
 
@@ -85,8 +96,7 @@ func (in *Input) sample() sample {
 	return s
 }
 
-// usualInputs leave out captf_cluster_outputs, whose content is up to the cluster's module.
-func (s sample) usualInputs() inputs {
+func (s sample) usualInputs(m *module.Module) inputs {
 	name := cty.StringVal(samplePool)
 	namespace := cty.StringVal("sample-ns")
 	return inputs{
@@ -94,6 +104,7 @@ func (s sample) usualInputs() inputs {
 		"captf_cluster":          cty.ObjectVal(inputs{"name": cty.StringVal(sampleCluster), "namespace": namespace}),
 		"captf_object":           cty.ObjectVal(inputs{"kind": cty.StringVal("TerraformMachinePool"), "name": name, "namespace": namespace}),
 		"machinepool_name":       name,
+		contract.ClusterOutputs:  trial.Exports(m, s.region, s.zones),
 		contract.Tags:            tagValues("a"),
 		contract.Replicas:        number(usualReplicas),
 		contract.Autoscaling:     autoscaling(false, cty.Zero, cty.Zero),
@@ -156,6 +167,10 @@ func (s sample) situations() []*situation {
 		{topic: someLabels, with: "four node_labels", changes: inputs{contract.NodeLabels: labels}},
 		{topic: someLabels, with: "one entry in node_labels", changes: inputs{contract.NodeLabels: stringMap(sampleLabels[:2]...)}},
 		{topic: autoscaled, with: "node_labels and autoscaling", changes: inputs{contract.NodeLabels: labels, contract.Autoscaling: scaling}},
+		{
+			topic: ignitionPayload, with: "node_labels and an Ignition payload",
+			changes: inputs{contract.NodeLabels: labels, contract.BootstrapFormat: format, contract.BootstrapData: ignition},
+		},
 		{topic: gzipPayload, with: "node_labels and a gzipped payload", changes: inputs{contract.NodeLabels: labels, contract.BootstrapData: compressed}},
 
 		s.withMembers("no instance yet", 0),

@@ -25,9 +25,14 @@ func poolSizeMismatch() Rule {
 			Source: "CAPTF MachinePool role, replicas (input) and autoscaling (input)",
 			Fails:  model.Example{Args: lint, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
 		},
-		Check: firstBreach("pass the size and its limits unchanged", fixedSize, fixedLimits, autoscaledLimits, scheduledSize),
+		Check: judging(theSize, firstBreach(fixedSize, fixedLimits, autoscaledLimits, scheduledSize)),
 	}
 }
+
+const (
+	whileFixed  = "set %s to exactly var.replicas while autoscaling is off"
+	whileScaled = "set %s to exactly %s while autoscaling is on"
+)
 
 // sizeSetting is an argument with a number of instances.
 type sizeSetting struct {
@@ -167,7 +172,7 @@ func fixedSize(in *Input, s *situation) *breach {
 	}
 	for _, size := range sizes {
 		if size.n != s.replicas() {
-			return breachAt(size.at, sink.Address(), "%s of %s comes to %d", size.name, sink.Address(), size.n)
+			return breachAt(size.at, sink.Address(), "%s of %s comes to %d", size.name, sink.Address(), size.n).advising(whileFixed, size.name)
 		}
 	}
 	return nil
@@ -190,7 +195,7 @@ func fixedLimits(in *Input, s *situation) *breach {
 	for _, high := range sizeSettings(holders, maxArgument) {
 		mayGrow := scaled && high.n > s.replicas()
 		if mayGrow || high.n < s.replicas() {
-			return breachAt(high.at, sink.Address(), "%s is %d although autoscaling is off", high.name, high.n)
+			return breachAt(high.at, sink.Address(), "%s is %d although autoscaling is off", high.name, high.n).advising(whileFixed, high.name)
 		}
 	}
 	return nil
@@ -219,14 +224,14 @@ func autoscaledLimits(in *Input, s *situation) *breach {
 
 	// A scaler may have narrower profiles too, for nights for example.
 	if least := slices.MinFunc(minimums, bySize); least.n != low {
-		return breachAt(least.at, sink.Address(), "%s comes to %d", least.name, least.n)
+		return breachAt(least.at, sink.Address(), "%s comes to %d", least.name, least.n).advising(whileScaled, least.name, "var.autoscaling.min")
 	}
 	if most := slices.MaxFunc(maximums, bySize); most.n != high {
-		return breachAt(most.at, sink.Address(), "%s comes to %d", most.name, most.n)
+		return breachAt(most.at, sink.Address(), "%s comes to %d", most.name, most.n).advising(whileScaled, most.name, "var.autoscaling.max")
 	}
 	for _, size := range total(sizeSettings(s.instancesOf(sink), desiredArgument)) {
 		if size.n < low || size.n > high {
-			return breachAt(size.at, sink.Address(), "%s comes to %d", size.name, size.n)
+			return breachAt(size.at, sink.Address(), "%s comes to %d", size.name, size.n).advising(whileScaled, size.name, "var.replicas")
 		}
 	}
 	return nil
@@ -247,7 +252,7 @@ func scheduledSize(_ *Input, s *situation) *breach {
 				continue
 			}
 			if n < low || n > high {
-				return breachAt(a.At, r.Address, "%s sets %s to %d", r.Address, a.Path, n)
+				return breachAt(a.At, r.Address, "%s sets %s to %d", r.Address, a.Path, n).advising("set %s to -1, which leaves the limit as it is", a.Path)
 			}
 		}
 	}

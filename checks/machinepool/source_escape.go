@@ -48,3 +48,13 @@ locals {
   prefix = "pool"
 }
 `
+
+const moduleSourceEscapePasses = `-- module/main.tf --
+module "names" {
+  source = "./names"
+}
+-- module/names/main.tf --
+locals {
+  prefix = "pool"
+}
+`

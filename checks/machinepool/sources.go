@@ -62,8 +62,9 @@ var suffixChange = flow.Source{
 	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4+rke2r1"), cty.StringVal("v1.31.4+rke2r2")}},
 }
 
+// payload is padded in base64, so that a module which drops the padding is noticed.
 func payload(token string) cty.Value {
-	text := "#cloud-config\nruncmd:\n- kubeadm join 10.0.0.1:6443 --token " + token + "\n" +
+	text := "## template: jinja\n#cloud-config\nruncmd:\n- kubeadm join 10.0.0.10:6443 --token " + token + "\n" +
 		strings.Repeat("- echo \"a line of a payload is long, and there are many: ~!@$%^&*()\"\n", 10)
 	return cty.StringVal(base64.StdEncoding.EncodeToString([]byte(text)))
 }

@@ -1,11 +1,13 @@
 package machinepool
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -31,7 +33,7 @@ func poolTagsCoverage() Rule {
 			for _, n := range in.resources() {
 				if n.Known() && !tagged(view, n) {
 					f := found(n.Resource().Block.DefRange(), n.Address(), "%s is not tagged with var.captf_tags", n.Address())
-					out.Report(cure(f, "set "+n.Row().Tags[0], nil))
+					out.Report(cure(f, tagAdvice(n), nil))
 				}
 			}
 			for _, sink := range in.sinks() {
@@ -39,6 +41,30 @@ func poolTagsCoverage() Rule {
 			}
 		}),
 	}
+}
+
+func tagAdvice(n *flow.Node) string {
+	if n.Row().Tags[0] == "tag" {
+		return `add a dynamic "tag" block with for_each = var.captf_tags`
+	}
+	return "set " + n.Row().Tags[0] + " to " + tagsFor(n)
+}
+
+func launchedTagAdvice(group *flow.Node, l provider.Launched) string {
+	// Tags of the group's own do not replace its launch resource.
+	t := l.Tags[0]
+	if t.Block != "" {
+		t = l.Tags[len(l.Tags)-1]
+		return fmt.Sprintf("add a %s block with %s = %q and var.captf_tags", t.Block, t.When, t.Is)
+	}
+	return "set " + t.Argument + " to " + tagsFor(group)
+}
+
+func tagsFor(n *flow.Node) string {
+	if cloud := table.CloudOf(n.Resource().Type); cloud != nil && cloud.TagKeys != "" {
+		return "var.captf_tags, " + cloud.TagKeys
+	}
+	return "var.captf_tags"
 }
 
 // tagged reports a resource that carries the tags, or that cannot.
@@ -57,17 +83,18 @@ func (in *Input) checkLaunchedTags(view *flow.View, sink *flow.Node, out *model.
 	if !complete {
 		return
 	}
-	var missing []string
+	var missing, steps []string
 	for _, l := range sink.Row().Launched {
 		if !launchedTagged(view, sink, launches, l) {
 			missing = append(missing, l.What)
+			steps = append(steps, launchedTagAdvice(sink, l))
 		}
 	}
 	if len(missing) == 0 {
 		return
 	}
 	f := found(sink.Resource().Block.DefRange(), sink.Address(), "resources that %s launches are not tagged with var.captf_tags: %s", sink.Address(), strings.Join(missing, ", "))
-	out.Report(cure(f, "tag what the group launches", nil))
+	out.Report(cure(f, enumerate(steps), nil))
 }
 
 func launchedTagged(view *flow.View, sink *flow.Node, launches []*flow.Node, l provider.Launched) bool {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
+	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -32,6 +34,7 @@ type trials struct {
 	// stores hold objects that instances may fetch.
 	stores  []*flow.Node
 	decoded map[string]*decodedText
+	sites   func() []*trial.Site
 }
 
 func (in *Input) trials() *trials {
@@ -41,12 +44,14 @@ func (in *Input) trials() *trials {
 
 	t := &trials{sample: in.sample(), outputs: outputSchemas(in.Contract), decoded: map[string]*decodedText{}}
 	t.evaluator = trial.New(in.Module, in.Contract)
+	t.base = t.evaluator.Try(t.usualInputs(in.Module), trial.Cloud{})
 	t.stores = lists.Filter(in.resources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
 	t.all = t.situations()
 	t.usual = t.all[0]
 	for _, s := range t.all {
 		t.start(s)
 	}
+	t.sites = sync.OnceValue(t.usual.Sites)
 	t.accepted = lists.Filter(t.all, t.accepts)
 
 	in.tried = t
@@ -54,10 +59,6 @@ func (in *Input) trials() *trials {
 }
 
 func (t *trials) start(s *situation) {
-	if t.base == nil {
-		t.base = t.evaluator.Try(t.usualInputs(), trial.Cloud{})
-	}
-
 	cloud := s.cloud
 	if cloud == nil {
 		replicas, _ := trial.Int(t.input(s, contract.Replicas))
@@ -100,9 +101,9 @@ func (t *trials) failures(s *situation, cause trial.Cause) []trial.Failure {
 
 func (t *trials) dueTo(s *situation, f trial.Failure) bool {
 	if !t.failsAnyway(f) {
-		return true
+		return !s.MadeUp(f)
 	}
-	if s.topic != noDomains {
+	if s.topic != noDomains || s.MadeUp(f) {
 		return false
 	}
 
@@ -113,18 +114,21 @@ func (t *trials) dueTo(s *situation, f trial.Failure) bool {
 // madeUpNames are inputs that a module may restrict, without that saying anything about a situation.
 var madeUpNames = []string{"machinepool_name", "captf_cluster", "captf_object", contract.Tags}
 
-func (t *trials) accepts(s *situation) bool {
+func (t *trials) accepts(s *situation) bool { return t.obstacle(s) == nil }
+
+// obstacle is the failure that ends the apply in a situation, or nil.
+func (t *trials) obstacle(s *situation) *trial.Failure {
 	for _, f := range s.Failures() {
 		switch {
-		case f.Cause == trial.Undecided:
-		case s.DependsOnlyOn(f, madeUpNames...):
+		case f.Cause == trial.Undecided, s.DependsOnlyOn(f, madeUpNames...):
 		case !t.failsAnyway(f):
-			return false
-		case f.Cause == trial.Rejected && !f.Configurable():
-			return false
+			return &f
+		case f.Configurable(), s.ReadsExports(f):
+		case f.Cause == trial.Rejected:
+			return &f
 		}
 	}
-	return true
+	return nil
 }
 
 // mayReject reports a condition on an input whose outcome is unknown.
@@ -177,7 +181,20 @@ type breach struct {
 	// result is the message after the input.
 	result string
 	// with names the input, where the name of the situation would not help.
-	with string
+	with   string
+	advice string
+	// suspected makes the finding a warning, where its rule's is an error.
+	suspected bool
+}
+
+func (b *breach) advising(format string, args ...any) *breach {
+	b.advice = fmt.Sprintf(format, args...)
+	return b
+}
+
+func (b *breach) suspectedIf(doubt bool) *breach {
+	b.suspected = doubt
+	return b
 }
 
 func breachAt(at hcl.Range, subject, format string, args ...any) *breach {
@@ -191,16 +208,47 @@ func (in *Input) outputBreach(name, format string, args ...any) *breach {
 // resultCheck tests the results of one situation. It returns nil for those that are right or unknown.
 type resultCheck func(in *Input, s *situation) *breach
 
-// firstBreach makes a rule body that reports one situation, since one mistake shows in many.
-func firstBreach(advice string, list ...resultCheck) func(*Input, *model.Sink) {
+// firstBreach makes a rule body that reports one situation, since one mistake shows in many. A proven
+// breach goes before one that is suspected.
+func firstBreach(list ...resultCheck) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
+		var suspicion *breach
 		for _, s := range in.trials().accepted {
 			for _, check := range list {
-				if b := check(in, s); b != nil {
-					out.Report(cure(found(b.at, b.subject, "with %s, %s", cmp.Or(b.with, s.with), b.result), advice, nil))
+				b := check(in, s)
+				if b == nil {
+					continue
+				}
+				b.with = cmp.Or(b.with, s.with)
+				if !b.suspected {
+					out.Report(b.finding())
 					return
 				}
+				suspicion = cmp.Or(suspicion, b)
 			}
 		}
+		if suspicion != nil {
+			out.Report(rated(suspicion.finding(), model.Warning))
+		}
 	}
+}
+
+func (b *breach) finding() model.Finding {
+	return cure(found(b.at, b.subject, "with %s, %s", b.with, b.result), b.advice, nil)
+}
+
+// shown quotes a text of an output, which the controller publishes anyway.
+func shown(text string) string {
+	return fmt.Sprintf("%.200q", strings.ReplaceAll(text, trial.Gap, "..."))
+}
+
+// written is the text of some arguments in all instances of a resource.
+func (s *situation) written(address string, paths ...string) string {
+	var values []string
+	for _, r := range s.Resources() {
+		if r.Address == address {
+			values = append(values, lists.Map(r.Find(paths...), func(a trial.Argument) string { return trial.Sketch(a.Value) })...)
+		}
+	}
+	return strings.Join(values, "\n")
 }

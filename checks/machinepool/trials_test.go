@@ -19,7 +19,7 @@ import (
 
 // observant is the AWS example with a zone and a state for each instance.
 func observant() string {
-	head, _, _ := strings.Cut(awsPool(), "locals {\n  ids ")
+	head, _, _ := strings.Cut(awsPool(), `data "aws_instance" "member"`)
 	return head + `data "aws_instance" "m" {
   for_each    = toset(data.aws_instances.members.ids)
   instance_id = each.key
@@ -217,7 +217,7 @@ func TestProviderIDsAsKeys(t *testing.T) {
 	const output = `output "instances" { value = [for id in local.ids : { provider_id = id }] }`
 	testMutations(t, azurePool(output, `output "instances" { value = [] }`), []mutation{
 		{name: "instance ID", old: "sort(local.ids)", new: fmt.Sprintf(list, "instance_id")},
-		{name: "UUID", old: "sort(local.ids)", new: fmt.Sprintf(list, "virtual_machine_id"), want: []string{"warning output/provider-id-mismatch"}},
+		{name: "UUID", old: "sort(local.ids)", new: fmt.Sprintf(list, "virtual_machine_id"), want: []string{"error output/provider-id-mismatch"}},
 	})
 }
 

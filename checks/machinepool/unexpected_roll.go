@@ -65,6 +65,9 @@ func checkUnexpectedRoll(in *Input, sink *flow.Node, out *model.Sink) {
 	for _, s := range list[1:] {
 		f.Related = append(f.Related, related(lastPlace(s.roll.Path), "var."+s.input, fmt.Sprintf("var.%s has the same effect", s.input)))
 	}
+	if holder, argument := in.firstArgument(first.roll.Path); holder != nil && first.severity != model.Info {
+		f = cure(f, "keep var."+first.input+" out of "+argument+" of "+holder.Address(), nil)
+	}
 	out.Report(f)
 }
 

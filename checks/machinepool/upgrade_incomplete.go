@@ -22,7 +22,7 @@ func poolUpgradeIncomplete() Rule {
 			Source: "CAPTF MachinePool role, Lifecycle",
 			Fails:  model.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = substr(local.release, 0, 7)")},
 		},
-		Check: firstBreach("replace the instances for every new version, with an image of that version", everyVersionRolls, rollsInEveryMode, refreshCanRun, imageFollowsPatch),
+		Check: firstBreach(everyVersionRolls, rollsInEveryMode, refreshCanRun, imageFollowsPatch),
 	}
 }
 
@@ -55,7 +55,7 @@ func everyVersionRolls(in *Input, s *situation) *breach {
 		if in.rollsOn(in.flows().Following(pair[1], change), sink) == flow.No {
 			b := breachAt(sink.Resource().Block.DefRange(), sink.Address(), "no instance of %s is replaced", sink.Address())
 			b.with = "an upgrade from " + pair[0] + " to " + pair[1]
-			return b
+			return b.advising("use all of var.kubernetes_version in what replaces the instances")
 		}
 	}
 	return nil
@@ -70,7 +70,8 @@ func rollsInEveryMode(in *Input, s *situation) *breach {
 	if sink == nil || in.rollsOn(in.flows().OfIn(contract.Version, anyVersion+mode), sink) != flow.No {
 		return nil
 	}
-	return breachAt(sink.Resource().Block.DefRange(), sink.Address(), "a new version replaces no instance of %s", sink.Address())
+	return breachAt(sink.Resource().Block.DefRange(), sink.Address(), "a new version replaces no instance of %s", sink.Address()).
+		advising("let the trigger and the rollout not depend on var.autoscaling")
 }
 
 // refreshCanRun looks for the settings under which an instance refresh starts and replaces nothing.
@@ -82,7 +83,8 @@ func refreshCanRun(in *Input, s *situation) *breach {
 		for _, a := range r.Find("suspended_processes") {
 			for _, process := range texts(a.Value) {
 				if slices.Contains([]string{"InstanceRefresh", "Launch", "Terminate"}, process) {
-					return breachAt(a.At, r.Address, "%s suspends %s, so its instance refresh cannot finish", r.Address, process)
+					return breachAt(a.At, r.Address, "%s suspends %s, so its instance refresh cannot finish", r.Address, process).
+						advising("take %s out of suspended_processes", process)
 				}
 			}
 		}
@@ -90,7 +92,8 @@ func refreshCanRun(in *Input, s *situation) *breach {
 		handling := trial.Sketch(r.Value("instance_refresh.preferences.scale_in_protected_instances"))
 		for _, a := range r.Find("protect_from_scale_in") {
 			if a.Value.RawEquals(cty.True) && slices.Contains([]string{"", "Ignore"}, handling) {
-				return breachAt(a.At, r.Address, "%s protects its instances, and its instance refresh leaves protected ones out", r.Address)
+				return breachAt(a.At, r.Address, "%s protects its instances, and its instance refresh leaves protected ones out", r.Address).
+					advising(`set scale_in_protected_instances = "Refresh" in the preferences of instance_refresh`)
 			}
 		}
 	}
@@ -120,7 +123,8 @@ func imageFollowsPatch(in *Input, s *situation) *breach {
 		case s.written(r.Address, r.Row.Images...) != before:
 			return nil
 		case len(images) > 0 && upgrades[1].written(r.Address, r.Row.Images...) != before:
-			out = breachAt(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, t.usual.Inputs[contract.Version].AsString())
+			out = breachAt(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, t.usual.Inputs[contract.Version].AsString()).
+				advising("use the whole release, with its patch number, in %s", images[0].Path)
 		}
 	}
 	return out

@@ -2,10 +2,12 @@ package machinepool
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
@@ -16,8 +18,31 @@ type userData struct {
 	sink *flow.Node
 	at   hcl.Range
 	// values are the arguments as they are written to the cloud.
-	values []string
+	values    []string
+	arguments []heldArgument
 	*decodedText
+}
+
+// heldArgument is an argument with the address of its resource.
+type heldArgument struct {
+	trial.Argument
+	address string
+}
+
+// shows reports whether the payload or the labels of a situation can be seen in the user data.
+func (d *userData) shows(s *situation, input string) bool {
+	if input == contract.NodeLabels {
+		return strings.Contains(d.code, sampleLabels[0])
+	}
+	return holdsPayload(d.text, s.Inputs[contract.BootstrapData].AsString())
+}
+
+func (d *userData) add(address string, arguments []trial.Argument) {
+	for _, a := range arguments {
+		d.at = cmp.Or(d.at, a.At)
+		d.values = append(d.values, trial.Sketch(a.Value))
+		d.arguments = append(d.arguments, heldArgument{a, address})
+	}
 }
 
 type decodedText struct {
@@ -30,7 +55,7 @@ type decodedText struct {
 func (d *userData) complete() bool { return len(d.values) > 0 && !strings.Contains(d.text, trial.Gap) }
 
 func (t *trials) userData(s *situation, sink *flow.Node) *userData {
-	var arguments []trial.Argument
+	data := &userData{sink: sink}
 	launches, allKnown := sink.Launches()
 	for _, holder := range append(launches, sink) {
 		instances := s.instancesOf(holder)
@@ -39,22 +64,17 @@ func (t *trials) userData(s *situation, sink *flow.Node) *userData {
 			continue
 		}
 		for _, p := range holder.Row().Payloads {
-			arguments = append(arguments, instances[0].Find(p.Argument)...)
+			data.add(holder.Address(), instances[0].Find(p.Argument))
 		}
 	}
 	for _, n := range t.stores {
 		instances := s.instancesOf(n)
 		allKnown = allKnown && len(instances) > 0
 		for _, r := range instances {
-			arguments = append(arguments, r.Arguments...)
+			data.add(r.Address, r.Arguments)
 		}
 	}
 
-	data := &userData{sink: sink}
-	for _, a := range arguments {
-		data.at = cmp.Or(data.at, a.At)
-		data.values = append(data.values, trial.Sketch(a.Value))
-	}
 	written := strings.Join(data.values, "\n")
 	if !allKnown {
 		written += trial.Gap
@@ -78,8 +98,13 @@ func (in *Input) allInUserData(data *userData, input string) bool {
 	return data.complete() && in.aside(in.flows().Free(), input) == flow.No
 }
 
-// eachUserData makes a resultCheck from a function that says what is wrong with user data, or "".
-func eachUserData(wrong func(*Input, *situation, *userData) string) resultCheck {
+// breach is a finding about the user data.
+func (d *userData) breach(format string, args ...any) *breach {
+	return breachAt(d.at, d.sink.Address(), "the user data of %s %s", d.sink.Address(), fmt.Sprintf(format, args...))
+}
+
+// eachUserData makes a resultCheck from one of the user data of a sink.
+func eachUserData(check func(*Input, *situation, *userData) *breach) resultCheck {
 	return func(in *Input, s *situation) *breach {
 		if s.topic == refreshed {
 			return nil
@@ -89,8 +114,8 @@ func eachUserData(wrong func(*Input, *situation, *userData) string) resultCheck 
 			if len(data.values) == 0 {
 				continue
 			}
-			if result := wrong(in, s, data); result != "" {
-				return breachAt(data.at, sink.Address(), "the user data of %s %s", sink.Address(), result)
+			if b := check(in, s, data); b != nil {
+				return b
 			}
 		}
 		return nil

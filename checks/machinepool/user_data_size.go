@@ -3,9 +3,9 @@ package machinepool
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ec2UserDataLimit is in bytes, before base64.
@@ -13,7 +13,6 @@ const ec2UserDataLimit = 16384
 
 func poolUserDataSize() Rule {
 	const (
-		advice = "compress the user data with base64gzip, or move large files into the image or a bucket"
 		// The example repeats its text, to stay short.
 		manyLines = "%{ for a in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }%{ for b in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }%{ for c in [0, 1, 2] ~}\n" +
 			"- {path: /etc/registries/${a}${b}${c}.conf, content: mirror.example.com}\n%{ endfor }%{ endfor }%{ endfor ~}\n--part--"
@@ -28,42 +27,41 @@ func poolUserDataSize() Rule {
 			Source: "Amazon EC2 User Guide, Run commands when you launch an EC2 instance with user data input",
 			Fails:  model.Example{Args: lint, Files: awsPool("--part--", manyLines)},
 		},
-		Check: func(in *Input, out *model.Sink) {
-			arguments := in.ec2UserData()
-			if len(arguments) == 0 {
-				return
-			}
-			sizes, complete := cloudinit.Sizes(in.Module, arguments)
-			if !complete {
-				out.Skip(model.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
-				return
-			}
-			for _, size := range sizes {
-				switch {
-				case size.Least > ec2UserDataLimit:
-					f := found(size.At, size.Address, "%s of %s has at least %d bytes without the payload, and EC2 refuses more than %d",
-						size.Argument, size.Address, size.Least, ec2UserDataLimit)
-					out.Report(cure(f, advice, nil))
-				case size.Most > ec2UserDataLimit:
-					because := fmt.Sprintf("depending on a condition, %s of %s has %d bytes, and EC2 refuses more than %d",
-						size.Argument, size.Address, size.Most, ec2UserDataLimit)
-					out.Skip(model.NotEvaluated{ID: "unknown-value", Because: because, How: advice})
-				}
-			}
-		},
+		Check: checkUserDataSize,
+	}
+}
+
+func checkUserDataSize(in *Input, out *model.Sink) {
+	const advice = "compress the user data with base64gzip, or move large files into the image or a bucket"
+
+	for _, site := range in.ec2UserData() {
+		size, complete := in.cloudInit(in.trials().withCloudConfig()...).Size(site, ec2UserDataLimit)
+		switch {
+		case !complete, in.trials().evaluator.Exhausted():
+			out.Skip(model.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
+		case size.Least > ec2UserDataLimit:
+			f := found(site.At, site.Address, "%s of %s has at least %d bytes without the payload, and EC2 refuses more than %d",
+				site.Name, site.Address, size.Least, ec2UserDataLimit)
+			out.Report(cure(f, advice, nil))
+		case size.Most > ec2UserDataLimit:
+			because := fmt.Sprintf("depending on a condition, %s of %s has %d bytes, and EC2 refuses more than %d",
+				site.Name, site.Address, size.Most, ec2UserDataLimit)
+			out.Skip(model.NotEvaluated{ID: "unknown-value", Because: because, How: advice})
+		}
 	}
 }
 
 // ec2UserData lists the arguments that EC2 takes as user data.
-func (in *Input) ec2UserData() map[*module.Resource][]string {
-	arguments := map[*module.Resource][]string{}
+func (in *Input) ec2UserData() []*trial.Site {
+	var sites []*trial.Site
 	for _, n := range in.resources() {
-		if !n.Known() || n.File().Provider != "aws" || arguments[n.Resource()] != nil {
+		if !n.Known() || n.File().Provider != "aws" {
 			continue
 		}
 		for _, p := range n.Row().Payloads {
-			arguments[n.Resource()] = append(arguments[n.Resource()], p.Argument)
+			holds := func(site *trial.Site) bool { return site.Address == n.Address() && site.Name == p.Argument }
+			sites = append(sites, lists.Filter(in.trials().sites(), holds)...)
 		}
 	}
-	return arguments
+	return sites
 }

@@ -96,7 +96,7 @@ func TestRestrictedLabels(t *testing.T) {
 	const filter = ` if !can(regex("(kubernetes|k8s)\\.io/", k))`
 	const list = `variable "list" { type = list(string) }`
 	const joined = `[for k, v in local.labels : "${k}=${v}"]`
-	testVariants(t, poolLabelsRestricted(), model.Info, variants{
+	testVariants(t, poolLabelsRestricted(), model.Warning, variants{
 		"a tag that names Kubernetes":    adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
 		"a script that names a registry": {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
 		"an unused filter":               {"in local.labels", "in var.node_labels"},
@@ -115,9 +115,9 @@ func TestRestrictedLabels(t *testing.T) {
 }
 
 func TestBareProviderIDs(t *testing.T) {
-	const id = `"aws:///${var.captf_cluster_outputs.zone}/${id}"`
+	const id = `"aws:///${data.aws_instance.member[id].availability_zone}/${id}"`
 	const instances = `data "aws_instance" "m" { for_each = toset(data.aws_instances.members.ids) }`
-	testVariants(t, outputProviderIDFormat(), model.Warning, variants{
+	testVariants(t, outputProviderIDFormat(), model.Error, variants{
 		"the whole list": {"sort(local.ids)", "sort(data.aws_instances.members.ids)"},
 		"a loop":         {id, "lower(id)"},
 		"a splat":        adding(instances, "sort(local.ids)", "sort(values(data.aws_instance.m)[*].id)"),

@@ -87,11 +87,11 @@ func TestVectors(t *testing.T) {
 		},
 		"pending at zero": {
 			[]change{{"local.desired == 0 ? {\n      state   = \"running\"", "local.desired == 0 ? {\n      state   = \"pending\""}},
-			[]string{"info output/health-pending"},
+			[]string{"warning output/health-pending"},
 		},
 		"pending while starting": {
 			[]change{{"length(local.members) == 0 ? {", "length(local.members) < local.desired ? {"}},
-			[]string{"info output/health-pending"},
+			[]string{"warning output/health-pending"},
 		},
 		"members counted": {
 			[]change{{"value       = aws_autoscaling_group.g.desired_capacity", "value = length(local.ids)"}},
@@ -143,7 +143,7 @@ func TestVectors(t *testing.T) {
 		},
 		"wrong id form": {
 			[]change{{`"aws:///${zone}/${id}"`, `"aws://${zone}/${id}"`}},
-			[]string{"info output/provider-id-format"},
+			[]string{"error output/provider-id-format"},
 		},
 		"worst state of a list, with a fallback": {
 			[]change{replaceHealth("local.rated"), {"", `-- module/more.tf --
@@ -171,7 +171,7 @@ locals {
 		},
 		"id form behind keys": {
 			[]change{replaceList("keys({ for m in local.members : \"aws://${m.zone}/${m.instance_id}\" => m })")},
-			[]string{"info output/provider-id-format"},
+			[]string{"error output/provider-id-format"},
 		},
 		"instance without id": {
 			[]change{{"    provider_id    = m.id\n", ""}},

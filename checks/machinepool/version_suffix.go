@@ -31,14 +31,27 @@ func poolVersionSuffix() Rule {
 	}
 }
 
-const stripAdvice = `strip the suffix: split("+", var.kubernetes_version)[0]`
+// stripping is what goes before and after the version to strip its suffix. It fails for null only in a
+// module that does so already.
+func (in *Input) stripping() (before, after string) {
+	t := in.trials()
+	if t.accepts(about(t.all, nullVersion)[0]) {
+		return `try(split("+", `, `)[0], null)`
+	}
+	return `split("+", `, `)[0]`
+}
+
+func (in *Input) stripAdvice() string {
+	before, after := in.stripping()
+	return "strip the suffix: " + before + "var." + contract.Version + after
+}
 
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	var findings []model.Finding
 	t := in.trials()
 	for _, s := range about(t.all, suffixedVersion) {
 		for _, fault := range t.faults(s) {
-			findings = append(findings, cure(s.failed(fault), stripAdvice, nil))
+			findings = append(findings, cure(s.failed(fault), in.stripAdvice(), nil))
 		}
 		if len(findings) > 0 {
 			break
@@ -56,7 +69,7 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 		out.Report(f)
 	}
 	if len(findings) == 0 {
-		firstBreach(stripAdvice, suffixIgnored, eachUserData(suffixNotInstalled))(in, out)
+		firstBreach(suffixIgnored, eachUserData(suffixNotInstalled))(in, out)
 	}
 }
 
@@ -71,7 +84,7 @@ func suffixIgnored(in *Input, s *situation) *breach {
 	for _, r := range s.Resources() {
 		for _, a := range r.Find(r.Row.Images...) {
 			if strings.Contains(trial.Sketch(a.Value), "+"+suffix) {
-				return breachAt(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address)
+				return breachAt(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address).advising("%s", in.stripAdvice())
 			}
 		}
 		if slices.Contains(t.usual.Resources(), r) {
@@ -86,7 +99,8 @@ func suffixIgnored(in *Input, s *situation) *breach {
 			}
 			for _, other := range about(t.accepted, otherVersion) {
 				if got == other.written(r.Address, a.Path) {
-					return breachAt(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address)
+					return breachAt(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address).
+						advising("%s", in.stripAdvice())
 				}
 			}
 		}
@@ -97,11 +111,11 @@ func suffixIgnored(in *Input, s *situation) *breach {
 // suffixedDownload matches a package or release of Kubernetes itself, which has no suffix.
 var suffixedDownload = regexp.MustCompile(`(kube(let|adm|ctl)[=-]|dl\.k8s\.io/(release/)?)v?[\d.]+\+rke2`)
 
-func suffixNotInstalled(_ *Input, s *situation, data *userData) string {
+func suffixNotInstalled(in *Input, s *situation, data *userData) *breach {
 	if s.topic == suffixedVersion && suffixedDownload.MatchString(data.code) {
-		return "installs a Kubernetes release by the full version"
+		return data.breach("installs a Kubernetes release by the full version").advising("%s", in.stripAdvice())
 	}
-	return ""
+	return nil
 }
 
 func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []model.Finding {
@@ -113,7 +127,7 @@ func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []model.Findin
 		steps := append(t.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 		f := proved(lastPlace(steps), n.Address(), steps,
 			"%s looks up an image by the full version, which fails with a suffix such as +rke2r1", n.Address())
-		return []model.Finding{cure(f, stripAdvice, in.stripEdits(n, path))}
+		return []model.Finding{cure(f, in.stripAdvice(), in.stripEdits(n, path))}
 	}
 	return nil
 }
@@ -128,6 +142,7 @@ func throughLookup(steps []flow.Step, address string) bool {
 
 // stripEdits wraps direct references to the version in the argument.
 func (in *Input) stripEdits(n *flow.Node, path string) []model.Edit {
+	before, after := in.stripping()
 	var edits []model.Edit
 	for _, s := range n.Settings(path) {
 		if s.Expr == nil || !s.Root || in.editable(n) == nil {
@@ -135,7 +150,7 @@ func (in *Input) stripEdits(n *flow.Node, path string) []model.Edit {
 		}
 		_ = hclsyntax.VisitAll(s.Expr, func(node hclsyntax.Node) hcl.Diagnostics {
 			if x, ok := node.(*hclsyntax.ScopeTraversalExpr); ok && isVariable(x, contract.Version) {
-				edits = append(edits, fix.Wrap(x.Range(), `split("+", `, `)[0]`)...)
+				edits = append(edits, fix.Wrap(x.Range(), before, after)...)
 			}
 			return nil
 		})

@@ -2,17 +2,15 @@ package provider
 
 import (
 	"bytes"
-	"embed"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
 
 	"go.yaml.in/yaml/v3"
-)
 
-//go:embed data/*.yaml
-var files embed.FS
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
+)
 
 // Table answers questions about resource types.
 type Table struct {
@@ -39,13 +37,13 @@ var known = sync.OnceValue(func() *Table {
 })
 
 func load() (*Table, error) {
-	entries, err := files.ReadDir("data")
+	entries, err := table.Files.ReadDir("data")
 	if err != nil {
 		return nil, fmt.Errorf("read resource table: %w", err)
 	}
 	t := &Table{resources: map[string]entry{}, data: map[string]entry{}}
 	for _, e := range entries {
-		data, err := files.ReadFile("data/" + e.Name())
+		data, err := table.Files.ReadFile("data/" + e.Name())
 		if err != nil {
 			return nil, fmt.Errorf("read resource table: %w", err)
 		}

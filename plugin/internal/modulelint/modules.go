@@ -272,5 +272,17 @@ func (l Linter) allowWarnings(m *Module) {
 }
 
 func (l Linter) allows(f model.Finding) bool {
-	return f.Severity == model.Warning && slices.Contains(l.AllowWarnings, f.Rule)
+	allowable := f.Severity == model.Warning || f.Severity == model.Error && wasNoError(f)
+	return allowable && slices.Contains(l.AllowWarnings, f.Rule)
+}
+
+// wasNoError reports a finding that --allow-warning covered up to v0.9.0, and so still has to.
+func wasNoError(f model.Finding) bool {
+	switch f.Rule {
+	case "pool/bootstrap-mismatch", "output/provider-id-mismatch", "output/provider-id-format", "output/members-mismatch":
+		return true
+	case "pool/members-filtered":
+		return f.Subject == "output."+contract.ProviderIDList
+	}
+	return false
 }

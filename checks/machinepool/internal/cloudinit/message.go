@@ -109,9 +109,9 @@ func splitParts(body []line, boundary string) []Part {
 // unknownPart stands for the content of a part that cannot be taken apart.
 func unknownPart(p Part) Part {
 	if mayHoldPayload(joinLines(p.body)) {
-		return Part{body: gap(derivedMark).text.lines()}
+		return Part{body: text{{chars: derivedMark}}.lines()}
 	}
-	return Part{body: unknown().text.lines()}
+	return Part{body: text{{chars: unknownMark}}.lines()}
 }
 
 func (p Part) archiveEntries() []Part {

@@ -1,47 +1,63 @@
 package cloudinit
 
 import (
-	"github.com/hashicorp/hcl/v2"
+	"bytes"
+	"compress/gzip"
+	"regexp"
+	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
 // Size is how many bytes of an argument the module's own text takes, without base64.
 type Size struct {
-	Address, Argument string
-	At                hcl.Range
 	// Least and Most are over the forms that have any such text.
 	Least, Most int
 }
 
-// Sizes measures the given arguments of resources. It is not complete if that took too long.
-func Sizes(m *module.Module, arguments map[*module.Resource][]string) (sizes []Size, complete bool) {
-	root := newRoot(m)
-	root.walk(func(i *instance) {
-		for _, r := range i.module.Resources {
-			for _, name := range arguments[r] {
-				if r.Block.Body.Attributes[name] != nil {
-					sizes = append(sizes, i.size(r, name))
-				}
-			}
+// Size measures an argument. What may be below limit anyway is not compressed, as that is slow.
+// It is not complete if the argument has too many forms.
+func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
+	texts, complete := m.texts(site, func(_, _ string) bool { return true })
+	for _, t := range texts {
+		n := t.size(limit)
+		if n == 0 {
+			continue
 		}
-	})
-	return sizes, !root.exhausted()
+		if size.Least == 0 || n < size.Least {
+			size.Least = n
+		}
+		size.Most = max(size.Most, n)
+	}
+	return size, complete
 }
 
-func (i *instance) size(r *module.Resource, name string) Size {
-	body := r.Block.Body
-	out := Size{Address: i.path + r.Address(), Argument: name, At: body.Attributes[name].NameRange}
-	for v := range i.forms(func() value { return i.argument(body, name, i.each(body)) }) {
-		if v.base64 {
-			v = decodeBase64(v)
-		}
-		if v.kind == textKind && v.String() != payloadMark && !v.isEmpty() {
-			if out.Least == 0 || v.size < out.Least {
-				out.Least = max(1, v.size)
-			}
-			out.Most = max(out.Most, v.size)
-		}
+var gzippedWord = regexp.MustCompile(trial.Gzipped + `[A-Za-z0-9+/=]*`)
+
+func (t computed) size(limit int) int {
+	chars := strings.ReplaceAll(t.withPayloadMark(trial.Unwrap(t.raw)), payloadMark, "")
+	if strings.TrimSpace(chars) == "" {
+		return 0
 	}
-	return out
+	chars = strings.ReplaceAll(chars, unknownMark, "")
+	if len(chars) <= limit {
+		return max(1, len(chars))
+	}
+	if strings.HasPrefix(t.raw, trial.Gzipped) {
+		return compressedSize(chars)
+	}
+
+	size := len(chars)
+	for _, word := range gzippedWord.FindAllString(chars, -1) {
+		size += compressedSize(trial.Unwrap(word))*4/3 - len(word)
+	}
+	return size
+}
+
+func compressedSize(chars string) int {
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	_, _ = w.Write([]byte(chars)) // a buffer never fails
+	_ = w.Close()
+	return packed.Len()
 }

@@ -5,12 +5,14 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
 // These private-use characters stand in a text for what is known only at apply time.
 const (
 	payloadMark = "\ue000"
-	unknownMark = "\ue001"
+	unknownMark = trial.Gap
 	// derivedMark is unknown and computed from the payload, so it may be the payload.
 	derivedMark = "\ue002"
 )
@@ -43,14 +45,6 @@ func (t text) String() string {
 		b.WriteString(p.chars)
 	}
 	return b.String()
-}
-
-func (t text) length() int {
-	n := 0
-	for _, p := range t {
-		n += len(p.chars)
-	}
-	return n
 }
 
 // line is one line of a text, without its line break.

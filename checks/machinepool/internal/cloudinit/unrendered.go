@@ -35,9 +35,7 @@ func (a *analysis) checkType(parts []Part, payload int) {
 	case format == templateFormat && p.spaceBeforePayload():
 		a.unrendered(Unrendered{Part: p, At: p.typeLine.start(), Cause: SpaceBefore})
 	case format == templateFormat:
-		if p.mediaType() == jinjaType || a.scenario.readsPayload && !p.compressed() {
-			a.chosenTypes[p.typeLine.start()] = true
-		}
+		// cloud-init renders it.
 	case hasGap(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
 		a.TypeUnknown = true
 	case format == cloudConfigFormat && p.mediaType() != CloudConfigType:

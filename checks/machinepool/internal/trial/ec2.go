@@ -1,8 +1,6 @@
 package trial
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,62 +8,56 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var ec2States = map[State]string{Running: "running", Starting: "pending", Stopping: "stopping", Stopped: "stopped", Terminated: "terminated"}
-
-func ec2ID(m Member) string { return fmt.Sprintf("i-0a%015x", m.Number) }
-
-var ec2 = &Platform{
-	Name:       ec2ID,
-	IDEnding:   func(m Member) string { return "aws:///" + m.Zone + "/" + ec2ID(m) },
-	IDPattern:  regexp.MustCompile(`^aws:///[^/]+/i-[0-9a-f]+$`),
-	Zonal:      true,
-	states:     ec2States,
-	attributes: ec2Attributes,
-}
-
-func ec2Attributes(_ *Platform, r *Run, source *Resource) map[string]cty.Value {
-	switch source.Declared.Type {
-	case "aws_instances":
-		return r.ec2Instances(source)
-	case "aws_instance":
-		id, _ := Text(source.Value("instance_id"))
-		number, err := strconv.ParseInt(strings.TrimPrefix(id, "i-0a"), 16, 32)
-		for _, m := range r.members() {
-			if err == nil && m.Number == int(number) {
-				return map[string]cty.Value{
-					"id":                cty.StringVal(id),
-					"instance_id":       cty.StringVal(id),
-					"availability_zone": cty.StringVal(m.Zone),
-					"instance_state":    cty.StringVal(ec2States[m.State]),
-					"private_ip":        cty.StringVal(m.address()),
-				}
-			}
-		}
-	}
-	return nil
-}
-
-func (r *Run) ec2Instances(source *Resource) map[string]cty.Value {
-	filters, known := ec2Filters(source)
-	if !known {
+func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Value {
+	id, _ := Text(source.Value("instance_id"))
+	number, err := strconv.Atoi(strings.TrimPrefix(id, "i-0a"))
+	members := r.members()
+	n := slices.IndexFunc(members, func(m Member) bool { return m.Number == number-firstNumber })
+	if err != nil || n < 0 {
 		return nil
 	}
+	return r.placeholders(p, members[n]).attributes(p.Member)
+}
 
+func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.Value {
 	members := r.members()
+	filters, known := ec2Filters(source)
 	for _, f := range filters {
-		matches := r.matcher(f)
-		if matches == nil {
+		if matches := r.matcher(p, f); matches != nil {
+			members = lists.Filter(members, matches)
+		} else {
+			known = false
+		}
+	}
+
+	if !known {
+		if !r.isOnlyQuery(source.Declared) {
 			return nil
 		}
-		members = lists.Filter(members, matches)
+		r.current.reads |= guessedMembers
 	}
+
+	id := func(m Member) string { return r.placeholders(p, m).fill(p.Name) }
 	return map[string]cty.Value{
-		"ids":         Strings(lists.Map(members, ec2ID)...),
+		"ids":         Strings(lists.Map(members, id)...),
 		"private_ips": Strings(lists.Map(members, Member.address)...),
 	}
+}
+
+// isOnlyQuery reports a data source that must be the one which finds the members, whatever its filters mean.
+func (r *Run) isOnlyQuery(declared *module.Resource) bool {
+	only := !declared.Repeated() || len(r.members()) == 0
+	r.root.module.Walk(func(m *module.Module) {
+		for _, other := range m.Data {
+			only = only && (other == declared || other.Type != declared.Type)
+		}
+	})
+	return only
 }
 
 type ec2Filter struct {
@@ -83,7 +75,7 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 
 	if tags := source.Value("instance_tags"); !tags.IsNull() {
 		if !iterable(tags) {
-			return nil, false
+			return filters, false
 		}
 		for key, value := range tags.Elements() {
 			filters = append(filters, ec2Filter{"tag:" + Sketch(key), value})
@@ -93,7 +85,7 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 	names := source.Find("filter.name")
 	values := source.Find("filter.values")
 	if len(names) != len(values) {
-		return nil, false
+		return filters, false
 	}
 	for n, name := range names {
 		filters = append(filters, ec2Filter{Sketch(name.Value), values[n].Value})
@@ -102,7 +94,7 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 }
 
 // matcher is nil for a filter whose meaning is not known.
-func (r *Run) matcher(f ec2Filter) func(Member) bool {
+func (r *Run) matcher(p *table.Platform, f ec2Filter) func(Member) bool {
 	text := Sketch(f.values)
 	values := strings.Split(text, "\n")
 	all := func(Member) bool { return true }
@@ -120,7 +112,7 @@ func (r *Run) matcher(f ec2Filter) func(Member) bool {
 		}
 	case "instance-state-name":
 		if !partial(text) {
-			return func(m Member) bool { return slices.Contains(values, ec2States[m.State]) }
+			return func(m Member) bool { return slices.Contains(values, wordFor(p, m.State)) }
 		}
 	case "availability-zone":
 		// The made-up zones say nothing about one that the module names itself.

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
@@ -56,7 +57,21 @@ func gapIfUnknown(v cty.Value) cty.Value {
 	if !v.IsKnown() {
 		return cty.StringVal(Gap)
 	}
+	if e := exportOf(v); e != nil {
+		return e.asText()
+	}
 	return v
+}
+
+// memberID matches a text that ends in the number of a member. Whatever fills its gaps, it differs from
+// that of any other member, so it can be a key.
+var memberID = regexp.MustCompile(`\d{4}$`)
+
+func exactKey(v cty.Value) cty.Value {
+	if text, _ := Text(v); partial(text) && memberID.MatchString(text) {
+		return v
+	}
+	return Exact(v)
 }
 
 // knownKeys hides a collection that may have other keys than it shows.
@@ -89,7 +104,10 @@ func (s *scope) evaluate(expr hclsyntax.Expression, names *hcl.EvalContext) (cty
 
 func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	switch x := expr.(type) {
-	case *hclsyntax.LiteralValueExpr, *hclsyntax.AnonSymbolExpr:
+	case *hclsyntax.LiteralValueExpr:
+		s.run.trace(x.Val, x.SrcRange)
+		return x.Val, nil
+	case *hclsyntax.AnonSymbolExpr:
 		return x.Value(names)
 	case *hclsyntax.ParenthesesExpr:
 		return s.evaluate(x.Expression, names)
@@ -97,6 +115,7 @@ func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Val
 		return s.evaluate(x.Wrapped, names)
 	case *hclsyntax.ObjectConsKeyExpr:
 		if name := hcl.ExprAsKeyword(x.Wrapped); name != "" && !x.ForceNonLiteral {
+			s.run.trace(cty.StringVal(name), x.Range())
 			return cty.StringVal(name), nil
 		}
 		return s.evaluate(x.Wrapped, names)
@@ -107,17 +126,14 @@ func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Val
 		v, diags := traverse(source, x.Traversal)
 		return v, slices.Concat(failed, diags)
 	case *hclsyntax.IndexExpr:
-		source, failed := s.evaluate(x.Collection, names)
-		key, keyFailed := s.evaluate(x.Key, names)
-		v, diags := traverse(source, hcl.Traversal{hcl.TraverseIndex{Key: Exact(key), SrcRange: x.SrcRange}})
-		return v, slices.Concat(failed, keyFailed, diags)
+		return s.index(x, names)
 	case *hclsyntax.ConditionalExpr:
 		return s.conditional(x, names)
 	case *hclsyntax.FunctionCallExpr:
 		return s.paidFor(s.function(x, names))
 	case *hclsyntax.TemplateExpr:
 		if x.IsStringLiteral() {
-			return x.Parts[0].Value(names)
+			return s.step(x.Parts[0], names)
 		}
 	}
 	return s.paidFor(s.withOperands(expr).Value(names))
@@ -155,13 +171,16 @@ func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 		return out
 	case *hclsyntax.SplatExpr:
 		out := *x
-		out.Source = s.operand(x.Source, unchanged)
+		out.Source = s.operand(x.Source, splatSource)
 		out.Each = s.operand(x.Each, unchanged)
 		return &out
 	case *hclsyntax.ForExpr:
 		out := *x
-		out.CollExpr = s.operand(x.CollExpr, knownKeys)
-		out.KeyExpr = s.operand(x.KeyExpr, Exact)
+		out.CollExpr = s.operand(x.CollExpr, keyed)
+		if x.KeyVar == "" {
+			out.CollExpr = s.operand(x.CollExpr, listed)
+		}
+		out.KeyExpr = s.operand(x.KeyExpr, exactKey)
 		out.ValExpr = s.operand(x.ValExpr, unchanged)
 		out.CondExpr = s.operand(x.CondExpr, Exact)
 		return &out
@@ -169,8 +188,41 @@ func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 	return constant(cty.DynamicVal, expr.Range())
 }
 
+func splatSource(v cty.Value) cty.Value {
+	if e := exportOf(v); e != nil {
+		return e.asList()
+	}
+	return v
+}
+
+func (s *scope) index(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	source, failed := s.evaluate(x.Collection, names)
+	key, keyFailed := s.evaluate(x.Key, names)
+	failed = slices.Concat(failed, keyFailed)
+
+	if text, isText := Text(key); isText && hasKey(source, text) {
+		return source.GetAttr(text), failed
+	}
+	key = Exact(key)
+	if !key.IsKnown() {
+		return s.anyElement(source, x.Key), failed
+	}
+
+	v, diags := traverse(source, hcl.Traversal{hcl.TraverseIndex{Key: key, SrcRange: x.SrcRange}})
+	return v, slices.Concat(failed, diags)
+}
+
+func hasKey(v cty.Value, key string) bool {
+	return iterable(v) && v.Type().IsObjectType() && v.Type().HasAttribute(key)
+}
+
 func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 	for _, step := range steps {
+		if e := exportOf(v); e != nil {
+			v = e.at(keyOf(step))
+			continue
+		}
+
 		next, diags := step.TraversalStep(v)
 		if !diags.HasErrors() {
 			v = next
@@ -184,12 +236,30 @@ func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 	return v, nil
 }
 
+func keyOf(step hcl.Traverser) cty.Value {
+	switch step := step.(type) {
+	case hcl.TraverseAttr:
+		return cty.StringVal(step.Name)
+	case hcl.TraverseIndex:
+		return step.Key
+	}
+	return cty.DynamicVal
+}
+
 func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	if s.run.assumed != nil {
+		return s.assumedBranch(x, names)
+	}
+
 	choice := *x
 	choice.Condition = s.operand(x.Condition, Exact)
 	choice.TrueResult = constant(cty.True, x.SrcRange)
 	choice.FalseResult = constant(cty.False, x.SrcRange)
+	outer := s.run.beginReading()
 	holds, diags := choice.Value(names)
+	if s.run.endReading(outer)&ownVariables != 0 || !holds.IsKnown() {
+		s.run.current.reads |= openCondition
+	}
 	if diags.HasErrors() || !holds.IsKnown() {
 		return cty.DynamicVal, diags
 	}
@@ -199,7 +269,7 @@ func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext
 		taken, other = other, taken
 	}
 	v, diags := s.evaluate(taken, names)
-	if !v.IsWhollyKnown() {
+	if !v.IsWhollyKnown() || s.run.tracing {
 		return v, diags
 	}
 

@@ -1,8 +1,6 @@
 package trial
 
 import (
-	"encoding/base64"
-	"path"
 	"slices"
 	"strings"
 
@@ -10,6 +8,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -43,93 +42,84 @@ func (s *scope) function(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContex
 		return cty.DynamicVal, nil
 	}
 
-	if name == "templatefile" && len(args) == 2 {
-		return s.render(args[0], args[1])
+	if len(args) == 2 && (name == "templatefile" || name == "templatestring") {
+		return s.templateCall(name, call, args, names)
 	}
-	if len(args) == 1 {
-		if v, handled := s.textFunction(name, args[0]); handled {
-			return v, nil
-		}
+	if v, handled := s.ownFunction(name, call, args); handled {
+		return v, nil
+	}
+
+	for n, v := range args {
+		args[n] = shaped(name, n, v)
 	}
 	return callFunction(name, args, call.Range())
 }
 
-// attempt is try or can. An expression that is not certain may still fail, unless it only selects.
-func (s *scope) attempt(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	var last hcl.Diagnostics
-	for _, expr := range call.Args {
-		v, diags := s.evaluate(expr, names)
-		_, selects := expr.(*hclsyntax.ScopeTraversalExpr)
-		switch {
-		case diags.HasErrors():
-			last = diags
-		case call.ExpandFinal, !v.IsKnown(), !selects && !Certain(v):
-			return cty.DynamicVal, nil
-		case name == "can":
-			return cty.True, nil
-		default:
-			return v, nil
-		}
+// ownFunction covers the calls about which this package knows more than the language's table.
+func (s *scope) ownFunction(name string, call *hclsyntax.FunctionCallExpr, args []cty.Value) (v cty.Value, handled bool) {
+	if len(args) == 0 {
+		return cty.NilVal, false
 	}
-	if name == "can" {
-		return cty.False, nil
+	if v, handled := s.exportFunction(name, args); handled {
+		return v, true
 	}
-	return cty.DynamicVal, last
-}
 
-// textFunction covers what builds user data, where the table's result would be unknown.
-func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled bool) {
-	switch name {
-	case "file":
-		if _, content, found := s.file(arg); found {
-			return cty.StringVal(string(content)), true
-		}
-	case "yamlencode", "jsonencode":
-		if name == "yamlencode" || !Certain(arg) {
-			return cty.StringVal(inexact + Sketch(arg) + "\n"), true
-		}
-	case "base64gzip", "base64encode":
-		text, known := Text(arg)
-		if name == "base64gzip" || partial(text) {
-			return cty.StringVal(inexact + base64.StdEncoding.EncodeToString([]byte(text))), known
-		}
+	switch {
+	case len(args) == 1:
+		return s.textFunction(name, args[0])
+	case name == "lookup" && !Exact(args[1]).IsKnown():
+		return s.anyElement(args[0], call), true
+	case name == "coalesce":
+		// A text with a gap has its type, and is taken not to be empty.
+		text, _ := Text(args[0])
+		return args[0], partial(text)
 	}
 	return cty.NilVal, false
 }
 
-func (s *scope) file(name cty.Value) (file string, content []byte, found bool) {
-	file, _ = Text(name)
-	file = path.Clean(file)
-	content, found = s.module.Tree.Files[file]
-	return file, content, found
-}
+// attempt is try or can. An expression that is not certain may still fail, unless it only selects. Exports
+// are taken to be what try expects.
+func (s *scope) attempt(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	var last hcl.Diagnostics
+	for n, expr := range call.Args {
+		outer := s.run.beginReading()
+		v, diags := s.evaluate(expr, names)
+		read := s.run.endReading(outer)
+		if diags.HasErrors() {
+			last = diags
+			continue
+		}
+		if call.ExpandFinal {
+			return cty.DynamicVal, nil
+		}
 
-func (s *scope) render(name, variables cty.Value) (cty.Value, hcl.Diagnostics) {
-	template := s.template(name)
-	if template == nil {
-		return cty.DynamicVal, nil
-	}
-	if !iterable(variables) || !hasFields(variables) {
-		return cty.DynamicVal, nil
-	}
-	return s.evaluate(template, &hcl.EvalContext{Variables: variables.AsValueMap()})
-}
+		_, selects := expr.(*hclsyntax.ScopeTraversalExpr)
+		expected := name == "try" && read&s.run.evaluator.bitOf(contract.ClusterOutputs) != 0
+		succeeds := Certain(v) || v.IsKnown() && (selects || expected)
+		if name == "can" {
+			if succeeds {
+				return cty.True, nil
+			}
+			return cty.DynamicVal, nil
+		}
+		if succeeds {
+			return v, nil
+		}
 
-// template is nil for a file that cannot be read.
-func (s *scope) template(name cty.Value) hclsyntax.Expression {
-	file, content, found := s.file(name)
-	template, parsed := s.run.evaluator.templates[file]
-	if parsed || !found {
-		return template
-	}
-
-	if !module.TooDeep(content) {
-		if expr, diags := hclsyntax.ParseTemplate(content, s.module.Tree.DisplayPath(file), hcl.InitialPos); !diags.HasErrors() {
-			template = expr
+		s.run.current.reads |= openCondition
+		if s.run.assumed == nil {
+			return cty.DynamicVal, nil
+		}
+		isLast := n == len(call.Args)-1
+		if isLast || v.IsKnown() || s.run.assumed.choose(s.path+spell(expr), 2, 0) == 0 {
+			return v, nil
 		}
 	}
-	s.run.evaluator.templates[file] = template
-	return template
+
+	if name == "can" {
+		return cty.False, nil
+	}
+	return cty.DynamicVal, last
 }
 
 func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.Diagnostics) {
@@ -140,13 +130,30 @@ func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.D
 
 	v, diags := call.Value(functions)
 	if !diags.HasErrors() {
-		return v, nil
+		return keepingMark(v, name, args), nil
 	}
 	reason := whyFailed(name, args)
 	if reason == "" {
 		return cty.DynamicVal, nil
 	}
 	return cty.DynamicVal, hcl.Diagnostics{{Severity: hcl.DiagError, Summary: name + "() " + reason, Subject: &at}}
+}
+
+// editsUserData reports a text of several lines. An edit of it that misses a gap still says much about the rest.
+func editsUserData(subject cty.Value) bool {
+	text, _ := Text(subject)
+	return strings.Contains(text, "\n")
+}
+
+// keepingMark keeps a text from becoming certain because an edit removed its gaps.
+func keepingMark(v cty.Value, function string, args []cty.Value) cty.Value {
+	if function != "replace" && !strings.HasPrefix(function, "trim") {
+		return v
+	}
+	if text, isText := Text(Exact(v)); isText && !Certain(cty.TupleVal(args)) {
+		return cty.StringVal(text + inexact)
+	}
+	return v
 }
 
 // whyFailed is empty if the error may be due to what is not known.
@@ -168,12 +175,16 @@ func whyFailed(name string, args []cty.Value) string {
 func argumentFor(name string, args []cty.Value, n int) cty.Value {
 	v := knownKeys(args[n])
 	switch name {
-	case "concat", "flatten", "merge", "values", "reverse", "one", "tolist", "tomap", "tostring", "coalescelist",
+	case "concat", "flatten", "merge", "keys", "values", "reverse", "one", "tolist", "tomap", "tostring", "coalescelist",
 		"sensitive", "nonsensitive", "chomp", "trimspace", "lower", "upper":
 		return v
 	case "slice", "element", "chunklist", "lookup":
 		if n == 0 {
 			return v
+		}
+	case "replace", "trim", "trimprefix", "trimsuffix":
+		if n != 1 && editsUserData(args[0]) {
+			return gapIfUnknown(v)
 		}
 	case "indent":
 		if n == 1 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -15,6 +16,8 @@ import (
 type instance struct {
 	key   string
 	names *hcl.EvalContext
+	// position counts the instances from 0.
+	position int
 }
 
 // single is the repetition of a block that has none.
@@ -29,9 +32,12 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 
 	return s.declare(address, itsInstances, func() cty.Value {
 		v := s.value(expr, noNames())
+		if e := exportOf(v); e != nil {
+			v = e.asMap()
+		}
 		switch {
 		case v.IsNull():
-			s.fail(Broken, expr.Range(), "the argument is null")
+			s.fail(Broken, expr.Range(), "the argument is null", s.run.current.reads)
 		case r.ForEach != nil:
 			return v
 		case v.RawEquals(cty.True):
@@ -42,7 +48,7 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 			if n, whole := Int(v); whole && n >= 0 {
 				return v
 			}
-			s.fail(Broken, expr.Range(), "count is negative or not whole")
+			s.fail(Broken, expr.Range(), "count is negative or not whole", s.run.current.reads)
 		}
 		return cty.DynamicVal
 	})
@@ -66,7 +72,7 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		if r.Count != nil {
 			names = bind(names, "count", cty.ObjectVal(map[string]cty.Value{"index": cty.NumberIntVal(int64(n))}))
 		}
-		out = append(out, instance{strconv.Itoa(n), names})
+		out = append(out, instance{strconv.Itoa(n), names, n})
 	}
 	return out, true
 }
@@ -80,7 +86,7 @@ func eachInstance(collection cty.Value) (out []instance, known bool) {
 		if !known {
 			return nil, false
 		}
-		out = append(out, instance{name, bind(noNames(), "each", iterator(key, value))})
+		out = append(out, instance{name, bind(noNames(), "each", iterator(key, value)), len(out)})
 	}
 	return out, true
 }
@@ -113,4 +119,30 @@ func (r *Run) Absent(declared *module.Resource) bool {
 	}
 	instances, known := r.root.instances(declared.Address(), declared.Repetition)
 	return known && len(instances) == 0
+}
+
+// Uncounted reports a resource of which it is unknown how many instances it has, or its module.
+func (r *Run) Uncounted(address string) bool {
+	for _, s := range r.root.withDescendants() {
+		rest, within := strings.CutPrefix(address, s.prefix)
+		if !within {
+			continue
+		}
+		for _, declared := range s.module.Resources {
+			if declared.Address() == rest && !s.counted(rest, declared.Repetition) {
+				return true
+			}
+		}
+		for _, c := range s.module.Calls {
+			if strings.HasPrefix(rest, "module."+c.Name+".") && !s.counted("module."+c.Name, c.Repetition) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *scope) counted(address string, r module.Repetition) bool {
+	_, known := s.instances(address, r)
+	return known
 }

@@ -24,6 +24,8 @@ type Resource struct {
 	Row *provider.Row
 	// Arguments are those that are not null, in nested blocks too.
 	Arguments []Argument
+	// Node is set for a single machine whose type the table describes.
+	Node *Node
 }
 
 // Argument is one evaluated argument. A dynamic block whose instances are unknown counts as an unknown argument.
@@ -31,6 +33,7 @@ type Argument struct {
 	// Path is dotted, and leaves list indexes out.
 	Path  string
 	At    hcl.Range
+	Expr  hclsyntax.Expression
 	Value cty.Value
 }
 
@@ -45,7 +48,7 @@ func (r *Resource) Find(paths ...string) []Argument {
 				out = append(out, a)
 			case begins && rest[0] == '.':
 				for _, v := range descend(a.Value, strings.Split(rest[1:], ".")) {
-					out = append(out, Argument{Path: wanted, At: a.At, Value: v})
+					out = append(out, Argument{Path: wanted, At: a.At, Expr: a.Expr, Value: v})
 				}
 			case strings.HasPrefix(a.Path, wanted+"."):
 				out = append(out, a)
@@ -93,16 +96,24 @@ func (s *scope) resource(declared *module.Resource) *result {
 	return s.declare(address, itsValue, func() cty.Value {
 		instances, known := s.instances(address, declared.Repetition)
 		if !known {
-			return cty.DynamicVal
+			if !s.run.guardsListing(declared) {
+				return cty.DynamicVal
+			}
+			instances = []instance{{key: "0", names: noNames()}}
 		}
 
 		var values []cty.Value
 		for n, i := range instances {
 			r := &Resource{Address: s.prefix + address, Declared: declared, Row: rowOf(declared)}
 			s.check(declared.Lifecycle.Preconditions, i.names)
-			s.addArguments(r, "", declared.Block.Body, i.names)
 
-			self := s.attributes(r, n)
+			var self cty.Value
+			if isCloudInitConfig(declared) {
+				self = openObject(map[string]cty.Value{"rendered": s.cloudInitConfig(declared, i.names)})
+			} else {
+				s.addArguments(r, "", declared.Block.Body, i.names)
+				self = s.attributes(r, n)
+			}
 			s.check(declared.Lifecycle.Postconditions, bind(i.names, "self", self))
 			s.run.current.resources = append(s.run.current.resources, r)
 			values = append(values, self)
@@ -122,7 +133,7 @@ func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, n
 			continue
 		}
 		if v := s.value(a.Expr, names); !v.IsNull() {
-			r.Arguments = append(r.Arguments, Argument{Path: name, At: a.NameRange, Value: v})
+			r.Arguments = append(r.Arguments, Argument{Path: name, At: a.NameRange, Expr: a.Expr, Value: withoutExports(v)})
 		}
 	}
 
@@ -142,22 +153,38 @@ func (s *scope) addDynamic(r *Resource, prefix string, b *hclsyntax.Block, names
 	if forEach == nil || len(b.Labels) != 1 {
 		return
 	}
-	name := b.Labels[0]
-	collection := s.value(forEach.Expr, names)
+
+	path := prefix + b.Labels[0]
+	turns, known := s.turns(b, names)
+	if !known {
+		r.Arguments = append(r.Arguments, Argument{Path: path, At: b.DefRange(), Expr: forEach.Expr, Value: cty.DynamicVal})
+	}
+	for _, turn := range turns {
+		for _, content := range b.Body.Blocks {
+			s.addArguments(r, path+".", content.Body, turn)
+		}
+	}
+}
+
+// turns binds the iterator of a dynamic block to each element.
+func (s *scope) turns(b *hclsyntax.Block, names *hcl.EvalContext) (turns []*hcl.EvalContext, known bool) {
+	forEach := b.Body.Attributes["for_each"]
+	if forEach == nil || len(b.Labels) != 1 {
+		return nil, false
+	}
+	collection := keyed(s.value(forEach.Expr, names))
 	if !iterable(collection) {
-		r.Arguments = append(r.Arguments, Argument{Path: prefix + name, At: b.DefRange(), Value: cty.DynamicVal})
-		return
+		return nil, false
 	}
 
-	variable := name
+	variable := b.Labels[0]
 	if a := b.Body.Attributes["iterator"]; a != nil {
 		variable = hcl.ExprAsKeyword(a.Expr)
 	}
 	for key, value := range collection.Elements() {
-		for _, content := range b.Body.Blocks {
-			s.addArguments(r, prefix+name+".", content.Body, bind(names, variable, iterator(key, value)))
-		}
+		turns = append(turns, bind(names, variable, iterator(key, value)))
 	}
+	return turns, true
 }
 
 // attributes is what references see of the nth instance of a resource.
@@ -177,14 +204,10 @@ func (s *scope) attributes(r *Resource, n int) cty.Value {
 	case "terraform_data":
 		fields["input"] = r.Value("input")
 		fields["output"] = r.Value("input")
-	case "cloudinit_config", "template_cloudinit_config":
-		text := inexact
-		for _, content := range r.Find("part.content") {
-			text += "\n" + Sketch(content.Value)
-		}
-		fields["rendered"] = cty.StringVal(text)
+	case "template_file":
+		fields["rendered"] = s.templateFile(r)
 	default:
-		maps.Copy(fields, s.run.observe(r, n))
+		maps.Copy(fields, s.observe(r, n))
 	}
 	return openObject(fields)
 }

@@ -13,6 +13,10 @@ const (
 	ownVariables reads = 1 << iota
 	cloudDesired
 	cloudMembers
+	// guessedMembers is a query whose filters were taken to select the members.
+	guessedMembers
+	// openCondition is a choice that a run with assumptions may make differently.
+	openCondition
 	// firstInput is followed by one bit for each further input.
 	firstInput
 )
@@ -32,6 +36,7 @@ const (
 	itsValue aspect = iota
 	itsInstances
 	itsValidations
+	itsText
 )
 
 // declaration is a named thing in one instance of a module.
@@ -98,6 +103,9 @@ func (r *Run) differenceTo(other *Run) reads {
 	if !slices.Equal(r.Cloud.Members, other.Cloud.Members) {
 		out |= cloudMembers
 	}
+	if r.assumed != other.assumed {
+		out |= openCondition
+	}
 	return out
 }
 
@@ -120,4 +128,18 @@ func (r *Run) input(name string) cty.Value {
 func (r *Run) read(name string) cty.Value {
 	r.current.reads |= r.evaluator.bitOf(name)
 	return r.input(name)
+}
+
+// beginReading sets aside what the declaration has read so far, to see what one expression reads.
+func (r *Run) beginReading() (outer reads) {
+	outer = r.current.reads
+	r.current.reads = 0
+	return outer
+}
+
+// endReading returns what was read since beginReading.
+func (r *Run) endReading(outer reads) reads {
+	inner := r.current.reads
+	r.current.reads |= outer
+	return inner
 }

@@ -21,6 +21,8 @@ type scope struct {
 	module *module.Module
 	// path has the instance keys of the calls that lead here, and prefix does not.
 	path, prefix string
+	// position is the number of instances of those calls that come first.
+	position int
 
 	parent *scope
 	call   *module.Call
@@ -62,7 +64,9 @@ func (s *scope) declarations() []*result {
 
 // value evaluates a whole argument. One that fails is unknown, so that a fault is told once.
 func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Value {
+	outer := s.run.beginReading()
 	v, diags := s.evaluate(expr, names)
+	read := s.run.endReading(outer)
 	if !diags.HasErrors() {
 		return v
 	}
@@ -72,30 +76,37 @@ func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Val
 	if inner := diags[0].Subject; inner != nil && inner.Filename == at.Filename {
 		at = *inner
 	}
-	s.fail(Broken, at, strings.ToLower(diags[0].Summary))
+	s.fail(Broken, at, strings.ToLower(diags[0].Summary), read)
 	return cty.DynamicVal
 }
 
-func (s *scope) fail(cause Cause, at hcl.Range, reason string) {
+// fail records a failure of an expression, which itself read what read has.
+func (s *scope) fail(cause Cause, at hcl.Range, reason string, read reads) {
 	c := s.run.current
-	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, reads: c.reads})
+	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, reads: c.reads, ownReads: read})
 }
 
 func (s *scope) check(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
-	c := s.run.current
 	for _, condition := range conditions {
 		// A condition is judged by what it reads itself, not by the rest of its block.
-		others := c.reads
-		c.reads = 0
-
-		switch v := Exact(s.value(condition, names)); {
+		outer := s.run.beginReading()
+		v := Exact(s.value(condition, names))
+		switch {
 		case !v.IsKnown():
-			s.fail(Undecided, condition.Range(), "")
+			s.fail(Undecided, condition.Range(), "", s.run.current.reads)
 		case v.RawEquals(cty.False):
-			s.fail(Rejected, condition.Range(), "")
+			s.fail(Rejected, condition.Range(), "", s.run.current.reads)
 		}
-		c.reads |= others
+		s.run.endReading(outer)
 	}
+}
+
+// localOf is nil unless a reference begins with a local.
+func (s *scope) localOf(t hcl.Traversal) *module.Local {
+	if t.RootName() != "local" {
+		return nil
+	}
+	return s.module.Local(shape.StepName(t, 1))
 }
 
 func (s *scope) local(l *module.Local) *result {
@@ -121,8 +132,11 @@ func (s *scope) validations(v *module.Variable) *result {
 
 func (s *scope) variable(v *module.Variable) *result {
 	return s.declare("var."+v.Name, itsValue, func() cty.Value {
-		given := map[string]cty.Value{v.Name: s.given(v)}
-		return module.NewScope(s.module, given).Input(v.Name)
+		given := s.given(v)
+		if exportOf(given) != nil {
+			return given // it takes any shape
+		}
+		return module.NewScope(s.module, map[string]cty.Value{v.Name: withoutExports(given)}).Input(v.Name)
 	})
 }
 
@@ -162,7 +176,7 @@ func (s *scope) callArguments(c *module.Call) *result {
 func (s *scope) child(c *module.Call, i instance) *scope {
 	s.run.spend(stepsPerBlock)
 	return &scope{
-		run: s.run, module: c.Module, parent: s, call: c, names: i.names,
+		run: s.run, module: c.Module, parent: s, call: c, names: i.names, position: s.position + i.position,
 		path: s.path + c.Name + strconv.Quote(i.key), prefix: s.prefix + "module." + c.Name + ".",
 	}
 }
@@ -186,7 +200,10 @@ func (s *scope) withDescendants() []*scope {
 // one, because the others may depend on the caller.
 func (s *scope) outputs(c *module.Call, wanted string) cty.Value {
 	instances, known := s.instances("module."+c.Name, c.Repetition)
-	if !known || c.Module == nil {
+	if c.Module == nil {
+		return s.callArguments(c).value // unknown, but made from what these read
+	}
+	if !known {
 		return cty.DynamicVal
 	}
 
@@ -209,6 +226,9 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
+			if s.run.assumed != nil && names.Variables[settable+root] != cty.NilVal {
+				s.run.current.reads |= ownVariables
+			}
 			return v, t[1:]
 		}
 	}

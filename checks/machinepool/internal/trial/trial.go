@@ -1,7 +1,8 @@
 // Package trial evaluates a module with concrete inputs and a made-up cloud, as an apply and
 // a refresh would. It runs nothing. HCL and cty do the arithmetic; this package resolves
 // references, and keeps unknown whatever only a provider could know. A known result
-// or a failure is therefore what Terraform and OpenTofu give too.
+// or a failure is therefore what Terraform and OpenTofu give too, for a cluster whose exports are like
+// the made-up ones.
 //
 // A precondition may reject autoscaling, labels, a size or a format. It may not reject 0 replicas,
 // empty failure domains or a valid version, unless users can meet it by setting a variable.
@@ -10,6 +11,7 @@ package trial
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -38,20 +40,33 @@ type Evaluator struct {
 	values    map[string][]cty.Value
 	exhausted bool
 	// anySettings makes the module's own variables unknown.
-	anySettings bool
+	anySettings    bool
+	writesCapitals func() bool
 }
 
 // New prepares the trials of a module.
 func New(m *module.Module, c contract.Contract) *Evaluator {
 	e := &Evaluator{root: m, values: map[string][]cty.Value{}, results: map[declaration][]*result{}, templates: map[string]hclsyntax.Expression{}}
+	e.writesCapitals = sync.OnceValue(func() bool { return mentionsRunning(m) })
 	for _, input := range c.Inputs {
 		e.inputs = append(e.inputs, input.Name)
 	}
 	return e
 }
 
+// fresh is an evaluator of the same module that shares no results.
+func (e *Evaluator) fresh() *Evaluator {
+	other := New(e.root, contract.Contract{})
+	other.inputs = e.inputs
+	other.templates = e.templates
+	return other
+}
+
 // Exhausted reports that a run took too many steps. Later runs evaluate nothing.
 func (e *Evaluator) Exhausted() bool { return e.exhausted }
+
+// Exhausted is that of the run's evaluator.
+func (r *Run) Exhausted() bool { return r.evaluator.exhausted }
 
 // Run is the module in one situation. Values are evaluated when they are asked for.
 type Run struct {
@@ -66,6 +81,11 @@ type Run struct {
 	// current is the declaration that is being evaluated.
 	current      *result
 	steps, depth int
+	// assumed is nil in a run that leaves open conditions to their defaults.
+	assumed *assumptions
+	// literals are kept only while tracing.
+	tracing  bool
+	literals []Literal
 
 	applied   bool
 	failures  []Failure
@@ -124,7 +144,8 @@ type Failure struct {
 	// Reason quotes no value, since that could be a secret.
 	Reason string
 
-	reads reads
+	// reads is what the declaration had read by then, and ownReads what the expression itself read.
+	reads, ownReads reads
 }
 
 // Configurable reports a failure that other values of the module's own variables may avoid.
@@ -136,10 +157,27 @@ func (r *Run) Unavoidable(f Failure) bool {
 		return true
 	}
 
-	e := New(r.evaluator.root, contract.Contract{})
-	e.inputs = r.evaluator.inputs
+	e := r.evaluator.fresh()
 	e.anySettings = true
-	for _, other := range e.Try(r.Inputs, r.Cloud).Failures() {
+	return e.Try(r.Inputs, r.Cloud).has(f)
+}
+
+// ReadsExports reports a failure of an expression that read the made-up exports.
+func (r *Run) ReadsExports(f Failure) bool {
+	return f.ownReads&r.evaluator.bitOf(contract.ClusterOutputs) != 0
+}
+
+// MadeUp reports a failure that other exports may avoid. One that is due to the members is not: the
+// exports only serve to find those.
+func (r *Run) MadeUp(f Failure) bool {
+	if !r.ReadsExports(f) || f.ownReads&cloudMembers != 0 {
+		return false
+	}
+	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).has(f)
+}
+
+func (r *Run) has(f Failure) bool {
+	for _, other := range r.Failures() {
 		if other.At == f.At && other.Cause == f.Cause {
 			return true
 		}
@@ -174,7 +212,7 @@ func (r *Run) Resources() []*Resource {
 // Output is unknown if the module lacks it.
 func (r *Run) Output(name string) cty.Value {
 	if o := r.root.module.Output(name); o != nil {
-		return r.root.output(o).value
+		return withoutExports(r.root.output(o).value)
 	}
 	return cty.DynamicVal
 }
@@ -183,6 +221,12 @@ func (r *Run) Output(name string) cty.Value {
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
 	return o != nil && r.root.output(o).reads&cloudMembers != 0
+}
+
+// GuessesMembers reports whether an output is made from a query whose filters are not understood.
+func (r *Run) GuessesMembers(name string) bool {
+	o := r.root.module.Output(name)
+	return o != nil && r.root.output(o).reads&guessedMembers != 0
 }
 
 func (r *Run) apply() {

@@ -16,9 +16,14 @@ const (
 	Gap = "\ue001"
 	// inexact marks a text that has all its content, but not in the runtime's spelling.
 	inexact = "\ue002"
+	// Gzipped begins the base64 of a text that the runtime compresses first.
+	Gzipped = "\ue003"
 )
 
-func partial(text string) bool { return strings.Contains(text, Gap) || strings.Contains(text, inexact) }
+func partial(text string) bool {
+	const firstByte = 0xee // of every mark
+	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, Gap+inexact+Gzipped)
+}
 
 // openObject has further attributes, all unknown: no provider's schema is at hand.
 func openObject(fields map[string]cty.Value) cty.Value {
@@ -50,8 +55,8 @@ func Certain(v cty.Value) bool {
 		return !partial(v.AsString())
 	}
 	if v.CanIterateElements() {
-		for _, element := range v.Elements() {
-			if !Certain(element) {
+		for key, element := range v.Elements() {
+			if !Certain(key) || !Certain(element) {
 				return false
 			}
 		}
@@ -64,13 +69,32 @@ func Exact(v cty.Value) cty.Value {
 	if !v.IsKnown() || Certain(v) {
 		return v
 	}
-	out, _ := cty.Transform(v, func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
+	if e := exportOf(v); e != nil {
+		return Exact(e.asText())
+	}
+
+	out, _ := cty.Transform(withoutExports(v), func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
 		if text, _ := Text(v); partial(text) {
 			return cty.UnknownVal(cty.String).RefineNotNull(), nil
+		}
+		if hasPartialKey(v) {
+			return cty.UnknownVal(v.Type()), nil
 		}
 		return v, nil
 	})
 	return out
+}
+
+func hasPartialKey(v cty.Value) bool {
+	if !v.Type().IsObjectType() || isOpen(v) {
+		return false
+	}
+	for name := range v.Type().AttributeTypes() {
+		if partial(name) {
+			return true
+		}
+	}
+	return false
 }
 
 // Text returns a string, which may have gaps.

@@ -63,8 +63,8 @@ func WithoutComments(text string) string {
 // Part is one part of a multipart message.
 type Part struct {
 	// Base64 is true if its header declares that transfer encoding.
-	Base64 bool
-	Body   string
+	Base64       bool
+	Header, Body string
 }
 
 var (
@@ -89,7 +89,7 @@ func Parts(message string) (parts []Part, ok bool) {
 		if !separated {
 			body = section
 		}
-		parts = append(parts, Part{Base64: base64Header.MatchString(header), Body: body})
+		parts = append(parts, Part{Base64: base64Header.MatchString(header), Header: header, Body: body})
 	}
 	return parts, true
 }

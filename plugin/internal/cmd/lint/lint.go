@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"runtime/debug"
 	"slices"
 
@@ -44,7 +46,7 @@ type Options struct {
 }
 
 const lintExample = `  # one module, failing on warnings as in CI
-  %[1]s lint . --strict
+  %[1]s lint --strict
 
   # every module of a repository, in one process
   %[1]s lint modules --recursive --report sarif=lint.sarif
@@ -66,12 +68,14 @@ const lintExample = `  # one module, failing on warnings as in CI
 func NewCommand(sh *cli.Shared) *cobra.Command {
 	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh, Command: "lint"}}
 	cmd := &cobra.Command{
-		Use:   "lint DIR...",
+		Use:   "lint [DIR|FILE]...",
 		Short: "Check Terraform and OpenTofu machine pool modules for unintended rollouts",
 		Long: `Check Terraform and OpenTofu modules that implement the MachinePool role of the Cluster
 API Terraform provider (CAPTF). lint checks their variables and outputs against the
 contract, and traces each input to the scaling group to see whether changing it replaces
 instances. Findings show the traced path.
+
+Without arguments, lint checks the current folder. For a file, it checks the file's module.
 
 Only proven problems are errors. --show-unknown lists the checks that could not be
 evaluated. lint does not run Terraform or download anything.`,
@@ -100,7 +104,7 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.Recursive, "recursive", false, "check every module below the directories that no other module calls")
 	fs.StringArrayVar(&o.plans, "plan", nil, "plan in JSON (terraform show -json) to evaluate; with two plans, report what only the second one changes")
 	fs.BoolVar(&o.strict, "strict", false, "exit 1 on warnings too")
-	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "downgrade warnings of these rules to info; errors cannot be downgraded; repeatable")
+	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "downgrade warnings of these rules to info; errors stay, unless an earlier release made them warnings; repeatable")
 	fs.BoolVar(&o.showUnknown, "show-unknown", false, "list the rules that could not be evaluated")
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of tfcapi-lint, for one module")
 	fs.BoolVar(&o.fix, "fix", false, "apply automatic fixes")
@@ -113,17 +117,27 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 // Complete resolves arguments and flags.
 func (o *Options) Complete(args []string) error {
 	o.runtimeGiven = o.Flags.Changed("runtime")
-	o.Dirs = lists.Distinct(args)
+	o.Dirs = lists.Distinct(lists.Map(args, moduleFolder))
+	if len(args) == 0 && !o.FromFiles() && len(o.plans) == 0 {
+		o.Dirs = []string{"."}
+	}
 	o.InputOptions.Recursive = true
 	return errors.Join(o.InputOptions.Complete(), o.ReadVariables())
+}
+
+// moduleFolder is the folder of a module's file. Any other argument stays as it is.
+func moduleFolder(argument string) string {
+	info, err := os.Stat(argument)
+	if err != nil || info.IsDir() || !module.IsModuleFile(filepath.Base(argument)) {
+		return argument
+	}
+	return filepath.Dir(argument)
 }
 
 // Validate checks that the flags fit together.
 func (o *Options) Validate() error {
 	known := contract.V1Alpha1()
 	switch {
-	case len(o.Dirs) == 0 && !o.FromFiles() && len(o.plans) == 0:
-		return errors.New("nothing to check: specify module directories, manifests with --filename, or plans with --plan")
 	case o.role != known.Role:
 		return fmt.Errorf("--role %q: only modules of the role %s are checked", o.role, known.Role)
 	case o.contract != known.Version:

@@ -1,7 +1,0 @@
-package machinepool
-
-const inputRequiredFails = `-- module/variables.tf --
-variable "replicas" {
-  type = number
-}
-`

@@ -1,0 +1,152 @@
+// Package table holds the files of the provider table. The first YAML document of a file has the
+// rows that package provider reads. The second, read here, says what the cloud reports of a pool's
+// members, and which provider IDs their Nodes have.
+package table
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// Files has one file for each provider, in the folder data.
+//
+//go:embed data/*.yaml
+var Files embed.FS
+
+// Cloud is the second document of a provider's file.
+type Cloud struct {
+	ID IDForm `yaml:"providerID"`
+	// TagKeys says how the keys of captf_tags must be changed for this cloud. It is empty if they fit.
+	TagKeys string `yaml:"tagKeys"`
+	// InPlace has values of a group's arguments under which new user data leaves its members alone.
+	InPlace   map[string]string `yaml:"inPlace"`
+	Platforms []*Platform       `yaml:"platforms"`
+}
+
+// IDForm says how the cloud controller manager begins a provider ID.
+type IDForm struct {
+	Prefix string `yaml:"prefix"`
+	// Refused is a longer prefix that is wrong.
+	Refused string `yaml:"refused"`
+	// Bare is true if a Node may have the ID without any prefix.
+	Bare bool `yaml:"bare"`
+	// Form is for messages.
+	Form string `yaml:"form"`
+}
+
+// Admits reports whether an ID that begins with a text can have the prefix.
+func (f IDForm) Admits(beginning string) bool {
+	if f.Refused != "" && strings.HasPrefix(beginning, f.Refused) {
+		return false
+	}
+	if f.Bare && !strings.Contains(beginning, "://") {
+		return true
+	}
+	return strings.HasPrefix(beginning, f.Prefix) || strings.HasPrefix(f.Prefix, beginning)
+}
+
+// Platform describes the members of one kind of group, or one type of single machine.
+//
+// Its texts may have the placeholders {n} (a number that identifies the member), {state}, {address},
+// {current} (whether it has the latest launch configuration) and, in a group, {zone}. Any other is an
+// argument of the resource.
+type Platform struct {
+	// Types are those of the group or machine.
+	Types []string `yaml:"types"`
+	// Name is the part of a provider ID that identifies the member, and Ending how the ID ends.
+	Name   string `yaml:"name"`
+	Ending string `yaml:"ending"`
+	// Pattern matches a whole provider ID.
+	Pattern *regexp.Regexp `yaml:"pattern"`
+	// Source says how to get the ID, in advice.
+	Source string `yaml:"source"`
+
+	States States `yaml:"states"`
+	// AnyCase is true if the cloud does not document the letter case of the states.
+	AnyCase bool `yaml:"anyCase"`
+
+	// Group and Member are attributes that the cloud fills in.
+	Group  map[string]string `yaml:"group"`
+	Member map[string]string `yaml:"member"`
+	// Listings are the data sources that have the members in their attribute instances.
+	Listings []Listing `yaml:"listings"`
+}
+
+// States has the cloud's words. A group does not list a member in a state without one.
+type States struct {
+	Running    string `yaml:"running"`
+	Starting   string `yaml:"starting"`
+	Stopping   string `yaml:"stopping"`
+	Stopped    string `yaml:"stopped"`
+	Terminated string `yaml:"terminated"`
+}
+
+// Listing is a data source that lists members.
+type Listing struct {
+	Type string `yaml:"type"`
+	// Only is the attribute that stands for a member, if the list has no objects.
+	Only string `yaml:"only"`
+}
+
+// CloudOf finds the cloud of a resource type. It is nil if the table does not describe it.
+func CloudOf(resourceType string) *Cloud {
+	provider, _, _ := strings.Cut(resourceType, "_")
+	return clouds()[provider]
+}
+
+// PlatformOf is nil for a type whose members the table does not describe.
+func PlatformOf(resourceType string) *Platform {
+	cloud := CloudOf(resourceType)
+	if cloud == nil {
+		return nil
+	}
+	for _, p := range cloud.Platforms {
+		if slices.Contains(p.Types, resourceType) {
+			return p
+		}
+	}
+	return nil
+}
+
+var clouds = sync.OnceValue(func() map[string]*Cloud {
+	byProvider, err := load()
+	if err != nil {
+		panic(err) // the files are part of the program
+	}
+	return byProvider
+})
+
+func load() (map[string]*Cloud, error) {
+	entries, err := Files.ReadDir("data")
+	if err != nil {
+		return nil, fmt.Errorf("read provider table: %w", err)
+	}
+
+	byProvider := map[string]*Cloud{}
+	for _, entry := range entries {
+		text, err := Files.ReadFile("data/" + entry.Name())
+		if err != nil {
+			return nil, fmt.Errorf("read provider table: %w", err)
+		}
+		_, second, found := bytes.Cut(text, []byte("\n---\n"))
+		if !found {
+			continue
+		}
+
+		cloud := &Cloud{}
+		decoder := yaml.NewDecoder(bytes.NewReader(second))
+		decoder.KnownFields(true)
+		if err := decoder.Decode(cloud); err != nil {
+			return nil, fmt.Errorf("read provider table %s: %w", entry.Name(), err)
+		}
+		byProvider[strings.TrimSuffix(entry.Name(), ".yaml")] = cloud
+	}
+	return byProvider, nil
+}

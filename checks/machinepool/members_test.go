@@ -1,0 +1,85 @@
+package machinepool
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// singleMachinePool is a sound module of counted machines.
+func singleMachinePool(pairs ...string) string {
+	return contractExample + strings.NewReplacer(pairs...).Replace(`-- module/main.tf --
+terraform {
+  required_version = ">= 1.5"
+  required_providers {
+    PROVIDER
+  }
+}
+resource "terraform_data" "roll" {
+  triggers_replace = var.kubernetes_version
+}
+resource "TYPE" "member" {
+  count     = var.replicas
+  name      = "${var.machinepool_name}-${count.index}"
+  IMAGE     = var.captf_cluster_outputs.image
+  ZONE      = element(local.domains, count.index)
+  user_data = local.user_data
+  TAGS      = var.captf_tags
+  lifecycle {
+    ignore_changes       = [user_data]
+    replace_triggered_by = [terraform_data.roll]
+    precondition {
+      condition     = var.bootstrap_format == "cloud-config" || length(local.labels) == 0
+      error_message = "Labels need cloud-config."
+    }
+  }
+}
+locals {
+  ids     = [for m in TYPE.member : "PREFIX${m.id}"]
+  desired = length(TYPE.member)
+}
+output "provider_id" { value = null }
+output "provider_id_list" { value = sort(local.ids) }
+output "replicas" { value = local.desired }
+output "instances" { value = [for id in local.ids : { provider_id = id }] }
+output "health" {
+  value = {
+    state   = local.desired > 0 && length(local.ids) == 0 ? "pending" : "running"
+    healthy = length([for m in TYPE.member : m if RUNS]) == local.desired
+  }
+}
+`)
+}
+
+func hetznerPool() string {
+	return singleMachinePool("PROVIDER", `hcloud = { source = "hetznercloud/hcloud", version = "~> 1.50" }`, "TYPE", "hcloud_server",
+		"IMAGE", "image", "ZONE", "location", "TAGS", "labels", "PREFIX", "hcloud://", "RUNS", `m.status == "running"`)
+}
+
+func openStackPool() string {
+	return singleMachinePool("PROVIDER", `openstack = { source = "terraform-provider-openstack/openstack", version = "~> 3.0" }`, "TYPE", "openstack_compute_instance_v2",
+		"IMAGE", "image_id", "ZONE", "availability_zone", "TAGS", "metadata", "PREFIX", "openstack:///", "RUNS", `m.power_state == "active"`)
+}
+
+func TestSingleMachines(t *testing.T) {
+	testMutations(t, openStackPool(), []mutation{
+		{name: "a region in the ID", old: "openstack:///", new: "openstack://one/"},
+		{name: "only active ones", old: `${m.id}"`, new: `${m.id}" if m.power_state == "active"`, want: []string{"error output/members-mismatch"}},
+		{name: "bare IDs", old: "openstack:///", new: "", want: []string{"error output/provider-id-format"}},
+		{name: "the cloud's words", old: "[for id in local.ids : { provider_id = id }]", new: `[for m in openstack_compute_instance_v2.member : { provider_id = "openstack:///${m.id}", state = m.power_state }]`, want: []string{"warning output/invalid-value"}},
+		{name: "an ID that the kubelet is given", old: "${m.id}", new: "${m.name}", also: []string{"--node-labels", "--provider-id=openstack:///$(hostname) --node-labels"}, want: []string{"warning output/provider-id-mismatch"}},
+	})
+}
+
+func TestMachinesOfSeveralBlocksHaveTheirOwnIDs(t *testing.T) {
+	files := edited(t, hetznerPool(), edit(
+		"count     = var.replicas", "count = min(1, var.replicas)",
+		"for m in hcloud_server.member : \"", "for m in concat(hcloud_server.member, hcloud_server.more) : \"",
+	)) + "resource \"hcloud_server\" \"more\" { count = max(0, var.replicas - 1) }\n"
+	for _, f := range Evaluate(input(t, files, module.Terraform)).Findings {
+		assert.NotContains(t, []string{"output/members-mismatch", "output/provider-id-mismatch"}, f.Rule, f.Message)
+	}
+}
