@@ -1,0 +1,29 @@
+package machinepool
+
+import (
+	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+func TestRestrictedLabels(t *testing.T) {
+	const filter = ` if !can(regex("(kubernetes|k8s)\\.io/", k))`
+	const list = `variable "list" { type = list(string) }`
+	const joined = `[for k, v in local.labels : "${k}=${v}"]`
+	testVariants(t, poolLabelsRestricted(), model.Warning, variants{
+		"a tag that names Kubernetes":    adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
+		"a script that names a registry": {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
+		"an unused filter":               {"in local.labels", "in var.node_labels"},
+		"a filter of something else":     {filter, ` if v != ""`},
+		"a filter of roles only":         {filter, ` if !startswith(k, "node-role.kubernetes.io/")`},
+		"encoded labels":                 {joined, `[base64encode(jsonencode(var.node_labels))]`},
+	}, variants{
+		"a filter":                  nil,
+		"a filter by prefix":        {filter, ` if !strcontains(k, "/")`},
+		"an unknown filter":         adding(list, filter, " if !contains(var.list, k)"),
+		"an unknown allow list":     adding(list, joined, `[for k in var.list : "${k}=${var.node_labels[k]}"]`),
+		"a provider's function":     {filter, " if provider::a::allowed(k)"},
+		"a precondition":            requiring(`alltrue([for k in keys(var.node_labels) : !can(regex("(kubernetes|k8s)[.]io/", k))])`, filter, ""),
+		"a filter in a boot script": {filter, "", "--node-labels=${labels}", "$(echo ${labels} | tr , '\\n' | grep -Ev '(kubernetes|k8s).io/')"},
+	})
+}
