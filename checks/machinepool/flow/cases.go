@@ -76,10 +76,15 @@ func (n *Node) Contested(argument string, computed bool, scalers []*Node) []Sett
 	settings := n.Settings(argument)
 	var out []Setting
 	for k, p := range n.places(argument) {
-		if _, set := possible(func(q *question) bool {
+		_, set := possible(func(q *question) bool {
 			scaled := len(scalers) == 0 || slices.ContainsFunc(scalers, q.exists)
-			return scaled && q.exists(n) && (!computed || len(p.rest) > 0 || !q.null(p.instance, p.expr))
-		}); set == Yes {
+			if !scaled || !q.exists(n) {
+				return false
+			}
+			nullCounts := !computed || len(p.rest) > 0
+			return nullCounts || !q.null(p.instance, p.expr)
+		})
+		if set == Yes {
 			out = append(out, settings[k])
 		}
 	}

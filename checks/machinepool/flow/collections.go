@@ -75,8 +75,8 @@ func ownKey(key hclsyntax.Expression) bool {
 	if !ok || len(t.Traversal) != 2 {
 		return false
 	}
-	root, name := t.Traversal.RootName(), stepName(t.Traversal, 1)
-	return root == "count" && name == "index" || root == "each" && name == "key"
+	reference := t.Traversal.RootName() + "." + stepName(t.Traversal, 1)
+	return reference == "count.index" || reference == "each.key"
 }
 
 func (i *instance) splat(e *env, x *hclsyntax.SplatExpr) *Value {

@@ -33,26 +33,39 @@ func (v *View) refuses(n *Node) Certainty {
 
 // fails looks for a condition that holds in no case in which a resource exists.
 // Conditions of another one are asked only where that has instances.
-func (i *instance) fails(list []hclsyntax.Expression, of, n *Node) Certainty {
+func (i *instance) fails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
 	out := No
-	for _, c := range list {
+	for _, c := range conditions {
 		if c == nil || !i.strict.Decides(c) {
 			continue
 		}
 		if holds, known := truth(i.strict.Value(c, nil)); known && holds {
 			continue
 		}
-		asked := func(truth func(*question, *instance, hclsyntax.Expression) bool) Certainty {
-			_, holds := possible(func(q *question) bool {
-				return q.exists(n) && (of != nil && !q.exists(of) || truth(q, i, c))
-			})
-			return holds
-		}
-		holds := asked((*question).truth)
-		if holds == Yes && (len(i.valuesBehind(c).functions) > 0 || asked((*question).usually) == No) {
-			holds = Maybe
-		}
-		out = max(out, Yes-holds)
+		out = max(out, Yes-i.canHold(c, owner, n))
 	}
 	return out
+}
+
+// canHold looks for a case in which a resource exists and a condition does not stand in its way.
+func (i *instance) canHold(condition hclsyntax.Expression, owner, n *Node) Certainty {
+	inSomeCase := func(holds func(*question, *instance, hclsyntax.Expression) bool) Certainty {
+		_, found := possible(func(q *question) bool {
+			if !q.exists(n) {
+				return false
+			}
+			skipped := owner != nil && !q.exists(owner)
+			return skipped || holds(q, i, condition)
+		})
+		return found
+	}
+
+	if found := inSomeCase((*question).truth); found != Yes {
+		return found
+	}
+	callsUnknownFunction := len(i.valuesBehind(condition).functions) > 0
+	if callsUnknownFunction || inSomeCase((*question).usually) == No {
+		return Maybe
+	}
+	return Yes
 }

@@ -18,7 +18,8 @@ type delivery struct {
 // better prefers the more certain delivery, and of two failures the one that
 // can say why.
 func better(a, b delivery) delivery {
-	if b.Certainty > a.Certainty || (b.Certainty == a.Certainty && a.stuck == "" && b.stuck != "") {
+	saysMore := a.stuck == "" && b.stuck != ""
+	if b.Certainty > a.Certainty || b.Certainty == a.Certainty && saysMore {
 		return b
 	}
 	return a

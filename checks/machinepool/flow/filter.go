@@ -90,7 +90,7 @@ func (f *filter) with(path []string, v cty.Value) (value, known bool) {
 		v = cty.ObjectVal(map[string]cty.Value{path[n]: v})
 	}
 	for _, other := range f.references() {
-		if other[0] == path[0] && !slices.Equal(other, path) && len(path) > 1 && len(other) > 1 {
+		if otherAttribute(path, other) {
 			v = withUnknown(v, other[1:])
 		}
 	}
@@ -163,8 +163,19 @@ func (i *instance) dropped(e *env, x hclsyntax.Expression) *filter {
 	return nil
 }
 
+// otherAttribute reports two paths to different attributes of one element.
+func otherAttribute(a, b []string) bool {
+	if len(a) < 2 || len(b) < 2 {
+		return false
+	}
+	return a[0] == b[0] && !slices.Equal(a, b)
+}
+
 // isEmptyText reports null and "".
 func isEmptyText(x hclsyntax.Expression) bool {
 	v, diags := x.Value(nil)
-	return !diags.HasErrors() && v.IsKnown() && (v.IsNull() || textOf(v) == "")
+	if diags.HasErrors() || !v.IsKnown() {
+		return false
+	}
+	return v.IsNull() || textOf(v) == ""
 }

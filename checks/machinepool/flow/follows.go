@@ -53,8 +53,11 @@ func (n *Node) followsAttribute(l provider.LaunchReference, p place, target *Nod
 func (n *Node) followsMoving(l provider.LaunchReference, target *Node, what string, at hcl.Range) (Certainty, string, hcl.Range) {
 	c := No
 	for _, p := range target.set(l.Moves) {
-		v := p.settled()
-		c = max(c, pick(v.IsWhollyKnown(), pick(textOf(v) == "true", Yes, No), Maybe))
+		if v := p.settled(); !v.IsWhollyKnown() {
+			c = max(c, Maybe)
+		} else if textOf(v) == "true" {
+			c = Yes
+		}
 	}
 	for _, p := range target.set(l.MovingAttribute) {
 		if v := p.settled(); !v.IsWhollyKnown() {

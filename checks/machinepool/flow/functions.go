@@ -146,7 +146,9 @@ func (i *instance) special(e *env, name string, x *hclsyntax.FunctionCallExpr, a
 		return i.decode(x, args[0])
 	case "range":
 		t := withoutForms(totalOf(args))
-		if len(args) > 2 || len(args) == 2 && !args[0].total().None() {
+		hasStep := len(args) > 2
+		startMoves := len(args) == 2 && !args[0].total().None()
+		if hasStep || startMoves {
 			return opaque(t)
 		}
 		return &Value{taint: t, elem: clean, list: true, steady: true}

@@ -19,7 +19,9 @@ func prune(v *Value, path []string) *Value {
 		out.fields = withField(v.fields, name, prune(f, path[1:]))
 		return &out
 	}
-	if v.list && v.elem == nil && len(v.fields) > 0 && !isPosition(name) {
+
+	isTuple := v.list && v.elem == nil && len(v.fields) > 0
+	if isTuple && !isPosition(name) {
 		// A path may leave out the index of a block that stands once.
 		out.fields = make(map[string]*Value, len(v.fields))
 		for k, f := range v.fields {

@@ -22,11 +22,21 @@ func (n *Node) holds(needs []provider.Need) Certainty {
 	return out
 }
 
+func (n *Node) releaseWithin(need provider.Need) Certainty {
+	all, some := n.release.Within(need.Since, need.Until)
+	switch {
+	case all:
+		return Yes
+	case some:
+		return Maybe
+	}
+	return No
+}
+
 func (n *Node) need(need provider.Need) Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
-		all, some := n.release.Within(need.Since, need.Until)
-		return pick(all, Yes, pick(some, Maybe, No))
+		return n.releaseWithin(need)
 	case need.Block != "":
 		return n.hasBlock(need.Block)
 	case need.Without != "":

@@ -5,12 +5,11 @@ import (
 	"regexp/syntax"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
@@ -21,10 +20,11 @@ func (i *instance) cuts(e *env, name string, x *hclsyntax.FunctionCallExpr) bool
 	if len(x.Args) != arguments[name] {
 		return false
 	}
+
 	text := func(n int) string { return textOf(e.evaluate(i.strict, x.Args[n])) }
 	switch name {
 	case "regexall":
-		return blind(text(0))
+		return matchesAnyPayload(text(0))
 	case "split":
 		return blank(text(0))
 	case "trim", "trimprefix", "trimsuffix":
@@ -32,35 +32,44 @@ func (i *instance) cuts(e *env, name string, x *hclsyntax.FunctionCallExpr) bool
 	case "substr":
 		return text(1) == "" // a place that moves
 	case "replace":
-		old, replacement := text(1), text(2)
-		if len(old) > 1 && strings.HasPrefix(old, "/") && strings.HasSuffix(old, "/") {
-			return blind(old[1 : len(old)-1])
+		old := text(1)
+		if pattern, ok := regularExpression(old); ok {
+			return matchesAnyPayload(pattern)
 		}
-		return old != "" && blank(old) && blank(replacement)
+		return old != "" && blank(old) && blank(text(2))
 	}
 	return false
 }
 
 func blank(s string) bool { return strings.TrimSpace(s) == "" }
 
-// blind reports a pattern that fits any text alike.
-func blind(pattern string) bool {
+// matchesAnyPayload reports a pattern that fits any text alike.
+func matchesAnyPayload(pattern string) bool {
 	re, err := syntax.Parse(pattern, syntax.Perl)
-	return err == nil && pattern != "" && blindTo(re)
+	return err == nil && pattern != "" && ignoresContent(re)
+}
+
+// regularExpression takes the slashes off a pattern of replace.
+func regularExpression(old string) (pattern string, ok bool) {
+	pattern, opens := strings.CutPrefix(old, "/")
+	pattern, closes := strings.CutSuffix(pattern, "/")
+	return pattern, opens && closes
 }
 
 // base64Alphabet are the characters of a payload as it comes.
 const base64Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="
 
-func blindTo(re *syntax.Regexp) bool {
+func ignoresContent(re *syntax.Regexp) bool {
 	switch re.Op {
 	case syntax.OpLiteral:
 		return blank(string(re.Rune))
 	case syntax.OpCharClass:
-		return !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return !inClass(re.Rune, r) }) ||
-			!strings.ContainsFunc(base64Alphabet, func(r rune) bool { return inClass(re.Rune, r) }) && inClass(re.Rune, '\n')
+		takesAll := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return !inClass(re.Rune, r) })
+		takesNone := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return inClass(re.Rune, r) })
+		findsLineEnds := takesNone && inClass(re.Rune, '\n')
+		return takesAll || findsLineEnds
 	}
-	return !slices.ContainsFunc(re.Sub, func(s *syntax.Regexp) bool { return !blindTo(s) })
+	return !slices.ContainsFunc(re.Sub, func(s *syntax.Regexp) bool { return !ignoresContent(s) })
 }
 
 // inClass looks a character up in pairs of bounds.
@@ -78,14 +87,16 @@ func inClass(bounds []rune, r rune) bool {
 // nothing but white space between them, and edited where they do not.
 func (i *instance) assembled(e *env, expr hclsyntax.Expression, v *Value) *Value {
 	forms := v.taint.forms
-	if forms == 0 || forms&(Edited|Hashed) != 0 || v.fields != nil || v.elem != nil || len(v.nodes) > 0 {
+	mayBeWhole := forms != 0 && forms&(Edited|Hashed) == 0
+	if !mayBeWhole || !v.isScalar() {
 		return v
 	}
+
 	payload, got := i.tried(e, expr)
 	if got == "" {
 		return v
 	}
-	switch held := heldAs(payload, got); {
+	switch held := formOfPayload(payload, got); {
 	case held != 0:
 		forms = held
 	case forms&Cut != 0:
@@ -94,6 +105,7 @@ func (i *instance) assembled(e *env, expr hclsyntax.Expression, v *Value) *Value
 	if forms == v.taint.forms {
 		return v
 	}
+
 	out := *v
 	out.taint.forms = forms
 	return &out
@@ -110,59 +122,43 @@ func (i *instance) tried(e *env, expr hclsyntax.Expression) (payload, text strin
 	return "", ""
 }
 
-// heldAs compares a text with the payload in its forms, 0 when it is none.
-func heldAs(payload, got string) Form {
-	decoded, err := base64.StdEncoding.DecodeString(payload)
-	inner, notEncoded := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(got), ""))
+// formOfPayload is the form in which a text holds the payload, or 0.
+func formOfPayload(payload, text string) Form {
+	plain, isEncoded := decodeBase64(payload)
+	encodedAgain := base64.StdEncoding.EncodeToString([]byte(payload))
 	switch {
-	case spaced(payload, got), err == nil && notEncoded == nil && spaced(string(decoded), string(inner)):
+	case equalButForAddedSpace(payload, text), decodeToSameText(payload, text):
 		return AsGiven
-	case err == nil && spaced(string(decoded), got):
+	case isEncoded && equalButForAddedSpace(plain, text):
 		return Text
-	case spaced(base64.StdEncoding.EncodeToString([]byte(payload)), got):
+	case equalButForAddedSpace(encodedAgain, text):
 		return Twice
-	case contains(payload, got), err == nil && contains(string(decoded), got):
+	case containsButForAddedSpace(payload, text), isEncoded && containsButForAddedSpace(plain, text):
 		return Mixed
 	}
 	return 0
 }
 
-// spaced reports a text that is the wanted one with white space added.
-func spaced(want, got string) bool {
-	rest, ok := behind(strings.TrimSpace(want), got)
-	return ok && blank(rest) && want != ""
+func decodeToSameText(payload, text string) bool {
+	wanted, isEncoded := decodeBase64(payload)
+	if !isEncoded {
+		return false
+	}
+	got, isEncoded := decodeBase64(strings.Join(strings.Fields(text), ""))
+	return isEncoded && equalButForAddedSpace(wanted, got)
 }
 
-// contains finds the wanted text, with white space added, inside another one.
-func contains(want, got string) bool {
-	want = strings.TrimSpace(want)
-	head := want[:min(len(want), 8)]
-	for at := strings.Index(got, head); at >= 0 && head != ""; {
-		if _, ok := behind(want, got[at:]); ok {
-			return true
-		}
-		next := strings.Index(got[at+1:], head)
-		if next < 0 {
-			return false
-		}
-		at += next + 1
-	}
-	return false
+func decodeBase64(text string) (plain string, ok bool) {
+	decoded, err := base64.StdEncoding.DecodeString(text)
+	return string(decoded), err == nil
 }
 
-// behind returns what follows the wanted text, which may have white space in it.
-func behind(want, got string) (rest string, ok bool) {
-	for _, r := range want {
-		for {
-			next, size := utf8.DecodeRuneInString(got)
-			got = got[size:]
-			if size == 0 || next != r && !unicode.IsSpace(next) {
-				return "", false
-			}
-			if next == r {
-				break
-			}
-		}
-	}
-	return got, true
+func equalButForAddedSpace(wanted, text string) bool {
+	rest, found := userdata.CutPrefixSkippingSpace(text, strings.TrimSpace(wanted))
+	return wanted != "" && found && blank(rest)
+}
+
+func containsButForAddedSpace(wanted, text string) bool {
+	_, _, found := userdata.CutSkippingSpace(text, strings.TrimSpace(wanted))
+	return found
 }

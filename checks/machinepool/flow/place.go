@@ -56,8 +56,16 @@ func (p place) in(s *module.Scope) cty.Value {
 	return v
 }
 
+func isListOfOne(v cty.Value) bool {
+	if !v.IsKnown() || v.IsNull() {
+		return false
+	}
+	isList := v.Type().IsTupleType() || v.Type().IsListType()
+	return isList && v.LengthInt() == 1
+}
+
 func child(v cty.Value, name string) cty.Value {
-	for v.IsKnown() && !v.IsNull() && (v.Type().IsTupleType() || v.Type().IsListType()) && v.LengthInt() == 1 {
+	for isListOfOne(v) {
 		v = v.Index(cty.NumberIntVal(0))
 	}
 	switch {

@@ -151,10 +151,16 @@ func (s *Sources) output(i *instance, t hcl.Traversal) {
 	if c.Repeated() && len(rest) > 0 {
 		rest = rest[1:]
 	}
-	k, wanted := i.child(c), stepName(rest, 0)
+
+	called := i.child(c)
+	wanted := stepName(rest, 0)
 	for _, o := range c.Module.Outputs {
-		if o.Value != nil && (wanted == "" || wanted == o.Name) && s.first(k.prefix+"output."+o.Name) {
-			s.add(k, o.Value.Expr)
+		isRead := wanted == "" || wanted == o.Name
+		if o.Value == nil || !isRead {
+			continue
+		}
+		if s.first(called.prefix + "output." + o.Name) {
+			s.add(called, o.Value.Expr)
 		}
 	}
 }

@@ -23,6 +23,7 @@ func (i *instance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
 	if i.run.single.Form != 0 {
 		v = i.assembled(e, expr, v)
 	}
+
 	bit := i.run.bits[i.run.single.Name]
 	level := v.total().of(bit)
 	if level == No {
@@ -33,6 +34,7 @@ func (i *instance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
 			return &Value{members: v.members}
 		}
 	}
+
 	switch compared, strict := i.compare(e, expr); {
 	case compared == No && strict:
 		return &Value{members: v.members, hashed: v.hashed, list: v.list}
@@ -40,13 +42,20 @@ func (i *instance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
 		return v.limit(Maybe)
 	case compared == Maybe && i.run.single.Mark != "" && i.mayDrop(e, expr):
 		return v.limit(Maybe) // the marked part may be what is dropped
-	case compared == Yes && level == Maybe && v.fields == nil && v.elem == nil && len(v.nodes) == 0:
+	case compared == Yes && level == Maybe && v.isScalar():
 		return v.each(func(t Taint) Taint {
-			t.yes, t.maybe = t.yes|t.maybe&bit, t.maybe&^bit
+			t.yes |= t.maybe & bit
+			t.maybe &^= bit
 			return t
 		})
 	}
 	return v
+}
+
+// isScalar reports a value that has no parts and stands for no resource.
+func (v *Value) isScalar() bool {
+	hasParts := v.fields != nil || v.elem != nil
+	return !hasParts && len(v.nodes) == 0
 }
 
 // hasMark looks into base64 too, since user data is often encoded.

@@ -57,7 +57,11 @@ func (n *Node) keeps(e provider.Effect, bit uint64) Certainty {
 		return Yes
 	}
 	launches, _ := n.Launches()
-	if e.Spares == nil || len(launches) != 1 || launches[0].resource.Repeated() || launches[0].update(e.Spares.Arguments).of(bit) != No {
+	oneLaunch := len(launches) == 1 && !launches[0].resource.Repeated()
+	if e.Spares == nil || !oneLaunch {
+		return No
+	}
+	if launches[0].update(e.Spares.Arguments).of(bit) != No {
 		return No
 	}
 	return n.holds(e.Spares.Needs)
@@ -110,7 +114,8 @@ func (n *Node) RangeOf(name string) hcl.Range {
 		return a.NameRange
 	}
 	for _, b := range n.resource.Block.Body.Blocks {
-		if b.Type == name || (b.Type == "dynamic" && slices.Contains(b.Labels, name)) {
+		generates := b.Type == "dynamic" && slices.Contains(b.Labels, name)
+		if b.Type == name || generates {
 			return b.DefRange()
 		}
 	}

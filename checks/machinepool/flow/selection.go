@@ -54,7 +54,10 @@ func (n *Node) selections(m *provider.Members) []selection {
 			out = append(out, selection{words: words, at: p.attribute.NameRange, known: known})
 		}
 	}
-	if len(m.Default) > 0 && (len(out) == 0 || out[0].known && len(out[0].words) == 0) {
+
+	emptyList := len(out) > 0 && out[0].known && len(out[0].words) == 0
+	selectsNothing := len(out) == 0 || emptyList
+	if len(m.Default) > 0 && selectsNothing {
 		out = []selection{{words: m.Default, at: n.resource.Block.DefRange(), byDefault: true, known: true}}
 	}
 	if m.Filter == "" {

@@ -57,10 +57,14 @@ func (s *spelling) node(i *instance, t hcl.Traversal, address string) {
 		n = i.dataSource(stepName(t, 1), stepName(t, 2))
 	}
 	s.WriteString(mark + address + mark)
-	if n == nil || n.resource.Mode == module.Managed && (n.row == nil || len(n.row.Mirrors) == 0) {
+	if n == nil {
 		return
 	}
-	s.body(i, n.resource.Block.Body)
+
+	mirrors := n.row != nil && len(n.row.Mirrors) > 0
+	if n.resource.Mode != module.Managed || mirrors {
+		s.body(i, n.resource.Block.Body)
+	}
 }
 
 func (s *spelling) body(i *instance, b *hclsyntax.Body) {

@@ -45,9 +45,11 @@ func (f *filter) tryFlag(path []string) bool {
 	if !slices.Contains(flagWords, path[len(path)-1]) {
 		return false
 	}
-	well, known := f.with(path, cty.True)
-	ill, knownIll := f.with(path, cty.False)
-	return known && well && knownIll && !ill
+	if kept, known := f.with(path, cty.True); !known || !kept {
+		return false
+	}
+	kept, known := f.with(path, cty.False)
+	return known && !kept
 }
 
 // restrictedList finds contains(list, ...) whose list is itself restricted.

@@ -58,7 +58,12 @@ func (t *trail) steps() []Step {
 // the shorter one, then the first by text and place, is kept.
 func joinSorted(a, b Taint) Taint {
 	out := join(a, b)
-	if a.trail != nil && b.trail != nil && (a.yes != 0) == (b.yes != 0) && b.trail.precedes(a.trail) {
+	if a.trail == nil || b.trail == nil {
+		return out
+	}
+
+	equallyCertain := (a.yes != 0) == (b.yes != 0)
+	if equallyCertain && b.trail.precedes(a.trail) {
 		out.trail = b.trail
 	}
 	return out

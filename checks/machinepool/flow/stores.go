@@ -92,6 +92,7 @@ func (n *Node) addressIn(text string, depth int) bool {
 	if strings.Contains(text, mark+n.address+mark) {
 		return true
 	}
+	const maxDepth = 3
 	for _, name := range addressArguments {
 		a := n.resource.Block.Body.Attributes[name]
 		if a == nil {
@@ -100,8 +101,13 @@ func (n *Node) addressIn(text string, depth int) bool {
 		if address, whole := n.instance.spell(a.Expr); whole && holds(text, address) {
 			return true
 		}
+		if depth >= maxDepth {
+			continue
+		}
+
 		for _, other := range n.instance.upstreamOf(a.Expr).Nodes {
-			if depth < 3 && other.Managed() && other != n && other.addressIn(text, depth+1) {
+			mayHoldIt := other.Managed() && other != n
+			if mayHoldIt && other.addressIn(text, depth+1) {
 				return true
 			}
 		}
@@ -116,7 +122,8 @@ func holds(text, address string) bool {
 		if i < 0 {
 			return false
 		}
-		start, end := at+i, at+i+len(address)
+		start := at + i
+		end := start + len(address)
 		if !inWord(text[:start], address) && !inWord(address, text[end:]) {
 			return true
 		}
@@ -127,9 +134,12 @@ func holds(text, address string) bool {
 
 // inWord reports letters on both sides of a border.
 func inWord(before, after string) bool {
+	if before == "" || after == "" {
+		return false
+	}
 	last, _ := utf8.DecodeLastRuneInString(before)
 	first, _ := utf8.DecodeRuneInString(after)
-	return before != "" && after != "" && wordRune(last) && wordRune(first)
+	return wordRune(last) && wordRune(first)
 }
 
 func wordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -30,10 +30,11 @@ func join(a, b Taint) Taint {
 	out := Taint{yes: a.yes | b.yes, forms: a.forms | b.forms, trail: a.trail}
 	out.maybe = (a.maybe | b.maybe) &^ out.yes
 	out.blurred = out.yes &^ (a.yes &^ a.blurred) &^ (b.yes &^ b.blurred)
-	if out.trail == nil || (a.yes == 0 && b.yes != 0) {
-		if b.trail != nil {
-			out.trail = b.trail
-		}
+
+	onlySecondIsCertain := a.yes == 0 && b.yes != 0
+	prefersSecond := a.trail == nil || onlySecondIsCertain
+	if prefersSecond && b.trail != nil {
+		out.trail = b.trail
 	}
 	return out
 }

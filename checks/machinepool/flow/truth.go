@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 const (
@@ -22,6 +24,7 @@ func (q *question) truth(i *instance, x hclsyntax.Expression) bool {
 	if v, known := truth(i.likely.Value(x, nil)); known && q.usual {
 		return v
 	}
+
 	i, x = i.resolve(x)
 	switch x := x.(type) {
 	case *hclsyntax.UnaryOpExpr:
@@ -33,12 +36,15 @@ func (q *question) truth(i *instance, x hclsyntax.Expression) bool {
 	case *hclsyntax.BinaryOpExpr:
 		return q.binary(i, x)
 	case *hclsyntax.FunctionCallExpr:
-		if list, ok := onlyTuple(x); ok && x.Name == "alltrue" {
+		list, isTuple := onlyTuple(x)
+		if isTuple && x.Name == "alltrue" {
 			return !slices.ContainsFunc(list, func(x hclsyntax.Expression) bool { return !q.truth(i, x) })
-		} else if ok && x.Name == "anytrue" {
+		}
+		if isTuple && x.Name == "anytrue" {
 			return slices.ContainsFunc(list, func(x hclsyntax.Expression) bool { return q.truth(i, x) })
 		}
 	}
+
 	text, _ := i.spell(x)
 	return q.ask(text)
 }
@@ -63,7 +69,8 @@ func onlyTuple(x *hclsyntax.FunctionCallExpr) ([]hclsyntax.Expression, bool) {
 }
 
 func (q *question) binary(i *instance, x *hclsyntax.BinaryOpExpr) bool {
-	left, right := x.LHS, x.RHS
+	left := x.LHS
+	right := x.RHS
 	switch x.Op {
 	case hclsyntax.OpLogicalAnd:
 		return q.truth(i, left) && q.truth(i, right)
@@ -82,6 +89,7 @@ func (q *question) binary(i *instance, x *hclsyntax.BinaryOpExpr) bool {
 	case hclsyntax.OpGreaterThanOrEqual:
 		return !q.less(i, left, right)
 	}
+
 	text, _ := i.spell(x)
 	return q.ask(text)
 }
@@ -115,7 +123,7 @@ func (q *question) less(i *instance, a, b hclsyntax.Expression) bool {
 func (q *question) exists(n *Node) bool {
 	r := n.resource.Repetition
 	for i := n.instance; ; i = i.parent {
-		if r.Count != nil && !q.some(i, r.Count) || r.ForEach != nil && !q.some(i, r.ForEach) || r.Enabled != nil && !q.truth(i, r.Enabled) {
+		if !q.hasInstances(i, r) {
 			return false
 		}
 		if i.parent == nil {
@@ -123,6 +131,16 @@ func (q *question) exists(n *Node) bool {
 		}
 		r = i.call.Repetition
 	}
+}
+
+func (q *question) hasInstances(i *instance, r module.Repetition) bool {
+	if r.Count != nil && !q.some(i, r.Count) {
+		return false
+	}
+	if r.ForEach != nil && !q.some(i, r.ForEach) {
+		return false
+	}
+	return r.Enabled == nil || q.truth(i, r.Enabled)
 }
 
 // some tells whether a number is positive, or a collection holds anything.
@@ -134,12 +152,13 @@ func (q *question) some(i *instance, x hclsyntax.Expression) bool {
 	if v.IsWhollyKnown() && !v.IsNull() && v.Type() == cty.Number {
 		return v.GreaterThan(cty.Zero).True()
 	}
+
 	i, x = i.resolve(x)
 	switch x := x.(type) {
 	case *hclsyntax.ConditionalExpr:
 		return q.some(i, pick(q.truth(i, x.Condition), x.TrueResult, x.FalseResult))
 	case *hclsyntax.FunctionCallExpr:
-		if c := classes[x.Name]; len(x.Args) == 1 && (c == keeps || c == lists || x.Name == "toset" || x.Name == "length" || x.Name == "keys") {
+		if len(x.Args) == 1 && keepsEmptiness(x.Name) {
 			return q.some(i, x.Args[0])
 		}
 	case *hclsyntax.TupleConsExpr:
@@ -147,14 +166,31 @@ func (q *question) some(i *instance, x hclsyntax.Expression) bool {
 	case *hclsyntax.ObjectConsExpr:
 		return len(x.Items) > 0
 	case *hclsyntax.ForExpr:
-		if x.CondExpr == nil || !slices.ContainsFunc(x.CondExpr.Variables(), func(t hcl.Traversal) bool {
-			return t.RootName() == x.KeyVar || t.RootName() == x.ValVar
-		}) {
-			return q.some(i, x.CollExpr) && (x.CondExpr == nil || q.truth(i, x.CondExpr))
+		if x.CondExpr == nil {
+			return q.some(i, x.CollExpr)
+		}
+		if !filtersByElement(x) {
+			return q.some(i, x.CollExpr) && q.truth(i, x.CondExpr)
 		}
 	}
+
 	text, _ := i.spell(x)
 	return q.ask("some" + text)
+}
+
+// keepsEmptiness reports a function whose result is empty or 0 exactly if its argument is.
+func keepsEmptiness(function string) bool {
+	switch function {
+	case "toset", "length", "keys":
+		return true
+	}
+	return classes[function] == keeps || classes[function] == lists
+}
+
+func filtersByElement(x *hclsyntax.ForExpr) bool {
+	return slices.ContainsFunc(x.CondExpr.Variables(), func(t hcl.Traversal) bool {
+		return t.RootName() == x.KeyVar || t.RootName() == x.ValVar
+	})
 }
 
 // null tells whether an argument has no value.
@@ -162,6 +198,7 @@ func (q *question) null(i *instance, x hclsyntax.Expression) bool {
 	if v := i.strict.Value(x, nil); v.IsKnown() {
 		return v.IsNull()
 	}
+
 	i, x = i.resolve(x)
 	switch x := x.(type) {
 	case *hclsyntax.ConditionalExpr:
