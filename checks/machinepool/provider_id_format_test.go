@@ -12,7 +12,7 @@ import (
 
 func TestBareProviderIDs(t *testing.T) {
 	const id = `"aws:///${data.aws_instance.member[id].availability_zone}/${id}"`
-	const instances = `data "aws_instance" "m" { for_each = toset(data.aws_instances.members.ids) }`
+	const instances = "data \"aws_instance\" \"m\" {\nfor_each = toset(data.aws_instances.members.ids)\ninstance_id = each.key\n}"
 	testVariants(t, outputProviderIDFormat(), model.Error, variants{
 		"the whole list": {"sort(local.ids)", "sort(data.aws_instances.members.ids)"},
 		"a loop":         {id, "lower(id)"},

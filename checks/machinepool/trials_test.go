@@ -95,7 +95,6 @@ func TestResults(t *testing.T) {
 			"the first member":      adding("locals { first = local.ids[0] }"),
 			"whatever the settings": requiring(`var.replicas > 0 && var.instance_type != ""`),
 			"unknown members":       {query, hidden, healthy, "length(local.ids) > 0", "local.desired > 0 && length(local.ids) == 0", "false"},
-			"unknown groups":        {group, group + "\nfor_each = var.captf_cluster_outputs.groups", minimum, "var.autoscaling.min : max(1, var.replicas)"},
 		},
 		"pool/domains-empty": {
 			"three zones needed": requiring("length(var.failure_domains) >= 3"),

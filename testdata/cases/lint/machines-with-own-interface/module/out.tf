@@ -1,6 +1,6 @@
 locals {
   n   = length(azurerm_linux_virtual_machine.n)
-  ids = [for i in azurerm_linux_virtual_machine.n : "azure:///${i.id}"]
+  ids = [for i in azurerm_linux_virtual_machine.n : "azure://${i.id}"]
   sent = { for k, v in var.node_labels : k => v if !can(regex("(^|[.])(kubernetes|k8s)[.]io/", k)) }
   boot = templatefile("${path.module}/u.tftpl", { p = var.bootstrap_data, f = var.bootstrap_format, l = join(",", [for k in sort(keys(local.sent)) : "${k}=${local.sent[k]}"]) })
 }
