@@ -275,6 +275,7 @@ func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext
 
 	// The other branch has a say in the type. A conflict proves nothing, as the types of a provider's attributes are guessed.
 	unused, _ := s.evaluate(other, names)
+	unused = withoutExports(unused)
 	if v.Type().Equals(unused.Type()) || !unused.IsWhollyKnown() {
 		return v, nil
 	}
