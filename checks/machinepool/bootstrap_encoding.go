@@ -82,7 +82,11 @@ func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload
 	}
 	path := append(t.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 	f := proved(lastPlace(path), n.Address(), path, "%s of %s takes %s, but gets %s", p.Argument, n.Address(), encodingText(want), formText(wrong))
-	out.Report(cure(f, encodingAdvice(want, wrong), in.encodingEdits(n, p.Argument, want, wrong)))
+	edits := in.encodingEdits(n, p.Argument, want, wrong)
+	if wrong == flow.Mixed && t.Forms()&flow.AsGiven != 0 {
+		edits = nil // the branch that is right would be encoded twice
+	}
+	out.Report(cure(f, encodingAdvice(want, wrong), edits))
 	return true
 }
 
