@@ -56,9 +56,10 @@ func TestSummaryHoldsInEveryState(t *testing.T) {
 	}
 }
 
-// payloadHolds reports whether the summary leads with the effective payload, or names the reason why not.
+// payloadHolds reports whether the summary leads with the effective payload, or is hedged.
 func payloadHolds(s secretstate.Summary, world nodepool.Explanation) bool {
 	replaces := slices.Contains([]nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}, world.State)
+	hedged := s.Outcome == secretstate.KeptForNow && strings.Contains(s.String(), "(probably ")
 	switch {
 	case s.Outcome == secretstate.Unknown:
 		return true
@@ -67,9 +68,9 @@ func payloadHolds(s secretstate.Summary, world nodepool.Explanation) bool {
 	case s.Payload == world.EffectiveHash:
 		return true
 	case world.State == nodepool.CompletedDrift:
-		return strings.Contains(s.String(), "not refreshed")
+		return hedged || strings.Contains(s.String(), "not refreshed")
 	}
-	return replaces && strings.Contains(s.String(), "unless it is superseded")
+	return replaces && hedged
 }
 
 func fatesHold(s secretstate.Summary, world nodepool.Explanation) bool {
