@@ -75,6 +75,9 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		for _, u := range c.Units.Base {
 			u.InputsChanged = u.Peer == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
 		}
+		for _, u := range c.Units.Head {
+			u.InputsChanged = target.HiddenBy(u) != nil && c.changesHidden(u)
+		}
 		if err := c.findDropped(); err != nil {
 			return nil, err
 		}
@@ -99,14 +102,26 @@ func (c *Change) setOutcomes(outcomes []*apply.Outcome) {
 }
 
 // renderNext renders what a comparison turns out to need, and reports whether there was anything.
-// The history comes last: only a unit that is rendered on both sides is known to be repaired.
+// The history comes after that: only a unit that is rendered on both sides is known to be repaired.
 func (r *Revisions) renderNext(c *Change) (bool, error) {
 	if needed := c.needed(); len(needed) > 0 {
 		return true, cmp.Or(r.Base.complete(needed), r.Head.complete(needed))
 	}
 
 	restored, err := r.restoreUnbuilt(c.Units)
-	if err != nil || !restored {
+	if err != nil {
+		return false, err
+	}
+	if restored {
+		return true, r.renderFirst(c.Mode)
+	}
+
+	// Both sides are final now, so it shows whether the version of Helm matters.
+	units := apply.NeedHelm3(c.Units.Head)
+	if len(units) == 0 {
+		return false, nil
+	}
+	if err := render.SwitchToHelm3(units); err != nil {
 		return false, err
 	}
 	return true, r.renderFirst(c.Mode)
@@ -120,6 +135,20 @@ func (r *Revisions) renderFirst(mode Mode) error {
 	}
 	wanted := (*render.Unit).InFullRun
 	return cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted))
+}
+
+// changesHidden reports whether a file changes that a hidden unit is made of.
+func (c *Change) changesHidden(u *target.Unit) bool {
+	files := u.Definition.Files()
+	if u.Owner != nil {
+		files = slices.Concat(files, u.Inputs) // those of a root unit hold the repair itself
+	}
+	for _, provider := range u.Providers {
+		if provider != u.Parent {
+			files = append(files, provider.Inputs...)
+		}
+	}
+	return slices.ContainsFunc(files, c.fileChanged) || u.Owner != nil && u.Owner.InputsChanged
 }
 
 func (c *Change) fileChanged(name string) bool {
@@ -168,6 +197,9 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	c.Units = target.Compare(now, before, single)
 	for _, u := range c.Units.Base {
 		u.InputsChanged, u.Observed = true, observed.Has(u.Unit)
+	}
+	for _, u := range c.Units.Head {
+		u.InputsChanged = target.HiddenBy(u) != nil
 	}
 	if err := c.findDropped(); err != nil {
 		return nil, err

@@ -16,7 +16,9 @@ func Describe(u *render.Unit, gap render.Gap) string {
 	}
 
 	switch {
-	case u.Definition == nil && (u.Kind == string(discover.Manifests) || u.Kind == string(discover.Kustomize) || u.Kind == string(discover.Link)):
+	case u.Definition == nil && (u.Kind == string(discover.Manifests) || u.Kind == string(discover.Link)):
+		return gap.Reason
+	case u.Idle:
 		return gap.Reason
 	case gap.Cause == render.Latent:
 		return u.String() + " was not fully evaluated: " + gap.Reason
@@ -33,7 +35,7 @@ func Fatal(u *render.Unit, gap render.Gap) bool {
 // Fault is the error for a gap that ends the run.
 func Fault(u *render.Unit, gap render.Gap) *manifest.Error {
 	problem := gap.Reason
-	if u.Definition != nil {
+	if u.Definition != nil || u.Kind == string(discover.Kustomize) {
 		problem += " (in " + u.String() + ")"
 	}
 	if !gap.Cause.FailsForReal() {

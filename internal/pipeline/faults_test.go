@@ -46,8 +46,8 @@ func TestHowAGapIsDescribed(t *testing.T) {
 		want  string
 	}{
 		"the position says enough for a manifest": {layout(discover.Manifests), render.Broken, "why"},
-		"and for a kustomization":                 {layout(discover.Kustomize), render.Broken, "why"},
-		"and for a link":                          {layout(discover.Link), render.Broken, "why"},
+		"a kustomization is named":                {layout(discover.Kustomize), render.Broken, "Kustomize pools was not rendered: why"},
+		"it says enough for a link":               {layout(discover.Link), render.Broken, "why"},
 		"a chart is named":                        {layout(discover.Chart), render.Broken, string(discover.Chart) + " pools was not rendered: why"},
 		"a unit of Flux is named":                 {defined, render.Unavailable, "Kustomization default/pools was not rendered: why"},
 		"a latent gap leaves the unit rendered":   {defined, render.Latent, "Kustomization default/pools was not fully evaluated: why"},

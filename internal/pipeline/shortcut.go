@@ -74,10 +74,14 @@ func (f ChangedFile) setsKeys() bool {
 }
 
 // hasCustomKinds reports whether a file has objects that the parser may have dropped. A
-// Composition in a pending unit may make machines of them.
+// Composition in a pending unit may make machines of them. The same holds for the defaults of a CRD.
 func (f ChangedFile) hasCustomKinds() bool {
 	before, after := f.Texts()
-	for _, match := range apiVersionLine.FindAllSubmatch(slices.Concat(before, []byte("\n"), after), -1) {
+	text := slices.Concat(before, []byte("\n"), after)
+	if hasSchemaDefaults(text) {
+		return true
+	}
+	for _, match := range apiVersionLine.FindAllSubmatch(text, -1) {
 		group := model.GroupOf(string(match[1]))
 		switch {
 		case isBuiltIn(group), kinds.InAPI(group), group == manifest.FluxSource, isUnitGroup(group):

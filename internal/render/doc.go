@@ -21,11 +21,16 @@
 //   - A revision that does not build was never applied. internal/render/unbuilt.go says which failures
 //     stop a controller too, and internal/pipeline/last_build.go searches the history for that unit's
 //     last build.
+//   - What is not built is unknown, and so are its children. internal/render/lost_children.go follows
+//     the definitions in its files, and internal/pipeline/target/hidden.go marks the children that
+//     the other revision has.
 //   - Units are found in rounds. A parent patches its children, and one unit delivers another's values.
 //     The graph is expanded until nothing changes. A unit from another repository is planned without
 //     its source, and again once the comparison needs it.
 //   - What cannot be rendered is data. A gap has a position, a digest, a cause and an extent: what it
 //     may contain. Only the evaluation decides whether it passes, fails the gate or ends the run.
+//   - Charts are rendered as Helm 4 does. A changed unit with pools is rendered as Helm 3 would too, if
+//     that may differ; see helm3.go here and in internal/render/helm.
 //   - Hidden inputs are evaluated, not guessed. Helm's engine renders a release whose inputs are all
 //     known. Otherwise internal/render/partial runs its templates with a placeholder and a digest for
 //     each unknown value, through both sides of every branch on one. A field with the same digest in

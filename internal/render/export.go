@@ -97,6 +97,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 	g.exportStops(out, u)
 	for _, gap := range out.Gaps {
 		g.excludeGap(u, &gap)
+		g.addLostInputs(u, &gap)
 		g.exportOwned(u, &gap)
 		gap.File = g.position(gap.File)
 		if gap.File == "" {

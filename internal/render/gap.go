@@ -58,6 +58,8 @@ type Gap struct {
 	// offer, if set, replaces the usual words for --unrelated, and ownRemedy is How without them.
 	offer     Offer
 	ownRemedy string
+	// omitted is true if the rest of the unit is built without the part.
+	omitted bool
 }
 
 // Equal reports whether two gaps stand for the same output.

@@ -68,6 +68,10 @@ type node struct {
 	partialSource bool
 	// lastBuilt, if set, is the unit in an earlier commit, whose output stands for this one's.
 	lastBuilt *node
+	// offline is true for a unit that is only examined, and so downloads nothing.
+	offline bool
+	// helm3 is true if its charts are rendered as Helm 3 would.
+	helm3 bool
 }
 
 type nodeKey struct {

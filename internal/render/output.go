@@ -26,6 +26,8 @@ type Output struct {
 	Unbounded bool
 
 	stops []Stop
+	// mayDifferInHelm3 is true if the objects may depend on the release of Helm.
+	mayDifferInHelm3 bool
 }
 
 // holdsForOnePair reports whether the output may depend on the other revision. That decides the

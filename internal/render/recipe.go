@@ -73,6 +73,9 @@ type Recipe struct {
 
 	// output is nil until this graph has asked for it.
 	output *Output
+	// mayDifferInHelm3 is what the steps have found, and helm3Output is nil until it is needed.
+	mayDifferInHelm3 bool
+	helm3Output      *Output
 }
 
 // Chart is what the graph needs of a chart, which many units may share.
@@ -149,13 +152,18 @@ func (r *Recipe) Run() {
 
 // cacheKey is the same for recipes with the same output.
 func (r *Recipe) cacheKey() string {
-	return manifest.Hash(slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, r.Graph.given})...)
+	parts := slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, r.Graph.given})
+	if UsesHelm3(r) {
+		parts = append(parts, "Helm 3")
+	}
+	return manifest.Hash(parts...)
 }
 
 func (r *Recipe) build(key string) {
 	g := r.Graph
 	r.output = g.builds.Get(key, func() *Output {
 		out := r.RunSteps()
+		out.mayDifferInHelm3 = r.mayDifferInHelm3
 		out.finish(g.Namespace, r.digest)
 		return out
 	})

@@ -17,7 +17,7 @@ const (
 	noPools evidence = iota
 	// renderedPools are in the output.
 	renderedPools
-	// unrenderedPools are in a file or chart, and missing from the output.
+	// unrenderedPools are in a file, a chart or a child that is not built, and missing from the output.
 	unrenderedPools
 )
 

@@ -28,14 +28,19 @@ func FailsToBuild(u *Unit) bool {
 	return u.node != nil && u.node.lastBuilt == nil && u.node.failsToBuild()
 }
 
-// HidesDefinition reports whether a unit of the layout fails to build, and holds the definition of
-// a unit of the other revision. A Flux installation that delivers itself is not found then.
+// HidesDefinition reports whether a unit of the layout is not built, and holds the definition of
+// a unit of the other revision. A root unit that delivers itself is not found then.
 func HidesDefinition(u, other *Unit) bool {
 	n := other.node
-	if n == nil || n.seed != n || u.Definition != nil {
+	switch {
+	case n == nil, n.seed != n:
+		return false
+	case u.node == nil, u.Definition != nil:
+		return false
+	case n.root.candidate.File != u.node.candidate.File:
 		return false
 	}
-	return FailsToBuild(u) && n.root.candidate.File == u.node.candidate.File
+	return FailsToBuild(u) || IsUnbuilt(u)
 }
 
 // LacksFile reports whether a gap of a unit stands for a file that the real tool lacks too.

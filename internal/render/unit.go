@@ -83,8 +83,9 @@ type Unit struct {
 	node      *node
 	stops     []Stop
 	exclusion exclusion
-	// evidence is nil for a unit that no graph made.
+	// evidence and lost are nil for a unit that no graph made.
 	evidence func() evidence
+	lost     func() lostPools
 }
 
 // Bundle is a folder that Rancher Fleet installs as one Helm release.

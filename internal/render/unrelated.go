@@ -34,7 +34,11 @@ const (
 	OrNameSet   Offer = ", or name the set with --unrelated if it makes no machines"
 )
 
-const refutedNote = "; it shows pools, so calling it unrelated has no effect"
+// The notes for a claim that does not hold.
+const (
+	showsPoolsNote   = "; it shows pools, so calling it unrelated has no effect"
+	leadsToPoolsNote = "; the units that it defines may hold pools, so calling it unrelated has no effect"
+)
 
 // errNotDownloaded is in the gap of an excluded unit whose chart is remote.
 var errNotDownloaded = errors.New("it is excluded by --ignore or --unrelated")
@@ -47,7 +51,7 @@ func WithOffer(gap Gap, offer Offer) Gap {
 
 // ReviewUnit is the remedy for a gap that is found after rendering.
 func ReviewUnit(u *Unit) string {
-	if ShowsPools(u) {
+	if LeadsToPools(u) {
 		return ReviewIt
 	}
 	return ReviewIt + string(OrNameUnit)
@@ -67,7 +71,14 @@ func (g *Gap) makeOffer() {
 }
 
 func (g *Graph) exclude(u *Unit) {
-	u.evidence = sync.OnceValue(u.node.findEvidence)
+	n := u.node
+	u.lost = sync.OnceValue(n.findLostPools)
+	u.evidence = sync.OnceValue(func() evidence {
+		if u.lost().any() {
+			return unrenderedPools
+		}
+		return n.findEvidence()
+	})
 	u.exclusion = g.exclusionOf(u)
 	u.Excluded = u.exclusion == byIgnore || u.exclusion == byClaim
 }
@@ -103,11 +114,20 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 		gap.Excluded = true
 	case u.node.standsApart(gap) && u.evidence() != unrenderedPools:
 		gap.Excluded = named // the part may be an add-on beside pools that are all compared
-	case ShowsPools(u):
-		gap.withdrawOffer(named || u.exclusion == claimRefuted)
-	default:
-		gap.Excluded = named
+	case ShowsPools(u) && (named || u.exclusion == claimRefuted):
+		gap.withdrawOffer(u.refutation())
+	case named:
+		gap.Excluded = true
+	case LeadsToPools(u):
+		gap.withdrawOffer("")
 	}
+}
+
+func (u *Unit) refutation() string {
+	if u.lostPools().any() {
+		return leadsToPoolsNote
+	}
+	return showsPoolsNote
 }
 
 // standsApart reports whether a part is a chart or generator that has a name of its own, and names no file with pools.
@@ -124,12 +144,38 @@ func (n *node) standsApart(gap *Gap) bool {
 // IsClaimedUnrelated reports whether a unit is excluded by --unrelated, and not by --ignore.
 func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byClaim }
 
-func (g *Gap) withdrawOffer(claimed bool) {
+func (g *Gap) withdrawOffer(note string) {
 	g.Excluded = false
 	g.MayBeUnrelated = false
-	g.How = g.ownRemedy
-	if claimed {
-		g.How += refutedNote
+	g.offer = ""
+	g.How = g.ownRemedy + note
+}
+
+// RefuteByChild ends the exclusion of an unbuilt unit that has pools below it in its other revision.
+func RefuteByChild(u *Unit) {
+	if u.exclusion == byIgnore {
+		return
+	}
+	if u.exclusion == byClaim {
+		u.exclusion = claimRefuted
+		u.Excluded = false
+	}
+
+	for i := range u.Gaps {
+		switch gap := &u.Gaps[i]; {
+		case gap.Excluded:
+			gap.explainMissingDownload()
+			gap.withdrawOffer(leadsToPoolsNote)
+		case gap.MayBeUnrelated, gap.offer != "":
+			gap.withdrawOffer("")
+		}
+	}
+}
+
+func (g *Gap) explainMissingDownload() {
+	if errors.Is(g.Err, errNotDownloaded) {
+		g.Reason = "its chart is not at hand, and makes pools in the other revision"
+		g.ownRemedy = "give a local copy with --source, or take it out of unrelated and run with --fetch"
 	}
 }
 
@@ -147,12 +193,8 @@ func RefuteByPeer(u, peer *Unit) {
 	u.exclusion = claimRefuted
 	u.Excluded = false
 	for i := range u.Gaps {
-		gap := &u.Gaps[i]
-		if errors.Is(gap.Err, errNotDownloaded) {
-			gap.Reason = "its chart is not at hand, and makes pools in the other revision"
-			gap.ownRemedy = "give a local copy with --source, or take it out of unrelated and run with --fetch"
-		}
-		gap.withdrawOffer(false)
+		u.Gaps[i].explainMissingDownload()
+		u.Gaps[i].withdrawOffer("")
 	}
 }
 
@@ -166,7 +208,7 @@ func refutePartsByPeer(u, peer *Unit) {
 			return
 		}
 		if !u.node.standsApart(gap) || peer.readsChartOfPools(gap.Name) {
-			gap.withdrawOffer(true)
+			gap.withdrawOffer(showsPoolsNote)
 		}
 	}
 }

@@ -157,8 +157,8 @@ func (o *Outcome) create() {
 		o.Action = Create
 	}
 
-	if peer := m.Unit.Peer; peer != nil && lostOutput(peer) {
-		o.Doubt = "it may exist already: " + peer.String() + " could not be rendered in the base"
+	if unbuilt := mayHaveDelivered(m.Unit); unbuilt != nil {
+		o.Doubt = "it may exist already: " + unbuilt.String() + " could not be rendered in the base"
 	}
 }
 

@@ -22,6 +22,31 @@ func lostOutput(u *target.Unit) bool {
 	return false
 }
 
+// mayHaveDelivered returns the unit of the base whose missing output may have the objects of a
+// unit of the head, or nil.
+func mayHaveDelivered(u *target.Unit) *target.Unit {
+	if u.Peer != nil && lostOutput(u.Peer) {
+		return u.Peer
+	}
+
+	unbuilt := target.HiddenBy(u)
+	switch {
+	case unbuilt == nil, unbuilt.Excluded:
+		return nil
+	case render.FailsToBuild(unbuilt.Unit) && !u.InputsChanged:
+		return nil // only its parent is repaired, so its objects are new or as they were
+	}
+	return unbuilt
+}
+
+// unbuiltAbove returns the unit of the head that may still define a unit of the base, or nil.
+func unbuiltAbove(was *target.Unit) *target.Unit {
+	if was.Observed {
+		return nil
+	}
+	return target.HiddenBy(was)
+}
+
 // stopsRendering reports whether a unit of the base has a new gap in the head.
 func stopsRendering(was *target.Unit) bool { return was.Peer != nil && lostOutput(was.Peer) }
 

@@ -3,6 +3,7 @@ package apply
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
 // remove decides about an object that only the base delivers.
@@ -55,6 +56,8 @@ func (options Options) fateOnceSynced(was *target.Unit, o *model.Object) fate {
 		return fate{MayDelete, now.String() + " no longer renders, and may no longer deliver it"}
 	case !hasController(was):
 		return options.fateWithoutController()
+	case unbuiltAbove(was) != nil && render.LeadsToPools(was.Unit):
+		return fate{MayDelete, unbuiltAbove(was).String() + " no longer renders, and may no longer define " + was.String()}
 	case now == nil:
 		return options.fateInRemovedUnit(was, o)
 	case now.Destination != was.Destination:
@@ -103,7 +106,7 @@ func (options Options) fateOfDefinition(was *target.Unit) fate {
 	switch {
 	case hasController(was.Owner):
 		return options.fateOf(was.Owner, was.Definition.Object)
-	case options.removalIsUncertain(was):
+	case unbuiltAbove(was) != nil, options.removalIsUncertain(was):
 		return fate{action: MayDelete}
 	}
 	return fate{action: Delete}

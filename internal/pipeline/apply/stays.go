@@ -57,7 +57,7 @@ func (options Options) disturbs(o *Outcome, u *target.Unit) bool {
 	switch {
 	case !o.Changes():
 		return false
-	case manifest.IsNamespace(o.GroupKind), o.GroupKind == manifest.CRD:
+	case manifest.IsNamespace(o.GroupKind), manifest.DefinesKinds(o.GroupKind):
 		return o.Action >= MayDelete
 	case !slices.Contains(u.Reads, o.Reference) || !options.keepsRunning(u):
 		return false

@@ -76,7 +76,7 @@ func (c *Comparison) findDormant() {
 	base.findReaders(c.Base, head)
 	delivered := func(u *Unit, this, other side) bool {
 		return slices.ContainsFunc(other.readers[u.File], func(reader *Unit) bool {
-			if render.HidesDefinition(u.Unit, reader.Unit) {
+			if standsForRoot(u, reader) {
 				return false // its reader is missing only because it does not build
 			}
 			// A kustomization that is itself added or deleted only changes the layout.

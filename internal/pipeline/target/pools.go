@@ -65,3 +65,23 @@ func IsExcludedWhole(u *Unit) bool {
 	}
 	return u.Excluded
 }
+
+// IsClusterctlTemplate reports whether no controller delivers an object, and it is named after the
+// variable that clusterctl sets for a new cluster.
+func IsClusterctlTemplate(u *Unit, o *render.Object) bool {
+	if u.Definition != nil || !kinds.Describes(o.GroupKind()) {
+		return false
+	}
+	return slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Name == "CLUSTER_NAME" && p.Use == model.Named })
+}
+
+// ClusterctlTemplates lists the files of those objects of a unit.
+func ClusterctlTemplates(u *Unit) []string {
+	var files []string
+	for _, o := range u.Objects {
+		if IsClusterctlTemplate(u, o) && o.Origin.File != "" {
+			files = append(files, o.Files()...)
+		}
+	}
+	return files
+}

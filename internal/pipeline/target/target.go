@@ -41,7 +41,7 @@ type Unit struct {
 	Dormant bool
 	// Bundle names the Rancher Fleet bundle that holds a unit of the layout.
 	Bundle string
-	// InputsChanged is true for a removed unit whose files may have changed too.
+	// InputsChanged is true for a removed or hidden unit whose files may have changed too.
 	InputsChanged bool
 	// Endangered, if set, says why the objects of a unit that remains may be deleted.
 	Endangered string
@@ -54,6 +54,8 @@ type Unit struct {
 	Dropped map[model.Reference]bool
 
 	newStops []render.Stop
+	// hiddenBy and counterpart answer the functions of those names.
+	hiddenBy, counterpart *Unit
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
@@ -110,6 +112,8 @@ func Compare(head, base []*render.Unit, single bool) *Comparison {
 	}
 	c.pair()
 	c.findUnpairedDormant()
+	findHidden(c.Head, c.Base)
+	findHidden(c.Base, c.Head)
 	c.collect()
 	return c
 }

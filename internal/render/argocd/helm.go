@@ -174,7 +174,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 			layers = append(layers, f.File)
 		}
 	}
-	merged, err := chart.MergeFiles(layers)
+	merged, err := chart.MergeFiles(chart.AsRead(r.Recipe, layers...))
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	if object := options.Find("valuesObject"); object.Exists() {
 		text, err = manifest.JSON(object)
 	}
-	inline, invalid := helm.ParseValues(text)
+	inline, invalid := helm.ParseValues(chart.AsRead(r.Recipe, render.File{Text: text})[0].Text)
 	if err != nil || invalid != nil {
 		return nil, manifest.Errorf(def.At(options), "the inline values are not valid YAML, or not a map")
 	}

@@ -183,6 +183,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 		return errors.New("it is a library chart, and no chart in the repository uses it")
 	}
 	options := rel.Release
+	options.Helm3 = render.UsesHelm3(r)
 	if err := setValues(r, rel, c, &options); err != nil {
 		return err
 	}
@@ -196,6 +197,9 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	}
 	rendered := result.rendered
 	options.OtherAPIs = result.otherAPIs
+	if rendered.MayDifferInHelm3 {
+		render.NoteHelmDifference(r)
+	}
 	for _, value := range rendered.Credentials {
 		r.Graph.ConcealValue("", value)
 	}

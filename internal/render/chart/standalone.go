@@ -76,7 +76,7 @@ func (sc standalone) plan(r *render.Recipe, variant string) *Chart {
 		}
 	}
 	rel.Namespace, rel.IncludeCRDs = g.Namespace, true
-	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(files) }
+	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(AsRead(r, files...)) }
 	rel.rendered = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
 		out.Gaps = append(out.Gaps, unexercised(g, loaded, rendered)...)
 		if sc.packaged {

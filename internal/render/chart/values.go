@@ -130,6 +130,21 @@ func MentionedIn(s *render.Source, names []string) (c manifest.Content) {
 	return c
 }
 
+// AsRead returns what the Helm of a unit reads of values files.
+func AsRead(r *render.Recipe, files ...render.File) []render.File {
+	files = slices.Clone(files)
+	for i := range files {
+		first, hasMore := helm.FirstDocument(files[i].Text)
+		if hasMore {
+			render.NoteHelmDifference(r)
+		}
+		if render.UsesHelm3(r) {
+			files[i].Text = first
+		}
+	}
+	return files
+}
+
 // MergeFiles merges values files in order.
 func MergeFiles(files []render.File) (Values, error) {
 	merged := Values{}

@@ -102,7 +102,7 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 		rel.ReadValues = func(*helm.Chart) (Values, error) { return read() }
 		return rel
 	}
-	rel := release(func() (Values, error) { return readValues(g.Tree, name) })
+	rel := release(func() (Values, error) { return MergeFiles(AsRead(r, readFile(g.Tree, name))) })
 	rel.rendered = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
 		out.Gaps = append(out.Gaps, unexercised(g, loaded, rendered)...)
 	}
@@ -124,8 +124,12 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 }
 
 func readValues(t *revision.Tree, name string) (Values, error) {
+	return MergeFiles([]render.File{readFile(t, name)})
+}
+
+func readFile(t *revision.Tree, name string) render.File {
 	text, _ := t.ReadFile(name) // an unreadable file sets nothing
-	return MergeFiles([]render.File{{Name: name, Text: text}})
+	return render.File{Name: name, Text: text}
 }
 
 func textOf(out *render.Output) string {

@@ -22,7 +22,11 @@ import (
 )
 
 func runHelm(t *testing.T, dir string, args ...string) ([]byte, error) {
-	cmd := exec.Command(realtest.Helm(t), args...)
+	return runProgram(t, realtest.Helm(t), dir, args...)
+}
+
+func runProgram(t *testing.T, program, dir string, args ...string) ([]byte, error) {
+	cmd := exec.Command(program, args...)
 	var stderr bytes.Buffer
 	cmd.Dir, cmd.Env, cmd.Stderr = dir, []string{"HOME=" + t.TempDir()}, &stderr
 	out, err := cmd.Output()
@@ -47,7 +51,11 @@ func objectsOf(t *testing.T, text []byte) []any {
 	}
 }
 
-type generator struct{ *rand.Rand }
+type generator struct {
+	*rand.Rand
+	// rewrite, if set, edits each expression.
+	rewrite *strings.Replacer
+}
 
 func (g generator) pick(choices ...string) string { return choices[g.IntN(len(choices))] }
 
@@ -73,6 +81,13 @@ func (g generator) action(text string) string {
 }
 
 func (g generator) expression() string {
+	if g.rewrite != nil {
+		return g.rewrite.Replace(g.anyExpression())
+	}
+	return g.anyExpression()
+}
+
+func (g generator) anyExpression() string {
 	operand := g.pick("$.Values.a", "$.Values.b", "$.Values.missing", "($.Values.global).c", "$.Values.nested", "$v", `"}}\"\n"`, "`raw\n{{`",
 		"-1", "1e3", "'x'", "$.Chart.Name", "$.Release", "$.Template.Name", "$.Capabilities.KubeVersion", `($.Files.Get "files/a")`,
 		`($.Files.Glob "files/*").AsConfig`, `($.Capabilities.APIVersions.Has "x/v1")`, `(lookup "v1" "Secret" "a" "b")`, `(include "shared" $)`)
@@ -132,7 +147,7 @@ func TestIntegrationObjectsEqualThoseOfHelmTemplate(t *testing.T) {
 	const seeds = 40
 	rendered := 0
 	for seed := range uint64(seeds) {
-		dir := generator{rand.New(rand.NewPCG(seed, 0))}.repository(t)
+		dir := generator{Rand: rand.New(rand.NewPCG(seed, 0))}.repository(t)
 		data, err := os.ReadFile(filepath.Join(dir, "values.yaml"))
 		require.NoError(t, err)
 		values, err := ParseValues(data)

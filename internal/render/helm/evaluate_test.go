@@ -35,7 +35,7 @@ func uncertainFields(m Manifest) map[string]string {
 func TestEvaluatorAgreesWithTheEngine(t *testing.T) {
 	compared := 0
 	for seed := range uint64(40) {
-		g := generator{rand.New(rand.NewPCG(seed, 0))}
+		g := generator{Rand: rand.New(rand.NewPCG(seed, 0))}
 		f := g.chart("c")
 		// The evaluator holds this struct by a pointer, which %T shows.
 		f["templates/_helpers.tpl"] = strings.ReplaceAll(f["templates/_helpers.tpl"], ".KubeVersion", ".KubeVersion.Version")
@@ -72,7 +72,7 @@ func TestSkippingTheEngineChangesNoResult(t *testing.T) {
 		"a schema":              with("values.schema.json", `{"required": ["absent"]}`),
 	}
 	for seed := range uint64(20) {
-		f := generator{rand.New(rand.NewPCG(seed, 0))}.chart("c")
+		f := generator{Rand: rand.New(rand.NewPCG(seed, 0))}.chart("c")
 		f["templates/asks.yaml"] = asks
 		charts[fmt.Sprint("seed ", seed)] = f
 	}

@@ -62,6 +62,8 @@ type Release struct {
 	Lookup func(partial.Call) partial.Answer
 
 	IncludeCRDs, SkipSchema bool
+	// Helm3 gives the output of Helm 3; see helm3.go.
+	Helm3 bool
 	// Upgrade sets .Release.IsUpgrade and makes .Release.Revision unknown.
 	Upgrade bool
 	// Sensitive lists values that no error may contain.
@@ -91,6 +93,8 @@ type Output struct {
 	Unanswered []partial.Call
 	// Undetermined, if set, says why it is not known what depends on the unknown inputs.
 	Undetermined string
+	// MayDifferInHelm3 is false if Release.Helm3 is certain to change no object.
+	MayDifferInHelm3 bool
 }
 
 // Manifest is the output of one template: any number of YAML documents.
@@ -194,11 +198,16 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(first.texts)) {
 		m := first.manifest(name, variant)
+		if release.Helm3 {
+			m.Text = trimDocuments(m.Text)
+			m.RandomVariant = trimDocuments(m.RandomVariant)
+		}
 		if isManifest(name) && (len(m.Text) > 0 || m.RandomVariant != nil || m.Uncertain || m.Documents != nil) {
 			out.Manifests = append(out.Manifests, m)
 		}
 	}
 	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), first.unanswered
+	out.MayDifferInHelm3 = c.mayDifferInHelm3(release, first)
 	return out, nil
 }
 
@@ -433,10 +442,16 @@ func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, 
 		return nil, fmt.Errorf("%s is a library chart and cannot be installed", ch.Name())
 	}
 	ch.Metadata.Version = cmp.Or(release.Version, ch.Metadata.Version)
+	capabilities := common.DefaultCapabilities.Copy()
+	if release.Helm3 {
+		capabilities.HelmVersion.Version = helm3Version
+		if err := keepFirstDefaults(ch); err != nil {
+			return nil, err
+		}
+	}
 	if release.Defaults != nil {
 		ch.Values = release.Defaults
 	}
-	capabilities := common.DefaultCapabilities.Copy()
 	if release.Discovered {
 		capabilities.APIVersions = nil
 	}
@@ -465,5 +480,9 @@ func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, 
 	if err := chartutil.ProcessDependencies(ch, values); err != nil {
 		return nil, err
 	}
-	return commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, options, capabilities, true)
+	top, err := commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, options, capabilities, true)
+	if err == nil && release.Helm3 {
+		top["Values"] = common.Values(valuesOfHelm3(ch, release.Values))
+	}
+	return top, err
 }

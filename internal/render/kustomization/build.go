@@ -79,7 +79,7 @@ func (b *folderBuild) run(out *render.Output) {
 	for i, o := range b.plan.Omitted {
 		if gap, missing := b.supply(o, b.suppliers[i]); missing {
 			gap.Named = b.named[i]
-			part.Gaps = append(part.Gaps, gap)
+			part.Gaps = append(part.Gaps, render.Omit(gap))
 		}
 	}
 	g := b.recipe.Graph

@@ -49,16 +49,20 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 		if err != nil {
 			return err
 		}
-		options.Values, err = inflationValues(s.Tree, entry, loaded)
+		options.Values, err = inflationValues(r, s.Tree, entry, loaded)
 		if err != nil {
 			return err
 		}
 		if len(options.APIVersions) == 0 {
 			options.APIVersions = chart.MachineAPIs(r.Graph, loaded)
 		}
+		options.Helm3 = render.UsesHelm3(r)
 		rendered, err := loaded.Render(r.Graph.Context(), options)
 		if err != nil {
 			return err
+		}
+		if rendered.MayDifferInHelm3 {
+			render.NoteHelmDifference(r)
 		}
 		text, err := inflated(r, rendered, manifest.True(spec.Find("skipHooks")))
 		if err == nil {
@@ -68,7 +72,7 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 	}
 }
 
-func inflationValues(t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
+func inflationValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
 	files := lists.Map(append([]string{entry.ValuesFile}, entry.AdditionalValues...), func(name string) render.File {
 		text, _ := t.ReadFile(name) // the plan found it
 		if name == "" {
@@ -76,6 +80,7 @@ func inflationValues(t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (c
 		}
 		return render.File{Name: name, Text: text}
 	})
+	files = chart.AsRead(r, files...)
 	merged, err := chart.MergeFiles(files)
 	inline := entry.Spec.Find("valuesInline")
 	if err != nil || inline.Blank() {

@@ -39,6 +39,12 @@ func (p *Plan) explain(err error) *manifest.Error {
 	if syntax := p.syntaxError(); syntax != nil {
 		return syntax
 	}
+	for _, file := range p.absent {
+		if strings.Contains(err.Error(), "file does not exist") && strings.Contains(err.Error(), path.Base(file.name)) {
+			return &manifest.Error{Position: file.Position, Err: err, Problem: "it names a file that does not exist: " + file.name}
+		}
+	}
+
 	problem := "kustomize cannot render it"
 	for _, cause := range causes {
 		if strings.Contains(err.Error(), cause.text) {

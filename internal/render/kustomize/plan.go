@@ -45,6 +45,8 @@ type Plan struct {
 	// resources are the files of objects, as often as they are named.
 	resources []string
 	read      map[string]bool
+	// absent are the patches and other settings that do not exist.
+	absent []absentFile
 	// supplied are the manifests of omitted parts, by made-up file names.
 	supplied map[string][]byte
 	// mounts are the plans of remote components, by the made-up folders of their repositories.

@@ -156,8 +156,19 @@ func (p *Plan) files(l *layer, in string, refs []model.Value) {
 		} else if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
 			p.parse(name)
 			l.patches = append(l.patches, name)
+		} else if plainPath.MatchString(file) {
+			p.absent = append(p.absent, absentFile{Position: manifest.At(in, ref), name: file})
 		}
 	}
+}
+
+// plainPath does not match an inline patch, which may hold a secret.
+var plainPath = regexp.MustCompile(`^[\w./@+-]+$`)
+
+// absentFile is an entry of a kustomization, as it is written.
+type absentFile struct {
+	model.Position
+	name string
 }
 
 // Unavailable begins the value of a generated key whose file is remote or not in the

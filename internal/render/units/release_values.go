@@ -36,7 +36,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != ""
 		files = append(files, render.File{Name: name, Text: text})
 	}
-	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files) }
+	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(chart.AsRead(r, files...)) }
 	if len(hidden) == 0 {
 		rel.ValuesRemedy = "if helm also gets a file that is not in git, add it to values in the entry of releases, and its keys to hiddenValues"
 		return ""

@@ -13,6 +13,7 @@ import (
 var withoutNamespace = map[string][]string{
 	"":                                   {"ComponentStatus", "Namespace", "Node", "PersistentVolume"},
 	"admissionregistration.k8s.io":       {"MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"},
+	"apiextensions.crossplane.io":        {"CompositeResourceDefinition"},
 	"apiextensions.k8s.io":               {"CustomResourceDefinition"},
 	"apiregistration.k8s.io":             {"APIService"},
 	"certificates.k8s.io":                {"CertificateSigningRequest", "ClusterTrustBundle"},

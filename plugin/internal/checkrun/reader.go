@@ -53,7 +53,7 @@ func Reads(gk model.GroupKind) bool {
 		return true
 	case kinds.IsHost(gk), capacity.Counts(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
 		return true
-	case manifest.DefinesUnit(gk), rollout.Misplaced(gk), install.Reads(gk):
+	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.Reads(gk):
 		return true
 	}
 	return topology.Needs(gk) || poolmanifest.Reads(gk) || predict.Reads(gk) || rollout.Reads(gk)

@@ -59,6 +59,8 @@ func (a Answer) advice(findings []*model.Finding, parent string) (file, next str
 	switch {
 	case a.result() == NeedsDownload:
 		next = "run `kubectl rollout-pin init --fetch`"
+	case a.Templates[first.File]:
+		next = evaluate.IgnoreTemplate(first.File)
 	case first.Rule == "rollout/not-allowed":
 		next = "if that is intended, " + approveIt
 	case first.Rule == notKnownRule && inBase:

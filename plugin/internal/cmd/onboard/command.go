@@ -165,6 +165,9 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	}
 	out.Proposals = Propose(out.Survey, commits)
 	out.Notes = append(out.Notes, out.toolWarnings...)
+	if len(out.templates) > 0 {
+		out.Notes = append(out.Notes, out.templatesNote())
+	}
 	o.setup.WithoutPins = r.mask(out.withoutPins())
 	if o.setup.WithoutPins != "" {
 		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so --profile released applies.")

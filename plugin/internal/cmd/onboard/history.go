@@ -104,6 +104,10 @@ type Answer struct {
 	Gaps    []evaluate.Gap
 	// UndeclaredValues are the failing files that an entry of releases may be missing for.
 	UndeclaredValues []string
+	// Templates are the files that are templates of clusterctl.
+	Templates map[string]bool
+	// NotEvaluated has the reasons of unknown pools.
+	NotEvaluated []model.NotEvaluated
 	// Incomplete is true if the run fails only under requireComplete.
 	Incomplete bool
 	NewHosts   []string
@@ -123,7 +127,7 @@ func (c *Commit) Record(a Answer, mask func(string) string) {
 	// What is certain comes first.
 	known := lists.Filter(a.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
 	for _, f := range slices.Concat(known, a.Failing) {
-		c.Reasons = append(c.Reasons, mask(f.Rule+": "+f.Message))
+		c.Reasons = append(c.Reasons, mask(f.Rule+": "+a.withReason(f)))
 	}
 	c.Reasons = lists.Distinct(c.Reasons)
 	if c.Result != Passes {
@@ -136,6 +140,25 @@ func (c *Commit) Record(a Answer, mask func(string) string) {
 			c.globs = append(c.globs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
 		}
 	}
+}
+
+// withReason completes the message about an unknown pool, for which `check` has a separate note.
+func (a Answer) withReason(f *model.Finding) string {
+	isUnit := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.Causes(f) })
+	if f.Rule != notKnownRule || f.Object == nil || isUnit {
+		return f.Message
+	}
+
+	notes := lists.Filter(a.NotEvaluated, func(n model.NotEvaluated) bool {
+		return n.Object != nil && n.Object.Reference() == f.Object.Reference()
+	})
+	switch {
+	case len(notes) == 0:
+		return f.Message + " (" + a.Verdict + ")" // the note is about something that the pool uses
+	case slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return strings.Contains(f.Message, n.Because) }):
+		return f.Message
+	}
+	return f.Message + ": " + notes[0].Because
 }
 
 func (a Answer) result() Result {

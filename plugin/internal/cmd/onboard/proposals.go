@@ -68,7 +68,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if plainName.MatchString(gap.Name) {
 		globs = append(globs, gap.Name)
 	}
-	if render.ShowsPools(u) {
+	if render.LeadsToPools(u) {
 		return globs // the missing chart may be unrelated, but not the whole unit
 	}
 	switch {

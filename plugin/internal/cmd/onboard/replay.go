@@ -73,6 +73,8 @@ func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
 	doc.Seal()
 	answer := Answer{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
 	answer.UndeclaredValues = evaluate.UndeclaredValues(doc.Changes)
+	answer.Templates = evaluate.ClusterctlTemplates(result.Change)
+	answer.NotEvaluated = doc.Result.NotEvaluated
 	switch r.output.ExitCode(doc) {
 	case cli.ExitFailed:
 		answer.Err = fmt.Errorf("a rule failed; run `check --base-ref %s` on this commit for details", Short(commit.Parent))

@@ -28,6 +28,8 @@ type Survey struct {
 
 	// unreadValues are the values files that no unit reads.
 	unreadValues []string
+	// templates are the files of clusterctl, whose pools are those of no cluster.
+	templates []string
 	// toolWarnings are about the tools that make or deliver pools, and that the gate does not run.
 	toolWarnings []string
 	// releases are the proposed entries of that setting.
@@ -89,7 +91,11 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 	s.toolWarnings = toolWarnings(side, mask)
 	s.OtherKinds = countOtherKinds(units, machineKinds, mask)
 	for _, u := range units {
+		s.templates = append(s.templates, lists.Map(target.ClusterctlTemplates(u), mask)...)
 		for _, o := range u.Objects {
+			if target.IsClusterctlTemplate(u, o) {
+				continue
+			}
 			showsRelease := !install.CoreRelease(o.Object).Version.IsZero()
 			if !showsRelease && !kinds.HasVerdict(o.GroupKind()) {
 				continue
@@ -137,7 +143,7 @@ func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(
 	for _, u := range units {
 		for _, o := range u.Objects {
 			switch gk := o.GroupKind(); {
-			case kinds.HasVerdict(gk):
+			case kinds.HasVerdict(gk), target.IsClusterctlTemplate(u, o):
 			case kinds.MachineRelated(o.Object), kinds.AnyHasKind(machineKinds, gk), kinds.Manager(gk) != "":
 				counts[gk]++
 			}
@@ -215,7 +221,15 @@ func (s Survey) Pools() int {
 }
 
 // guardsNothing reports whether no unit is known to deliver anything that the gate guards.
-func (s Survey) guardsNothing() bool { return len(s.ManagementClusters)+len(s.OtherKinds) == 0 }
+func (s Survey) guardsNothing() bool {
+	return len(s.ManagementClusters)+len(s.OtherKinds)+len(s.templates) == 0
+}
+
+// templatesNote says what to do about the templates of clusterctl.
+func (s Survey) templatesNote() string {
+	return "These are templates of clusterctl: " + lists.Few(lists.Set(s.templates), fewFiles) + ". An edit of one fails the gate. " +
+		"If they only create clusters, leave them out with --ignore. Otherwise give their variables with --set."
+}
 
 // withoutPins names a release of Cluster API that holds no worker version pin, if every
 // management cluster with a topology installs such a one. It is "" otherwise.

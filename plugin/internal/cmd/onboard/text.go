@@ -20,6 +20,10 @@ const (
 	fewFiles   = 3
 	fewUnits   = 5
 	fewReasons = 2
+	// These count groups of lines.
+	fewClusters = 3
+	fewRemedies = 3
+	fewCommits  = 3
 )
 
 // Print writes the report for people. In a wide style, no list is cut short.
@@ -54,11 +58,24 @@ func (p *printer) line(text string) {
 }
 
 func (p *printer) list(indent string, items []string, few int) {
-	if !p.wide && len(items) > few+1 {
-		items = append(items[:few:few], fmt.Sprintf("and %d more (-o wide lists all)", len(items)-few))
-	}
-	for _, item := range items {
+	shown := p.shown(len(items), few)
+	for _, item := range items[:shown] {
 		p.line(indent + item)
+	}
+	p.more(indent, len(items)-shown)
+}
+
+// shown is how many items of a list are printed. One more takes no more room than saying so.
+func (p *printer) shown(all, few int) int {
+	if p.wide || all <= few+1 {
+		return all
+	}
+	return few
+}
+
+func (p *printer) more(indent string, omitted int) {
+	if omitted > 0 {
+		p.line(fmt.Sprintf("%sand %d more (-o wide lists all)", indent, omitted))
 	}
 }
 
@@ -72,6 +89,8 @@ func (p *printer) found(r *Report) {
 	case len(r.OtherKinds) > 0:
 		p.line(noPools + ", but other objects that the gate guards.")
 		p.otherKinds(r.OtherKinds)
+	case len(r.templates) > 0:
+		p.line(noPools + ", but templates of clusterctl.")
 	case len(r.Unreadable) > 0:
 		p.line(noPools + " in what could be read. They may be in the units below.")
 	case len(r.unreadValues) > 0:
@@ -95,7 +114,8 @@ func (p *printer) otherKinds(all []KindCount) {
 
 func (p *printer) pools(s Survey) {
 	p.line("Found " + plural.Count(s.Pools(), "pool") + " for " + plural.Count(len(s.ManagementClusters), "management cluster") + ":")
-	for _, m := range s.ManagementClusters {
+	shown := p.shown(len(s.ManagementClusters), fewClusters)
+	for _, m := range s.ManagementClusters[:shown] {
 		if len(s.ManagementClusters) == 1 && m.Name == "" {
 			p.line("  " + p.poolNames(m)) // the heading has said the rest
 			continue
@@ -106,6 +126,7 @@ func (p *printer) pools(s Survey) {
 			p.line("    " + p.poolNames(m))
 		}
 	}
+	p.more("  ", len(s.ManagementClusters)-shown)
 }
 
 func (p *printer) poolNames(m ManagementCluster) string {
@@ -139,15 +160,38 @@ func (p *printer) unreadable(all []Unreadable) {
 	if len(all) == 0 {
 		return
 	}
-	units := lists.Distinct(lists.Map(all, func(u Unreadable) [2]string { return [2]string{u.ManagementCluster, u.Unit} }))
+	if !p.wide {
+		all = withFirstRemedy(all)
+	}
 	p.line("")
-	p.line("Could not read " + plural.Count(len(units), "unit") + ". A change of one may fail the gate.")
-	for _, same := range lists.Groups(all, func(u Unreadable) string { return u.Remedy }) {
+	p.line("Could not read " + plural.Count(countUnits(all), "unit") + ". A change of one may fail the gate.")
+
+	groups := lists.Groups(all, func(u Unreadable) string { return u.Remedy })
+	shown := p.shown(len(groups), fewRemedies)
+	for _, same := range groups[:shown] {
 		p.line("")
 		p.list("  ", p.obstacles(same), fewUnits)
 		p.line("  Remedy: " + same[0].Remedy + ".")
 		p.remedies[remedy{text: same[0].Remedy}] = "the remedy for " + same[0].Unit + " above"
 	}
+	if shown < len(groups) {
+		p.line("")
+		p.more("  ", countUnits(slices.Concat(groups[shown:]...)))
+	}
+}
+
+// countUnits counts the copies of a unit in several management clusters once, as they are listed.
+func countUnits(all []Unreadable) int {
+	return len(lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit })))
+}
+
+// withFirstRemedy lists each unit under one remedy, so that the lines add up to the heading.
+func withFirstRemedy(all []Unreadable) []Unreadable {
+	var kept []Unreadable
+	for _, ofUnit := range lists.Groups(all, func(u Unreadable) string { return u.Unit }) {
+		kept = append(kept, lists.Filter(ofUnit, func(u Unreadable) bool { return u.Remedy == ofUnit[0].Remedy })...)
+	}
+	return kept
 }
 
 // obstacles has one line for each unit, or a unit with many remote files would fill the list.
@@ -200,12 +244,14 @@ func (p *printer) history(commits []Commit) {
 		}
 		p.line("")
 		p.line(group.heading + " (" + plural.Count(len(same), "commit") + "):")
-		for _, alike := range lists.Groups(same, Commit.remedy) {
+		shown := p.shown(len(same), fewCommits)
+		for _, alike := range lists.Groups(same[:shown], Commit.remedy) {
 			for _, c := range alike {
 				p.commit(c)
 			}
 			p.next(alike)
 		}
+		p.more("  ", len(same)-shown)
 	}
 	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
 	if len(introducing) > 0 {

@@ -1,12 +1,14 @@
 package onboard
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -70,4 +72,34 @@ func TestUnitWithManyObstaclesIsListedOnce(t *testing.T) {
 
 	assert.Contains(t, printed(t, r, report.Style{}), "  Kustomize crds: a.yaml is remote, and 1 more like it\n  Kustomize apps: c.yaml is remote\n")
 	assert.Contains(t, printed(t, r, report.Style{Wide: true}), "  Kustomize crds: b.yaml is remote\n")
+}
+
+func TestALongReportIsCutAndItsUnitsAddUp(t *testing.T) {
+	r := new(Report)
+	for i := range 40 {
+		name := fmt.Sprint("unit-", i)
+		r.ManagementClusters = append(r.ManagementClusters, ManagementCluster{Name: name, Pools: []Pool{{Name: "web"}}})
+		r.Commits = append(r.Commits, Commit{ID: name, Result: blockedResults[i%2].result, Reasons: []string{"why"}, Next: name})
+		for _, cluster := range []string{"east", "west"} {
+			r.Unreadable = append(r.Unreadable, Unreadable{Unit: name, ManagementCluster: cluster, Reason: "why", Remedy: fmt.Sprint(cluster, i%10)})
+		}
+	}
+
+	text := printed(t, r, report.Style{})
+	assert.Less(t, strings.Count(text, "\n"), 70)
+	assert.Contains(t, text, "Could not read 40 units")
+	assert.Equal(t, 12, strings.Count(text, ": why"))
+	assert.Contains(t, text, "and 28 more")
+	assert.NotContains(t, printed(t, r, report.Style{Wide: true}), "more (")
+}
+
+func TestAnUnknownPoolHasItsReason(t *testing.T) {
+	pool := &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "MachineDeployment", Name: "web"}
+	var c Commit
+	c.Record(Answer{
+		Failing:      []*model.Finding{{Rule: notKnownRule, Message: "it is unknown whether web rolls", Object: pool}},
+		NotEvaluated: []model.NotEvaluated{{Object: pool, Because: "its template is missing"}},
+	}, strings.Clone)
+
+	assert.Equal(t, []string{"rollout/not-known: it is unknown whether web rolls: its template is missing"}, c.Reasons)
 }

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -63,9 +64,9 @@ type Result struct {
 // Run judges a change. An error means bad input, such as a unit that the change breaks.
 func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// What was not rendered comes first: its objects look removed, and must not count as deleted.
-	gaps, err := findGaps(change, options.MachineKinds)
-	if err != nil {
-		return nil, err
+	gaps, fault := findGaps(change, options.MachineKinds)
+	if fault != nil && !change.ComparesRevisions() {
+		return nil, fault
 	}
 	lost := lostUnits(gaps)
 	unrendered := unrenderedSides(gaps)
@@ -76,9 +77,14 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	for _, of := range change.Scopes {
 		in, err := prepare(change, of, kapp, options)
 		if err != nil {
-			return nil, err
+			return nil, cmp.Or(fault, err)
 		}
 		judgements = append(judgements, judge(in, lost, unrendered, kapp, options))
+	}
+
+	// The other units are applied although one is broken, so the error must not hide what they do.
+	if fault != nil {
+		return nil, withOtherEffects(fault, judgements)
 	}
 
 	// "Nothing rolls" holds only if every change is accounted for. That takes all verdicts, since
@@ -112,6 +118,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		result.OnlyInBase = append(result.OnlyInBase, j.lacks.onlyInBase...)
 		result.Objects += len(lists.Filter(j.sides.Desired.All(), j.sides.Delivery.Reports))
 	}
+	result.Findings = withTemplateRemedies(result.Findings, change)
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
 	result.Merge(model.Result{NotEvaluated: result.Doubts})

@@ -236,7 +236,7 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
 	}
-	if f.mayHaveLostFile(u) {
+	if f.mayHaveLostFile(u) || target.DropsChild(u) {
 		return false
 	}
 	for _, gap := range u.Gaps {

@@ -63,10 +63,12 @@ type gapFinder struct {
 	// copies has the new files with the content of each removed one.
 	copies func() map[string][]string
 	found  []Gap
+	// fault is the error for the first unit that the change breaks.
+	fault error
 }
 
-// findGaps lists the gaps of both sides. A unit that the change breaks is an error.
-func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
+// findGaps lists the gaps of both sides. The list is whole even if the change breaks a unit.
+func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, fault error) {
 	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
 	f.inUse = sync.OnceValue(f.findInUse)
 	f.copies = sync.OnceValue(change.Copies)
@@ -81,30 +83,35 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error)
 		}
 		gaps := u.Gaps
 		if !change.Live {
-			gaps = slices.Concat(gaps, apply.Transitions(u))
+			gaps = slices.Concat(gaps, apply.Transitions(u), apply.HelmGaps(u))
 		}
 		for _, gap := range gaps {
-			if err := f.addHead(u, gap); err != nil {
-				return nil, err
-			}
+			f.addHead(u, gap)
 		}
-		if err := f.addStops(u); err != nil {
-			return nil, err
-		}
+		f.addStops(u)
 	}
 	blocked := unitSet{}
 	for _, g := range f.found {
-		blocked[g.Unit] = blocked[g.Unit] || g.Blocks()
+		if g.Blocks() {
+			blocked[g.Unit] = true
+		}
 	}
 	for _, u := range target.Awake(change.Units.Base) {
-		if !u.InScope() {
-			continue
-		}
-		if !blocked[u.Peer] && !f.assumedToStay(u) {
+		switch {
+		case !u.InScope(), f.assumedToStay(u):
+		case blocked[target.Counterpart(u)], blocked[target.HiddenBy(u)]:
+		default:
 			f.addBase(u)
 		}
 	}
-	return f.found, nil
+	return f.found, f.fault
+}
+
+// fail records the first fault of the change.
+func (f *gapFinder) fail(fault error) {
+	if f.fault == nil {
+		f.fault = fault
+	}
 }
 
 // assumedToStay reports whether a file is missing from an input that may be partial.
@@ -115,16 +122,16 @@ func (f *gapFinder) assumedToStay(u *target.Unit) bool {
 	return u.Peer == nil && u.Definition == nil
 }
 
-func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) error {
+func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Message: pipeline.Describe(u.Unit, gap), Changed: f.changed(u, gap), approval: approvalDigest(u, gap)}
 	if gap.Cause == render.Latent && !g.Changed {
-		return nil
+		return
 	}
 	if gap.Cause == render.Latent && !f.hidesMachineChange(u, gap) {
-		return nil
+		return
 	}
 	if f.fatal(g) {
-		return f.faultOf(u, gap)
+		f.fail(f.faultOf(u, gap))
 	}
 	if u.Endangered != "" && !g.Changed {
 		g.Changed = true
@@ -142,7 +149,6 @@ func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) error {
 		g.Message += "; it may hold Clusters of a ClusterClass that changes"
 	}
 	f.add(g)
-	return nil
 }
 
 func classDigests(edits []pipeline.ClassEdit) []string {
@@ -167,7 +173,7 @@ func (f *gapFinder) addBase(u *target.Unit) {
 		}
 		message := pipeline.Describe(u.Unit, gap) + " (in the base)"
 		switch {
-		case u.Peer == nil && u.Definition != nil:
+		case u.Peer == nil && u.Definition != nil && target.HiddenBy(u) == nil:
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
 			gap.Reason = "a template is removed, and it is unknown what it gave"
@@ -249,6 +255,9 @@ func (f *gapFinder) fatal(g Gap) bool {
 
 // hidesDefinition reports whether a unit of the head is a broken folder that defined a unit of the base.
 func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
+	if !render.FailsToBuild(u.Unit) {
+		return false
+	}
 	return slices.ContainsFunc(f.Units.Base, func(old *target.Unit) bool { return render.HidesDefinition(u.Unit, old.Unit) })
 }
 

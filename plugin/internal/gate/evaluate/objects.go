@@ -25,7 +25,9 @@ func accountForObjects(change *pipeline.Change, judgements []judgement, gaps []G
 
 	relations := newRelations(change, judgements, options.MachineKinds)
 	lost := lostUnits(gaps)
-	changed := lists.Map(judgements, func(j judgement) []*objectChange { return changedObjects(j.sides, relations, lost) })
+	changed := lists.Map(judgements, func(j judgement) []*objectChange {
+		return withDefinitionHazards(changedObjects(j.sides, relations, lost), j.sides, relations, lost)
+	})
 
 	facts := &objectFacts{
 		options:    options,
@@ -143,6 +145,7 @@ func (f *objectFacts) addTo(c *objectChange, j judgement) {
 
 	f.relations.classify(c)
 	c.hazard = cmp.Or(
+		c.hazard,
 		namespaceHazard(c, f.relations.poolNamespaces),
 		adoptionHazard(sides, c),
 		definitionHazard(sides, c),

@@ -1,6 +1,11 @@
 package evaluate
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+)
 
 // The rules of the gate see only that a pool is unknown. What the renderer knows of a remedy is
 // added afterwards, and not to the pool's reason, which is a part of the fingerprints in baselines.
@@ -18,4 +23,44 @@ func withRemedies(findings []model.Finding, remedies map[model.Reference]string)
 		}
 	}
 	return findings
+}
+
+// withTemplateRemedies names --ignore where the gate refuses a template of clusterctl. Its pools
+// still count: a script may fill in the variables, and apply the result to a running cluster.
+func withTemplateRemedies(findings []model.Finding, change *pipeline.Change) []model.Finding {
+	templates := ClusterctlTemplates(change)
+	if len(templates) == 0 {
+		return findings
+	}
+
+	for i := range findings {
+		f := &findings[i]
+		file := change.WithoutRevision(f.File)
+		if templates[file] && gate.Approvable(f.Rule) && f.Fix != nil {
+			f.Fix = &model.Fix{Description: IgnoreTemplate(file) + ", or " + f.Fix.Description}
+		}
+	}
+	return findings
+}
+
+// IgnoreTemplate is the remedy for a template of clusterctl.
+func IgnoreTemplate(file string) string {
+	return "if this clusterctl template only creates clusters, leave it out with --ignore " + file
+}
+
+// ClusterctlTemplates has the files of both sides that are such templates.
+func ClusterctlTemplates(change *pipeline.Change) map[string]bool {
+	if !change.HasBase() {
+		return nil // nothing exists yet, so the gate refuses none
+	}
+
+	files := map[string]bool{}
+	for _, side := range [][]*target.Unit{change.Units.Head, change.Units.Base} {
+		for _, u := range side {
+			for _, file := range target.ClusterctlTemplates(u) {
+				files[change.WithoutRevision(file)] = true
+			}
+		}
+	}
+	return files
 }

@@ -32,6 +32,9 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 // repairOf finds the approval of a repair that makes all changes of an object, and of what it uses.
 func (a approver) repairOf(folder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
+	if covering := a.unbuiltParentOf(folder, ref); covering.Reason != "" {
+		return covering
+	}
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
 	}
@@ -44,6 +47,40 @@ func (a approver) repairOf(folder string, ref model.Reference) gate.Approval {
 		}
 	}
 	return answer
+}
+
+// unbuiltParentOf finds the approval of a unit that is not built in the base, for an object below it
+// that may be new. Earlier releases took the object for new, and asked only for that approval.
+func (a approver) unbuiltParentOf(folder string, ref model.Reference) gate.Approval {
+	for _, s := range a.gate.change.Scopes {
+		o := s.Outcome(ref)
+		if s.Folder != folder || o == nil || o.Action != apply.Create {
+			continue
+		}
+
+		u := o.Head[0].Unit
+		unbuilt := target.HiddenBy(u)
+		if unbuilt == nil || slices.ContainsFunc(u.Inputs, a.fileChanged) {
+			continue // the approval covers only the definition of the unit
+		}
+
+		for _, subject := range a.gate.unaccounted {
+			if isSubjectOf(subject, unbuilt) || isSubjectOf(subject, target.Counterpart(unbuilt)) {
+				return a.Matcher.Unit(subject)
+			}
+		}
+	}
+	return gate.Approval{}
+}
+
+func (a approver) fileChanged(name string) bool {
+	_, changed := a.gate.change.Files[name]
+	return changed
+}
+
+func isSubjectOf(subject gate.Unit, u *target.Unit) bool {
+	id := render.ID{Kind: subject.Kind, Namespace: subject.Namespace, Name: subject.Name}
+	return id == u.ID && subject.Target == u.Environment
 }
 
 // unitsBehind lists the units of the base that deliver the changes of an object and of what it

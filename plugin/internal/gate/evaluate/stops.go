@@ -6,32 +6,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file fails a change that stops Flux from delivering pools, although it renders here.
 
-// addStops returns an error for a certain stop. One that the cluster may avert can be approved.
-func (f *gapFinder) addStops(u *target.Unit) error {
+// addStops records a fault for a certain stop. One that the cluster may avert can be approved.
+func (f *gapFinder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
-		return nil
+		return
 	}
 	if f.Unchanged != nil && f.Unchanged(u.Unit) {
-		return nil
+		return
 	}
-	held := f.heldUpBy(u)
+	held := lists.Filter(f.heldUpBy(u, waitsForUpdate), f.isKnownToDeliverPools)
+	if slices.ContainsFunc(stops, stopsBuild) {
+		held = f.heldUpBy(u, waitsFor)
+	}
 	if len(held) == 0 {
-		return nil
+		return
 	}
 
 	if i := slices.IndexFunc(stops, render.Stop.IsCertain); i >= 0 {
 		stop := stops[i]
-		return manifest.Errorf(stop.Position, "%s does not build: %s; %s", u.String(), stop.Reason, stop.How)
+		f.fail(manifest.Errorf(stop.Position, "%s does not build: %s; %s", u.String(), stop.Reason, stop.How))
+		return
 	}
 
 	// Only a rendered base shows that the repository has done without the fault so far.
 	if !hasRenderedBase(u) && !slices.ContainsFunc(held, hasRenderedBase) {
-		return nil
+		return
 	}
 	stop := stops[0]
 	gap := render.Gap{
@@ -40,7 +45,18 @@ func (f *gapFinder) addStops(u *target.Unit) error {
 		How:    stop.How + ", or approve the change if " + stop.Unless,
 	}
 	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason, Changed: true, approval: approvalDigest(u, gap)})
-	return nil
+}
+
+// stopsBuild is false for a unit that only waits.
+func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependency }
+
+// isKnownToDeliverPools is false for a chart that was not read. A wait applies nothing, and a
+// change of the chart itself is unknown anyway.
+func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
+	if target.HoldsPools(u.Unit, target.ShapesMachines(f.machineKinds)) || render.ShowsPools(u.Unit) {
+		return true
+	}
+	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
 func hasRenderedBase(u *target.Unit) bool { return u.Peer != nil && !u.Peer.Observed }
@@ -58,7 +74,7 @@ func digestOfStops(stops []render.Stop) string {
 }
 
 // heldUpBy lists the units that may deliver pools, among a stopped one and those that wait for it.
-func (f *gapFinder) heldUpBy(stopped *target.Unit) []*target.Unit {
+func (f *gapFinder) heldUpBy(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
 	var withPools []*target.Unit
 	held := unitSet{stopped: true}
 	for queue := []*target.Unit{stopped}; len(queue) > 0; queue = queue[1:] {
@@ -67,7 +83,7 @@ func (f *gapFinder) heldUpBy(stopped *target.Unit) []*target.Unit {
 		}
 
 		for _, u := range f.Units.Head {
-			if !held[u] && waitsFor(u, queue[0]) {
+			if !held[u] && waits(u, queue[0]) {
 				held[u] = true
 				queue = append(queue, u)
 			}
@@ -79,4 +95,12 @@ func (f *gapFinder) heldUpBy(stopped *target.Unit) []*target.Unit {
 // waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.
 func waitsFor(u, other *target.Unit) bool {
 	return slices.Contains(u.Providers, other.Unit) || target.DependsOn(u, other)
+}
+
+// waitsForUpdate is waitsFor, except that the cluster has the values and sources of an unchanged unit already.
+func waitsForUpdate(u, other *target.Unit) bool {
+	if other.Changed() {
+		return waitsFor(u, other)
+	}
+	return target.DependsOn(u, other)
 }

@@ -88,12 +88,16 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		return changes
 	}
 	class := edits[0].Object
+	how := "run with --fetch, name the units that make no machines with --unrelated, or " + reviewIt
+	if !slices.ContainsFunc(gaps, func(g Gap) bool { return reached[g.approval] && g.MayBeUnrelated }) {
+		how = "run with --fetch, or " + reviewIt
+	}
 	names := lists.Map(members, func(c *Change) string { return c.Title() })
 	joined := &subject{Unit: gate.Unit{
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.Named(edits[0].Target).Folder,
 		Object: class, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.Few(names, 3)),
-		How:     "run with --fetch, name the units that make no machines with --unrelated, or " + reviewIt,
+		How:     how,
 	}}
 	for _, c := range members {
 		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)

@@ -23,6 +23,9 @@ func (lost LostUnits) Hold(o *apply.Outcome) bool {
 	}
 
 	u := o.Base[0].Unit
+	if lost[target.HiddenBy(u)] {
+		return true
+	}
 	for u.Peer == nil && u.Owner != nil {
 		u = u.Owner
 	}

@@ -1,0 +1,68 @@
+package pipeline
+
+import (
+	"bytes"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// EditedDefinition returns both sides of a CRD or Crossplane definition whose schema may differ.
+// It is not ok for any other object. Most CRDs are read without their spec, which is large, so
+// those of changed files are read again.
+func EditedDefinition(c *Change, o *apply.Outcome) (before, after *model.Object, ok bool) {
+	if len(o.Base) == 0 || len(o.Head) == 0 {
+		return nil, nil, false
+	}
+
+	switch o.GroupKind {
+	case manifest.XRD:
+		return o.Old[0], o.Desired[0], o.Action == apply.Update
+	case manifest.CRD:
+		before = c.wholeCRD(o.Base[0], func(before, _ []byte) []byte { return before })
+		after = c.wholeCRD(o.Head[0], func(_, after []byte) []byte { return after })
+	}
+	return before, after, before != nil && after != nil
+}
+
+// wholeCRD is nil unless the CRD is in a changed file.
+func (c *Change) wholeCRD(m target.Member, side func(before, after []byte) []byte) *model.Object {
+	for _, name := range m.Files() {
+		file, changed := c.Files[c.WithoutRevision(name)]
+		if !changed {
+			continue
+		}
+		if spec := specOfCRD(side(file.Texts()), m.Name); spec != nil {
+			return manifest.Edited(m.Object.Object, func(root *yaml.Node) { manifest.Set(root, []string{"spec"}, spec) })
+		}
+	}
+	return nil
+}
+
+func specOfCRD(text []byte, name string) *yaml.Node {
+	for document := range bytes.SplitSeq(text, []byte("\n---")) {
+		var parsed yaml.Node
+		if !bytes.Contains(document, []byte(name)) || yaml.Unmarshal(document, &parsed) != nil || len(parsed.Content) == 0 {
+			continue
+		}
+
+		bounded, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(parsed.Content[0])
+		if err != nil {
+			continue
+		}
+		o := model.ObjectOf(model.ValueOf(bounded), model.Origin{})
+		if o.Name == name && o.Find("spec", "versions").IsList() {
+			return o.Find("spec").Node()
+		}
+	}
+	return nil
+}
+
+func hasSchemaDefaults(text []byte) bool {
+	return bytes.Contains(text, []byte("openAPIV3Schema")) && bytes.Contains(text, []byte("default"))
+}

@@ -1,0 +1,110 @@
+package target
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// A unit without a peer is new or removed only if its parent is built on the other side. Otherwise
+// it is hidden there, and nothing is known of it. These follow from that state:
+//
+//   - --unrelated does not hold for the unbuilt unit if a hidden one shows pools.
+//   - The objects of a hidden unit of the head may exist already, and those of the base may stay.
+//   - The unbuilt unit fails the gate in place of the hidden ones.
+
+// HiddenBy returns the unbuilt unit of the other side that may define a unit, or nil.
+func HiddenBy(u *Unit) *Unit { return u.hiddenBy }
+
+// Counterpart is the peer of a unit. A root unit that delivers itself is only a folder of the
+// layout where it is not built, so those two are counterparts as well.
+func Counterpart(u *Unit) *Unit {
+	if u.Peer != nil {
+		return u.Peer
+	}
+	return u.counterpart
+}
+
+// findHidden marks the units of one side. Parents come before their children.
+func findHidden(units, others []*Unit) {
+	folders := lists.Filter(others, func(u *Unit) bool { return u.Definition == nil && render.IsUnbuilt(u.Unit) })
+
+	for _, u := range Awake(units) {
+		if u.Peer != nil || u.Definition == nil {
+			continue
+		}
+
+		u.hiddenBy = unbuiltParent(u)
+		if u.hiddenBy == nil {
+			u.hideByFolder(folders)
+		}
+		if u.hiddenBy != nil && render.ShowsPools(u.Unit) {
+			render.RefuteByChild(u.hiddenBy.Unit)
+		}
+	}
+}
+
+func unbuiltParent(u *Unit) *Unit {
+	switch parent := u.Owner; {
+	case parent == nil:
+		return nil
+	case parent.Peer == nil:
+		return parent.hiddenBy
+	case isUnbuiltOnOneSide(parent.Peer):
+		return parent.Peer
+	}
+	return nil
+}
+
+// isUnbuiltOnOneSide is false for a source that both sides lack: what the others define can be compared.
+func isUnbuiltOnOneSide(u *Unit) bool {
+	for _, gap := range u.Gaps {
+		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
+		if render.StopsBuild(gap) && !slices.ContainsFunc(u.Peer.Gaps, sameReason) {
+			return true
+		}
+	}
+	return false
+}
+
+func (u *Unit) hideByFolder(folders []*Unit) {
+	for _, folder := range folders {
+		if folder.Peer == nil && render.HidesDefinition(folder.Unit, u.Unit) {
+			u.hiddenBy = folder
+			u.counterpart = folder
+			folder.counterpart = u
+			return
+		}
+	}
+}
+
+// standsForRoot reports whether a folder must answer for the root unit that it defines on the other side.
+// It need not if the user has excluded that unit, and neither shows a way to pools.
+func standsForRoot(folder, root *Unit) bool {
+	switch {
+	case !render.HidesDefinition(folder.Unit, root.Unit):
+		return false
+	case render.FailsToBuild(folder.Unit), !root.Excluded:
+		return true
+	}
+	return render.ShowsPools(folder.Unit) || render.LeadsToPools(root.Unit)
+}
+
+// DropsChild reports whether the files of an unbuilt unit define a child with pools that the other side lacks.
+func DropsChild(u *Unit) bool {
+	var kept []render.ID
+	if other := Counterpart(u); other != nil {
+		kept = append(kept, other.ID)
+		kept = append(kept, render.LostChildren(other.Unit)...)
+		kept = append(kept, lists.Map(other.Children, func(child *Unit) render.ID { return child.ID })...)
+	}
+
+	for _, id := range render.LostChildren(u.Unit) {
+		// A build may set the namespace.
+		if !slices.ContainsFunc(kept, func(other render.ID) bool { return other.Kind == id.Kind && other.Name == id.Name }) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,227 @@
+package render
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// The output of a unit that is not built lacks the units that it defines. This file follows the
+// definitions in its files instead, to find out whether pools are missing with them.
+
+// Omit marks the gap of a part without which the rest of its unit is built.
+func Omit(gap Gap) Gap {
+	gap.omitted = true
+	return gap
+}
+
+// StopsBuild reports whether a gap keeps the files of its unit from being rendered.
+func StopsBuild(gap Gap) bool {
+	switch {
+	case gap.Cause == Latent, gap.Cause == Nameless, gap.Extent != AnyObjects:
+		return false
+	case gap.omitted:
+		return gap.Cause == Broken
+	}
+	return true
+}
+
+// IsUnbuilt reports whether the output of a unit lacks what its own files define, whether or not
+// the real tool would build it.
+func IsUnbuilt(u *Unit) bool { return slices.ContainsFunc(u.Gaps, StopsBuild) }
+
+// lostPools is what the files of an unbuilt unit show of the pools below it.
+type lostPools struct {
+	// children are the definitions that lead to pools.
+	children []ID
+	// units are those with the pools, planned from their files as they are.
+	units []*node
+	// unreadable is true if a template or patch may define a unit that reads this repository.
+	unreadable bool
+}
+
+func (l lostPools) any() bool { return l.unreadable || len(l.units) > 0 }
+
+func (u *Unit) lostPools() lostPools {
+	if u.lost == nil {
+		return lostPools{}
+	}
+	return u.lost()
+}
+
+// LostChildren lists the definitions in the files of an unbuilt unit that lead to pools. Their
+// namespaces are those of the files.
+func LostChildren(u *Unit) []ID { return u.lostPools().children }
+
+func (n *node) findLostPools() lostPools {
+	waitsForDownload := n.output == nil && n.Remote
+	if n.lastBuilt != nil || !waitsForDownload && !n.isUnbuilt() {
+		return lostPools{}
+	}
+
+	lost := lostPools{unreadable: n.hasUnreadableDefinitions()}
+	seen := map[*Object]bool{}
+	for _, def := range n.definitionsOnlyInFiles() {
+		if units := n.followDefinition(def, seen, 0); len(units) > 0 {
+			lost.children = append(lost.children, ID{def.Kind, def.Namespace, def.Name})
+			lost.units = append(lost.units, units...)
+		}
+	}
+	return lost
+}
+
+func (n *node) isUnbuilt() bool {
+	return n.output != nil && slices.ContainsFunc(n.output.Gaps, StopsBuild)
+}
+
+type definitionsKey string
+
+func (n *node) definitionsOnlyInFiles() []*Object {
+	var missing []*Object
+	for _, name := range n.possibleInputs() {
+		for _, def := range n.Graph.definitionsIn(name) {
+			isRendered := func(o *Object) bool { return o.Kind == def.Kind && o.Name == def.Name }
+			if !n.carries(name) && !slices.ContainsFunc(n.objects(), isRendered) {
+				missing = append(missing, def)
+			}
+		}
+	}
+	return missing
+}
+
+// possibleInputs adds the folder of a kustomization whose list of resources cannot be read.
+func (n *node) possibleInputs() []string {
+	files := slices.Clip(n.inputs)
+	for _, name := range lists.Filter(n.inputs, kustomize.IsFile) {
+		if n.Graph.store.File(n.Graph.Tree, name).Err != nil {
+			files = append(files, n.Graph.Tree.Files(path.Dir(name))...)
+		}
+	}
+	return lists.Distinct(files)
+}
+
+// definitionsIn returns the same objects for each call.
+func (g *Graph) definitionsIn(name string) []*Object {
+	return OncePerGraph(g, definitionsKey(name), func() []*Object {
+		file := g.Manifests(name)
+		if file == nil {
+			return nil
+		}
+
+		out := new(Output)
+		out.Add(lists.Filter(file.Objects, manifest.IsUnit))
+		out.DefaultNamespace(g.Namespace)
+		return out.Objects
+	})
+}
+
+// followDefinition plans a child that is no part of the graph, and lists the units with pools at or below it.
+func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) []*node {
+	id := ID{def.Kind, def.Namespace, def.Name}
+	if seen[def] || depth == maxDepth || n.repeats(id, def) {
+		return nil
+	}
+	seen[def] = true
+
+	child := &node{id: id, def: def, parent: n, root: n.root, sources: new(remoteSources), offline: true}
+	child.destination = cmp.Or(DestinationOf(def.Object), n.destination)
+	child.seed = cmp.Or(n.seed, child)
+	n.Graph.plan(child)
+	if child.ignored {
+		return nil
+	}
+	if child.defines() && len(child.downloads) == 0 {
+		child.Run()
+	}
+
+	// The build of the parent may have completed a path that does not exist.
+	hasPools := child.missingFolder != "" || child.findEvidence() != noPools
+	below := lists.Filter(child.objects(), func(o *Object) bool { return manifest.IsUnit(o.Object) })
+	if child.output == nil || child.isUnbuilt() {
+		hasPools = hasPools || child.hasUnreadableDefinitions()
+		below = append(below, child.definitionsOnlyInFiles()...)
+	}
+
+	var found []*node
+	if hasPools {
+		found = append(found, child)
+	}
+	for _, next := range below {
+		found = append(found, child.followDefinition(next, seen, depth+1)...)
+	}
+	return found
+}
+
+var (
+	// gitSourceField matches a field by which a definition reads a repository, and no published chart.
+	gitSourceField = regexp.MustCompile(`\bpath["']?\s*:|GitRepository`)
+	// pathPatch matches a JSON patch or a replacement of that path.
+	pathPatch = regexp.MustCompile(`spec[/.](sources?[/.](\d+[/.])?)?path\b`)
+)
+
+// hasUnreadableDefinitions searches the files that are no plain manifests, such as templates and broken YAML.
+func (n *node) hasUnreadableDefinitions() bool {
+	for _, name := range lists.Filter(n.inputs, Configures) {
+		file := n.Graph.Manifests(name)
+		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
+		if isPlain && !n.carries(name) {
+			continue
+		}
+
+		data, _ := n.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
+		text := comment.ReplaceAllString(string(data), "")
+		hasDefinition := manifest.Mentioned(text).Has(manifest.Definitions)
+		if hasDefinition && gitSourceField.MatchString(text) {
+			return true
+		}
+		if !n.carries(name) && pathPatch.MatchString(text) {
+			return true
+		}
+	}
+	return false
+}
+
+// addLostInputs makes a gap depend on what only the pools below it read. Their other files are
+// units of the layout, and get verdicts there.
+func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
+	if g.Other == nil || !StopsBuild(*gap) {
+		return
+	}
+
+	for _, n := range u.lostPools().units {
+		for _, l := range n.lookups {
+			if l.ref.Group == "" && l.ref.Name != "" {
+				gap.Uses = append(slices.Clip(gap.Uses), kinds.Link{Kind: l.ref.Kind, Name: l.ref.Name})
+			}
+		}
+		for _, name := range n.inputs {
+			// Stored approvals do not hold these files, so an unchanged one must not count.
+			if !g.users().read[name] && g.Tree.ID(name) != g.Other.ID(name) {
+				gap.Named = append(slices.Clip(gap.Named), name)
+			}
+		}
+	}
+}
+
+// LeadsToPools reports whether a unit or one below it shows pools.
+func LeadsToPools(u *Unit) bool {
+	return ShowsPools(u) || u.node != nil && u.node.childrenShowPools()
+}
+
+func (n *node) childrenShowPools() bool {
+	for _, child := range n.Graph.children([]*node{n}) {
+		if child.Recipe == nil || child.ignored { // without a recipe, another unit delivers it
+			continue
+		}
+		if child.findEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,206 @@
+package render
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// argoCDParts are the names of the objects that show the version of Argo CD. Helm may put the name
+// of its release before them.
+var argoCDParts = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
+
+var workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
+
+// tool is a delivery tool whose version the input may show.
+type tool struct {
+	// word is in every manifest of its workloads.
+	word string
+	// versionOf is zero for an object that shows none.
+	versionOf func(*model.Object) version.Version
+	// helm3Before is the first version without Helm 3, and helm4From the first whose Helm 4
+	// drops null defaults, as ours does.
+	helm3Before, helm4From version.Version
+}
+
+var (
+	argoCD         = tool{word: "argocd", versionOf: argoCDVersionOf, helm3Before: version.Read("v3.5.0"), helm4From: version.Read("v3.5.0")}
+	helmController = tool{word: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.Read("v1.5.0"), helm4From: version.Read("v1.5.5")}
+)
+
+// ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
+// of the unit shows. It is zero if none does. It renders workloads, so ask only when it matters.
+func (u *Unit) ArgoCDVersion() version.Version {
+	var oldest version.Version
+	for _, v := range argoCD.versionsAround(u) {
+		if oldest.IsZero() || version.Older(v, oldest, version.CoreOnly) {
+			oldest = v
+		}
+	}
+	return oldest
+}
+
+// Helm is the major version of Helm with which a unit is delivered.
+type Helm int
+
+// The versions.
+const (
+	UnknownHelm Helm = iota
+	Helm3
+	Helm4
+)
+
+// HelmOf is known if all installations of the unit's tool that the revision shows agree. It is as
+// costly as ArgoCDVersion.
+func HelmOf(u *Unit) Helm {
+	var t tool
+	switch {
+	case u.Definition == nil:
+		return UnknownHelm
+	case u.Definition.GroupKind() == manifest.Application:
+		t = argoCD
+	case u.Definition.GroupKind() == manifest.HelmRelease:
+		t = helmController
+	default:
+		return UnknownHelm
+	}
+
+	shown := lists.Distinct(lists.Map(t.versionsAround(u), t.helmOf))
+	if len(shown) != 1 {
+		return UnknownHelm
+	}
+	return shown[0]
+}
+
+func (t tool) helmOf(v version.Version) Helm {
+	switch {
+	case version.Older(v, t.helm3Before, version.CoreOnly):
+		return Helm3
+	case version.Older(v, t.helm4From, version.CoreOnly):
+		return UnknownHelm
+	}
+	return Helm4
+}
+
+type toolVersionsKey string
+
+// versionsAround lists the versions that the revision of a unit shows.
+func (t tool) versionsAround(u *Unit) []version.Version {
+	if u.node == nil {
+		return nil
+	}
+
+	g := u.node.Graph
+	return OncePerGraph(g, toolVersionsKey(t.word), func() []version.Version {
+		whole, err := g.asInFullRun()
+		if err != nil {
+			return nil // without a version, the stricter answer holds
+		}
+
+		objects := slices.Concat(lists.Concat(whole.active(), (*node).objects), g.installations(t))
+		return lists.Pick(objects, func(o *Object) (version.Version, bool) {
+			v := t.versionOf(o.Object)
+			return v, !v.IsZero()
+		})
+	})
+}
+
+// asInFullRun returns the graph with all that --changed-only leaves pending. That is a second graph
+// with the same renders, since this one is in the middle of a comparison.
+func (g *Graph) asInFullRun() (*Graph, error) {
+	skipped := func(u *Unit) bool { return u.Postponed() || u.Pending && u.InFullRun() }
+	if g.Other == nil || !slices.ContainsFunc(g.Units(), skipped) {
+		return g, nil
+	}
+	whole, err := g.Graph(g.ctx, g.Input)
+	if err != nil {
+		return nil, err
+	}
+	if err := whole.OpenSources(); err != nil {
+		return nil, err
+	}
+	for {
+		units := lists.Filter(whole.Units(), skipped)
+		if len(units) == 0 {
+			return whole, nil
+		}
+		if err := whole.Complete(units); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// installations finds what a full run leaves out: workloads, and the ConfigMaps of units that are not selected.
+func (g *Graph) installations(t tool) (objects []*Object) {
+	if c := g.catalog(manifest.ConfigMap); c != nil {
+		objects = append(objects, lists.Concat(c.active(), (*node).objects)...)
+	}
+	for _, kind := range workloadKinds {
+		if len(g.ManifestsWith(kind.Kind, t.word)) == 0 {
+			continue
+		}
+		if c := g.catalog(kind); c != nil {
+			objects = append(objects, lists.Concat(c.active(), (*node).objects)...)
+		}
+	}
+	return objects
+}
+
+// argoCDVersionOf prefers the image, which a kustomization can change without the label.
+func argoCDVersionOf(o *model.Object) version.Version {
+	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDPart(o) {
+		return version.Version{}
+	}
+	if v := imageVersion(o, "argocd"); !v.IsZero() {
+		return v
+	}
+	label, _ := o.Label("app.kubernetes.io/version")
+	return version.Read(label)
+}
+
+func isArgoCDPart(o *model.Object) bool {
+	label, _ := o.Label("app.kubernetes.io/name")
+	for _, part := range argoCDParts {
+		if label == part || strings.HasSuffix(o.Name, part) {
+			return true
+		}
+	}
+	return false
+}
+
+func imageVersion(workload *model.Object, wanted string) version.Version {
+	for _, container := range workload.Find("spec", "template", "spec", "containers").Items() {
+		image, _, _ := strings.Cut(container.Find("image").Text(), "@")
+		name, tag, _ := strings.Cut(path.Base(image), ":")
+		if v := version.Read(tag); name == wanted && !v.IsZero() {
+			return v
+		}
+	}
+	return version.Version{}
+}
+
+// fluxMinor matches a version of a FluxInstance that stays within one minor.
+var fluxMinor = regexp.MustCompile(`^v?2\.(\d{1,3})\.(?:x|\d+)$`)
+
+// helmControllerVersionOf gives the first release in the minor of Flux for a FluxInstance.
+func helmControllerVersionOf(o *model.Object) version.Version {
+	if o.GroupKind() != manifest.FluxInstance {
+		return imageVersion(o, "helm-controller")
+	}
+
+	match := fluxMinor.FindStringSubmatch(o.Find("spec", "distribution", "version").Text())
+	if match == nil {
+		return version.Version{}
+	}
+	minor, _ := strconv.Atoi(match[1]) // the pattern has only digits
+	const minorsAhead = 3              // Flux 2.7 has helm-controller 1.4
+	return version.Read(fmt.Sprintf("v1.%d.0", max(0, minor-minorsAhead)))
+}

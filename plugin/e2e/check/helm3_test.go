@@ -1,0 +1,89 @@
+package check
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+const hashedPool = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: web, namespace: default}
+spec:
+  clusterName: shop
+  replicas: {{ .Values.replicas | default 3 }}
+  template:
+    spec:
+      clusterName: shop
+      version: {{ .Values.version | default "v1.33.1" }}
+      bootstrap: {dataSecretName: join-{{ toYaml .Values.machine | sha256sum | trunc 8 }}}
+      deletion: {{ toJson .Values.deletion }}
+`
+
+func installed(name, image string) edits {
+	text := "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " + name + "}\nspec: {template: {spec: {containers: [{name: main, image: " + image + "}]}}}\n"
+	return edits{"install/" + name + ".yaml": text}
+}
+
+func TestAChangeThatDependsOnTheVersionOfHelm(t *testing.T) {
+	const (
+		plain    = "machine: {size: large}\ndeletion: {}\n"
+		withNull = "machine: {size: large, disk: null}\ndeletion: {}\n"
+		split    = "deletion: {}\n---\nmachine: {size: large}\n"
+		onHelm3  = "Helm 3 would change spec.template.spec.bootstrap.dataSecretName of MachineDeployment web"
+	)
+	argoCD := edits{"shop.yaml": application("shop", "shop", "")}
+	flux := edits{"shop.yaml": `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop, namespace: default}
+spec:
+  chart: {spec: {chart: ./shop, sourceRef: {kind: GitRepository, name: fleet}}}
+`}
+	inflated := edits{"kustomization.yaml": "helmGlobals: {chartHome: .}\nhelmCharts: [{name: shop, releaseName: shop}]\n"}
+	argoCDAt := func(tag string) edits {
+		return argoCD.and(installed("argocd-repo-server", "quay.io/argoproj/argocd:"+tag))
+	}
+	fluxAt := func(tag string) edits {
+		return flux.and(installed("helm-controller", "ghcr.io/fluxcd/helm-controller:"+tag))
+	}
+
+	for name, c := range map[string]struct {
+		delivery      edits
+		before, after string
+		verdict       string
+	}{
+		"Argo CD":                       {argoCD, plain, withNull, notEvaluated},
+		"Argo CD 3.4":                   {argoCDAt("v3.4.7"), plain, withNull, poolRolls},
+		"Argo CD 3.5":                   {argoCDAt("v3.5.0"), plain, withNull, nothingRolls},
+		"Flux":                          {flux, withNull, plain, notEvaluated},
+		"Flux 2.7":                      {fluxAt("v1.4.5"), withNull, plain, poolRolls},
+		"Flux with an early Helm 4":     {fluxAt("v1.5.1"), withNull, plain, notEvaluated},
+		"Flux 2.9":                      {fluxAt("v1.6.0"), withNull, plain, nothingRolls},
+		"a script":                      {edits{}, plain, withNull, notEvaluated},
+		"kustomize":                     {inflated, plain, split, notEvaluated},
+		"a null that stays":             {argoCD, withNull, withNull + "replicas: 4\n", nothingRolls},
+		"a null that nothing reads":     {argoCD, plain, plain + "other: null\n", nothingRolls},
+		"a null that the server drops":  {argoCD, plain, "machine: {size: large}\ndeletion: {nodeDrainTimeoutSeconds: null}\n", nothingRolls},
+		"a rollout under both":          {argoCD, withNull, withNull + "version: v1.33.2\n", poolRolls},
+		"a value in a second document":  {argoCD, plain, split, notEvaluated},
+		"a document that Helm 3 leaves": {argoCDAt("v3.4.7"), plain, plain + "---\nversion: v1.33.2\n", nothingRolls},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, c.delivery.and(chartWith("shop", hashedPool)).and(edits{"shop/values.yaml": c.before}))
+			edits{"shop/values.yaml": c.after}.write(t)
+
+			code := program.ExitFindings
+			if c.verdict == nothingRolls {
+				code = program.ExitOK
+			}
+			report := gateBothWays(t, code, c.verdict)
+			if c.verdict == notEvaluated {
+				assert.Contains(t, report, onHelm3)
+			} else {
+				assert.NotContains(t, report, "Helm 3")
+			}
+		})
+	}
+}

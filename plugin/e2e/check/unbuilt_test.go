@@ -1,0 +1,334 @@
+package check
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+const (
+	remoteInstall = "https://downloads.example.com/install.yaml"
+	patchOfRemote = "patches:\n- patch: '{apiVersion: v1, kind: ConfigMap, metadata: {name: remote}, data: {a: b}}'\n"
+)
+
+func application(name, path, more string) string {
+	return fmt.Sprintf(`apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: %s, namespace: argocd, finalizers: [resources-finalizer.argocd.argoproj.io]}
+spec:
+  destination: {server: "https://kubernetes.default.svc"}
+  syncPolicy: {automated: {prune: true}}
+  source:
+    repoURL: https://example.com/fleet.git
+    path: %s
+%s`, name, path, more)
+}
+
+func chartWith(dir, template string) edits {
+	return edits{dir + "/Chart.yaml": "{apiVersion: v2, name: workers, version: 1.0.0}\n", dir + "/templates/pool.yaml": template}
+}
+
+// unitTree is a root with a remote part, and the pool "shop" one or two units below it.
+type unitTree struct {
+	Tool string
+	// Root says what delivers the root: itself, a definition that is applied by hand, or nothing.
+	Root string
+	// Parents are the folders from the root down. Faulty is the one that does not build.
+	Parents []string
+	Faulty  string
+	Fault   string
+	// VersionIn says where the version of the pool is written.
+	VersionIn string
+}
+
+// treeState is one revision of a tree.
+type treeState struct {
+	broken  bool
+	version string
+	// pool is "listed", "unlisted" or "deleted".
+	pool string
+}
+
+func pickOne(random *rand.Rand, choices ...string) string { return choices[random.IntN(len(choices))] }
+
+func randomTree(random *rand.Rand) unitTree {
+	tree := unitTree{
+		Tool:      pickOne(random, "argocd", "flux"),
+		Root:      pickOne(random, "itself", "by hand", "nothing"),
+		Parents:   []string{"root", "teams"}[:1+random.IntN(2)],
+		Fault:     pickOne(random, "patches the remote part", "duplicate", "missing file", "invalid YAML"),
+		VersionIn: pickOne(random, "manifest", "definition", "values"),
+	}
+	tree.Faulty = pickOne(random, tree.Parents...)
+	return tree
+}
+
+func (tree unitTree) unit(name, path string) string {
+	if tree.Tool == "flux" {
+		return fluxUnit(name, "./"+path, "")
+	}
+	return application(name, path, "")
+}
+
+// shop returns the definition of the pool's unit, and its other files.
+func (tree unitTree) shop(version string) (definition string, files edits) {
+	chart := chartWith("shop", poolAt("{{ .Values.version }}"))
+	substituted := edits{"shop/pool.yaml": poolAt("${VERSION}")}
+
+	switch tree.Tool + " " + tree.VersionIn {
+	case "argocd definition":
+		return application("shop", "shop", "    helm: {valuesObject: {version: "+version+"}}\n"), chart
+	case "argocd values":
+		return application("shop", "shop", "    helm: {valueFiles: [/sites/shop.yaml]}\n"), chart.and(edits{"sites/shop.yaml": "version: " + version + "\n"})
+	case "flux definition":
+		return fluxUnit("shop", "./shop", "  postBuild: {substitute: {VERSION: "+version+"}}\n"), substituted
+	case "flux values":
+		values := "{apiVersion: v1, kind: ConfigMap, metadata: {name: versions, namespace: flux-system}, data: {VERSION: " + version + "}}\n"
+		return fluxUnit("shop", "./shop", "  postBuild: {substituteFrom: [{kind: ConfigMap, name: versions}]}\n"), substituted.and(edits{"sites/shop.yaml": values})
+	}
+	return tree.unit("shop", "shop"), edits{"shop/pool.yaml": poolAt(version)}
+}
+
+func (tree unitTree) files(state treeState) edits {
+	definition, files := tree.shop(state.version)
+	last := tree.Parents[len(tree.Parents)-1]
+	files[last+"/shop.yaml"] = definition
+	if state.pool == "deleted" {
+		for name := range files {
+			files[name] = ""
+		}
+	}
+
+	listed := map[string][]string{}
+	if state.pool == "listed" {
+		listed[last] = []string{"shop.yaml"}
+	}
+	if last != "root" {
+		files["root/teams.yaml"] = tree.unit("teams", "teams")
+		listed["root"] = append(listed["root"], "teams.yaml")
+	}
+	switch tree.Root {
+	case "itself":
+		files["root/root.yaml"] = tree.unit("root", "root")
+		listed["root"] = append(listed["root"], "root.yaml")
+	case "by hand":
+		files["bootstrap/root.yaml"] = tree.unit("root", "root")
+	}
+
+	for _, dir := range tree.Parents {
+		files[dir+"/account.yaml"] = strings.Replace(account, "viewer", dir, 1)
+		files[dir+"/copy.yaml"] = files[dir+"/account.yaml"]
+		fault := ""
+		if state.broken && dir == tree.Faulty {
+			fault = tree.Fault
+		}
+		files[dir+"/kustomization.yaml"] = kustomizationWith(fault, append(listed[dir], remoteInstall, "account.yaml"))
+	}
+	return files
+}
+
+func kustomizationWith(fault string, resources []string) string {
+	switch fault {
+	case "patches the remote part":
+		return listing(resources...) + patchOfRemote
+	case "duplicate":
+		return listing(append(resources, "copy.yaml")...)
+	case "missing file":
+		return listing(append(resources, "absent.yaml")...)
+	case "invalid YAML":
+		return listing(resources...) + "patches: [\n"
+	}
+	return listing(resources...)
+}
+
+// everyClaim lists the flags for each subset of the names, and for a glob that matches all.
+func everyClaim(names ...string) [][]string {
+	claims := [][]string{nil}
+	for _, name := range names {
+		for _, claim := range claims {
+			claims = append(claims, append(slices.Clip(claim), "--unrelated", name))
+		}
+	}
+	return append(claims, []string{"--unrelated", "**"})
+}
+
+func TestNoClaimHidesAPoolBelowAnUnbuiltParent(t *testing.T) {
+	const trees = 24
+	first, _ := strconv.ParseUint(os.Getenv("SEED"), 10, 64) // 0 without one
+
+	for seed := first * trees; seed < (first+1)*trees; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			tree := randomTree(random)
+			parent := pickOne(random, "breaks", "is repaired", "stays broken")
+			if parent == "stays broken" {
+				tree.Fault = "patches the remote part" // after any other, the real tool applies neither side
+			}
+			before := treeState{broken: parent != "breaks", version: "v1.32.0", pool: "listed"}
+			after := treeState{broken: parent != "is repaired", version: "v1.32.5", pool: pickOne(random, "listed", "listed", "unlisted", "deleted")}
+			if after.pool != "listed" {
+				after.version = before.version
+			}
+
+			history := []edits{tree.files(before)}
+			if random.IntN(2) == 0 {
+				history = slices.Insert(history, 0, tree.files(treeState{version: before.version, pool: before.pool}))
+			}
+			enterHistory(t, history...)
+			tree.files(after).write(t)
+
+			for _, claim := range everyClaim("root", "teams", "shop", remoteInstall) {
+				mode := "--changed-only=" + pickOne(random, "true", "false")
+				got := program.Run(t, append([]string{"check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", mode}, claim...)...)
+
+				about := fmt.Sprintf("%+v %s after %d commits, %+v, %s %v:\n%s%s", tree, parent, len(history), after, mode, claim, got.Stdout, got.Stderr)
+				require.NotEqual(t, program.ExitOK, got.Code, about)
+				if got.Code == program.ExitFailed {
+					require.Contains(t, got.Stderr, "does not build", about)
+				}
+				if after.pool == "listed" {
+					require.NotContains(t, got.Stdout+got.Stderr, "deletes", about)
+					require.NotContains(t, got.Stdout, "creates", about)
+				}
+			}
+		})
+	}
+}
+
+var unbuiltRoot = edits{
+	"root/kustomization.yaml": listing(remoteInstall, "root.yaml", "child.yaml") + patchOfRemote,
+	"root/root.yaml":          application("root", "root", ""),
+	"root/child.yaml":         application("child", "child", ""),
+	"child/account.yaml":      account,
+	"pools/pool.yaml":         poolAt("v1.32.0"),
+}
+
+func TestAnUnbuiltParentOfAddOnsCanBeUnrelated(t *testing.T) {
+	enterHistory(t, unbuiltRoot)
+	assert.Contains(t, program.Run(t, "init", "--history", "0", "-o", "json").Stdout, `"glob": "root"`)
+
+	edits{"root/kustomization.yaml": listing(remoteInstall, "root.yaml") + patchOfRemote}.write(t)
+	assert.Contains(t, gateBothWays(t, program.ExitFindings, notEvaluated), "--unrelated")
+	gateBothWays(t, program.ExitOK, nothingRolls, "--unrelated", "root")
+}
+
+func TestUnrelatedIsNotOfferedForAParentOfPools(t *testing.T) {
+	for name, more := range map[string]string{"built": "", "not built": patchOfRemote} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, unbuiltRoot.and(edits{
+				"root/kustomization.yaml": listing(remoteInstall, "root.yaml", "child.yaml") + more,
+				"root/child.yaml":         application("child", "pools", ""),
+			}))
+			assert.NotContains(t, program.Run(t, "init", "--history", "0").Stdout, "--unrelated")
+
+			edits{"root/kustomization.yaml": listing(remoteInstall+"?v=2", "root.yaml", "child.yaml") + more}.write(t)
+			assert.NotContains(t, gateBothWays(t, program.ExitFindings, notEvaluated), "--unrelated")
+		})
+	}
+}
+
+func TestUnrelatedHidesNoChildOfAChartOrSecondSource(t *testing.T) {
+	shop := func(version string) string {
+		return application("shop", "shop", "    helm: {valuesObject: {version: "+version+"}}\n")
+	}
+	twoSources := `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: root, namespace: argocd}
+spec:
+  destination: {server: "https://kubernetes.default.svc"}
+  sources:
+  - {repoURL: "https://charts.example.com", chart: argo-cd, targetRevision: 1.0.0}
+  - {repoURL: "https://example.com/fleet.git", path: root/templates}
+`
+	for name, root := range map[string]edits{
+		"a missing dependency": {"root/Chart.yaml": "{apiVersion: v2, name: root, version: 1.0.0, dependencies: [{name: argo-cd, version: 1.0.0, repository: 'https://charts.example.com'}]}\n"},
+		"a published chart":    {"root.yaml": twoSources},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, root.and(chartWith("shop", poolAt("{{ .Values.version }}"))).and(edits{"root/templates/shop.yaml": shop("v1.32.0")}))
+			edits{"root/templates/shop.yaml": shop("v1.32.5")}.write(t)
+
+			for _, claim := range everyClaim("root", "argo-cd") {
+				gateBothWays(t, program.ExitFindings, "not allowed", claim...)
+			}
+		})
+	}
+}
+
+func TestTheApprovalOfARootCoversAPoolThatMayBeNew(t *testing.T) {
+	tree := unitTree{Tool: "argocd", Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "duplicate", VersionIn: "definition"}
+	enterHistory(t, tree.files(treeState{broken: true, version: "v1.32.0", pool: "listed"}))
+	tree.files(treeState{version: "v1.32.5", pool: "listed"}).write(t)
+
+	approved := program.Run(t, "approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed", "Application/root")
+	require.Equal(t, program.ExitOK, approved.Code, approved.Stderr)
+	got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--require-approval")
+	assert.Equal(t, program.ExitOK, got.Code, got.Stdout)
+}
+
+func TestABrokenAddOnHidesNoDeletion(t *testing.T) {
+	enterHistory(t, fluxFleet.and(edits{
+		"hub/kustomization.yaml":    listing("flux-system", "pools.yaml", "add-on.yaml"),
+		"hub/add-on.yaml":           fluxUnit("add-on", "./add-on", ""),
+		"add-on/kustomization.yaml": listing("account.yaml"),
+		"add-on/account.yaml":       account,
+	}))
+	edits{"add-on/account.yaml": "", "hub/kustomization.yaml": listing("flux-system", "add-on.yaml")}.write(t)
+
+	for _, mode := range []string{"--changed-only=true", "--changed-only=false"} {
+		got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", mode)
+		assert.Equal(t, program.ExitFailed, got.Code)
+		assert.Regexp(t, `account.yaml.*does not build; apart from that, the change deletes \S+\n`, got.Stderr)
+	}
+}
+
+func TestAMissingDependencyOfAnAddOnPasses(t *testing.T) {
+	release := `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: metrics, namespace: flux-system}
+spec:
+  chart: {spec: {chart: metrics, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}
+`
+	waits := "  dependsOn: [{name: absent}]\n"
+	enterHistory(t, fluxFleet.and(edits{
+		"hub/kustomization.yaml": listing("flux-system", "pools.yaml", "add-on.yaml"),
+		"hub/add-on.yaml":        fluxUnit("add-on", "./add-on", ""),
+		"add-on/release.yaml":    release,
+	}))
+
+	edits{"hub/add-on.yaml": fluxUnit("add-on", "./add-on", waits), "add-on/release.yaml": release + waits}.write(t)
+	gateBothWays(t, program.ExitOK, nothingRolls)
+
+	edits{"hub/pools.yaml": fluxUnit("pools", "./pools", "  dependsOn: [{name: add-on}]\n")}.write(t)
+	gateBothWays(t, program.ExitFindings, notEvaluated)
+}
+
+func TestATemplateOfClusterctlIsToldFromAPool(t *testing.T) {
+	template := func(version string) edits {
+		text := `apiVersion: cluster.x-k8s.io/v1beta1
+kind: MachineDeployment
+metadata: {name: "${CLUSTER_NAME}-md-0"}
+spec: {clusterName: "${CLUSTER_NAME}", replicas: 3, template: {spec: {version: ` + version + `}}}
+`
+		return edits{"templates/cluster-template.yaml": text}
+	}
+	const advice = "--ignore templates/cluster-template.yaml"
+	enterHistory(t, plainFleet.and(template("v1.32.0")), template("v1.32.1"))
+
+	survey := strings.Join(strings.Fields(program.Run(t, "init").Stdout), " ")
+	assert.Contains(t, survey, "Found 1 pool")
+	assert.Contains(t, survey, advice)
+
+	template("v1.32.2").write(t)
+	assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls), advice)
+	assert.Equal(t, program.ExitOK, program.RunPiped(t, "", "check -f . --base-ref HEAD --no-rollout "+advice).Code)
+}

@@ -1,0 +1,237 @@
+package evaluate
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// A CRD or a Crossplane definition reaches the objects of its kind. Delivery deletes those of the
+// input with it. This file covers its defaults, and the instances that only the cluster has.
+// The CRDs of Cluster API, HyperShift and their providers go with a controller, which advisories judge.
+
+// withDefinitionHazards adds to the changed objects of a scope what their definitions do to pools.
+func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relations, lost delivered.LostUnits) []*objectChange {
+	for _, o := range sides.Delivery.Outcomes() {
+		if !manifest.DefinesKinds(o.GroupKind) || len(o.Base) == 0 {
+			continue
+		}
+		if !o.Base[0].Unit.InScope() || lost.Hold(o) {
+			continue
+		}
+
+		hazard := kindDefinition{Outcome: o, sides: sides, relations: r}.hazard()
+		if hazard == nil {
+			continue
+		}
+		changed = slices.DeleteFunc(changed, func(c *objectChange) bool { return c.object().Reference() == o.Reference })
+		changed = append(changed, hazard)
+	}
+	return changed
+}
+
+// kindDefinition is a CRD or a Crossplane definition of the base.
+type kindDefinition struct {
+	*apply.Outcome
+	sides     scope.Sides
+	relations *relations
+}
+
+// hazard is nil if the change of the definition reaches no pool, or its instances answer for it.
+func (d kindDefinition) hazard() *objectChange {
+	if kinds.InAPI(manifest.DefinedGroup(d.Old[0])) {
+		return nil
+	}
+	if d.Action >= apply.MayDelete {
+		return d.deletionHazard()
+	}
+	return d.defaultsHazard()
+}
+
+func (d kindDefinition) deletionHazard() *objectChange {
+	if d.Base[0].Unit.Definition == nil {
+		return nil // kubectl does not prune one that merely left a folder
+	}
+
+	composition := d.composition()
+	if composition == nil || len(d.instances()) > 0 {
+		return nil
+	}
+	hazard := "it is deleted, and with it every instance in the cluster from which " + composition.String() + " makes pools"
+	return &objectChange{action: deleted, old: d.Old[0], hazard: hazard}
+}
+
+func (d kindDefinition) defaultsHazard() *objectChange {
+	if len(d.Head) == 0 || !d.Head[0].Unit.Changed() {
+		return nil
+	}
+	makers := lists.Filter(d.instances(), d.makesPools)
+	composition := d.composition()
+	if len(makers) == 0 && composition == nil {
+		return nil
+	}
+
+	before, after, edited := pipeline.EditedDefinition(d.sides.Change, d.Outcome)
+	if !edited {
+		return nil
+	}
+	for _, changed := range changedDefaults(before, after) {
+		reached := ""
+		if i := slices.IndexFunc(makers, changed.reaches); i >= 0 {
+			reached = makers[i].Kind + " " + makers[i].Name + ", which leads to pools"
+		} else if len(makers) == 0 {
+			reached = "the instances in the cluster from which " + composition.String() + " makes pools"
+		}
+		if reached == "" {
+			continue
+		}
+
+		c := compareObjects(before, after, "")
+		c.hazard = "the default of " + changed.field + " changes for " + reached
+		return c
+	}
+	return nil
+}
+
+// instances are the existing objects of the input that the definition defines.
+func (d kindDefinition) instances() []*apply.Outcome {
+	group := manifest.DefinedGroup(d.Old[0])
+	return lists.Filter(d.sides.Delivery.Outcomes(), func(o *apply.Outcome) bool {
+		return o.Group == group && len(o.Old) > 0 && manifest.Defines(d.Old[0], o.GroupKind)
+	})
+}
+
+// composition finds a Composition that makes pools of the kind, or nil.
+func (d kindDefinition) composition() *target.Unit {
+	for _, u := range d.sides.Change.Units.Base {
+		if u.Definition == nil || !target.MayHidePools(u.Unit) {
+			continue
+		}
+		if manifest.Defines(d.Old[0], model.RefKind(u.Definition.Find("spec", "compositeTypeRef"))) {
+			return u
+		}
+	}
+	return nil
+}
+
+func (d kindDefinition) makesPools(o *apply.Outcome) bool {
+	if len(o.Desired) == 0 {
+		return false
+	}
+
+	if d.relations.isUnit(o.Desired[0]) {
+		id := render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+		return slices.ContainsFunc(d.sides.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && render.LeadsToPools(u.Unit) })
+	}
+
+	c := &objectChange{action: updated, old: o.Old[0], new: o.Desired[0]}
+	d.relations.classify(c)
+	return slices.Contains([]relation{makesMachines, indirectInput, embedsManifests}, c.relation)
+}
+
+// schemaDefault names a field with a default, in one version of an API.
+type schemaDefault struct {
+	// version is empty for all versions.
+	version string
+	// field has "*" for the items of a list and the values of a map.
+	field string
+}
+
+// changedDefaults compares the versions that both sides have.
+func changedDefaults(before, after *model.Object) []schemaDefault {
+	old := defaultsByVersion(before)
+	now := defaultsByVersion(after)
+
+	var changed []schemaDefault
+	for _, version := range slices.Sorted(maps.Keys(old)) {
+		if now[version] == nil {
+			continue
+		}
+		fields := slices.AppendSeq(slices.Collect(maps.Keys(old[version])), maps.Keys(now[version]))
+		for _, field := range lists.Set(fields) {
+			if old[version][field] != now[version][field] {
+				changed = append(changed, schemaDefault{version: version, field: field})
+			}
+		}
+	}
+	return changed
+}
+
+// compositionDefaults are the settings of a Crossplane definition, with the fields of instances that they fill.
+var compositionDefaults = map[string]string{
+	"defaultCompositionRef":          "spec.compositionRef",
+	"enforcedCompositionRef":         "spec.enforcedCompositionRef", // no instance has that field, so it reaches all
+	"defaultCompositionUpdatePolicy": "spec.compositionUpdatePolicy",
+}
+
+func defaultsByVersion(definition *model.Object) map[string]map[string]string {
+	spec := definition.Find("spec")
+	all := map[string]map[string]string{"": {}}
+	for setting, field := range compositionDefaults {
+		all[""][field] = manifest.Canonical(spec.Find(setting))
+	}
+
+	for _, version := range spec.Find("versions").Items() {
+		defaults := map[string]string{}
+		collectDefaults(version.Find("schema", "openAPIV3Schema", "properties", "spec"), "spec", defaults)
+		all[version.Find("name").Text()] = defaults
+	}
+	return all
+}
+
+func collectDefaults(schema model.Value, field string, into map[string]string) {
+	if !schema.IsMap() {
+		return
+	}
+	if value := schema.Get("default"); value.Exists() {
+		into[field] = manifest.Canonical(value)
+	}
+
+	for name, property := range schema.Get("properties").Fields() {
+		collectDefaults(property, field+"."+name, into)
+	}
+	collectDefaults(schema.Get("items"), field+".*", into)
+	collectDefaults(schema.Get("additionalProperties"), field+".*", into)
+}
+
+// reaches reports whether the API server gives an instance the default.
+func (s schemaDefault) reaches(o *apply.Outcome) bool {
+	instance := o.Desired[0]
+	keys := strings.Split(s.field, ".")
+	if s.version != "" && s.version != path.Base(instance.APIVersion) {
+		return false
+	}
+	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.Scheduling, keys[1]) {
+		return false
+	}
+	return lacksField(instance.Value, keys)
+}
+
+// lacksField is also true if a map above the field is missing, since that may have a default too.
+// A list that is missing has no items to fill.
+func lacksField(v model.Value, keys []string) bool {
+	switch {
+	case len(keys) == 0:
+		return !v.Exists()
+	case keys[0] != "*":
+		return lacksField(v.Get(keys[0]), keys[1:])
+	}
+
+	below := slices.Clip(v.Items())
+	for _, value := range v.Fields() {
+		below = append(below, value)
+	}
+	return slices.ContainsFunc(below, func(item model.Value) bool { return lacksField(item, keys[1:]) })
+}
