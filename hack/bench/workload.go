@@ -20,7 +20,7 @@ func (s suite) workloadWorks() []work {
 		},
 		{
 			id: "workload/scale", name: "the same; a tenth of that cluster",
-			ours: large.forecast(), peer: small.forecast(), ratio: 10,
+			ours: large.forecast(), peer: small.forecast(), ratio: 12,
 		},
 	}
 }

@@ -15,6 +15,13 @@ const (
 // appSizes average ten pods, which gives 30 for each Node.
 var appSizes = []int{2, 3, 3, 4, 5, 6, 10, 12, 20, 35}
 
+// spreadKeys are the topology keys of a workload with a spread: zones, hosts or both.
+var spreadKeys = [][]string{
+	{"topology.kubernetes.io/zone"},
+	{"kubernetes.io/hostname"},
+	{"topology.kubernetes.io/zone", "kubernetes.io/hostname"},
+}
+
 func workloadPools(nodes int, version string) string {
 	var text strings.Builder
 	for pool := range workloadPoolCount {
@@ -57,6 +64,9 @@ func workloadObjects(nodes int) []object {
 		}
 
 		a.onePerNode = i%3 == 0
+		if i%3 == 1 {
+			a.spreadKeys = spreadKeys[random.IntN(len(spreadKeys))]
+		}
 
 		objects = append(objects, a.budget())
 		for pod, node := range random.Perm(nodes)[:a.pods] {
@@ -89,6 +99,8 @@ type workloadApp struct {
 	spare int
 	// onePerNode gives the pods a required anti-affinity to each other.
 	onePerNode bool
+	// spreadKeys have a topology spread constraint each.
+	spreadKeys []string
 }
 
 func (a workloadApp) budget() object {
@@ -111,11 +123,17 @@ func (a workloadApp) pod(index, node int) object {
   [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": %q}}}]}}`, a.name)
 	}
 
+	var spreads []string
+	for _, key := range a.spreadKeys {
+		spreads = append(spreads, fmt.Sprintf(`{"maxSkew": 1, "topologyKey": %q, "whenUnsatisfiable": "DoNotSchedule",
+  "labelSelector": {"matchLabels": {"app": %q}}}`, key, a.name))
+	}
+
 	name := fmt.Sprint(a.name, "-955ddb65-", index)
 	return object{"pods/" + a.namespace + "/" + name, fmt.Appendf(nil, `{"apiVersion": "v1", "kind": "Pod",
 "metadata": {"name": %[1]q, "namespace": %[2]q, "uid": %[1]q, "labels": {"app": %[3]q, "pod-template-hash": "955ddb65"},
   "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "%[3]s-955ddb65", "uid": %[3]q, "controller": true}]},
-"spec": {"nodeName": "node-%[4]d", "nodeSelector": {"kubernetes.io/os": "linux"}, "affinity": %[6]s,
+"spec": {"nodeName": "node-%[4]d", "nodeSelector": {"kubernetes.io/os": "linux"}, "affinity": %[6]s, "topologySpreadConstraints": [%[7]s],
   "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300},
     {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}],
   "volumes": [{"name": "config", "configMap": {"name": %[3]q}}],
@@ -124,5 +142,5 @@ func (a workloadApp) pod(index, node int) object {
 "status": {"phase": "Running",
   "conditions": [{"type": "PodScheduled", "status": "True"}, {"type": "ContainersReady", "status": "True"}, {"type": "Ready", "status": "True"}],
   "containerStatuses": [{"name": "main", "image": "example.com/%[3]s:1.0", "ready": true, "state": {"running": {"startedAt": "2026-09-20T10:00:00Z"}}}]}}`,
-		name, a.namespace, a.name, node, strings.Join(environment, ", "), affinity)}
+		name, a.namespace, a.name, node, strings.Join(environment, ", "), affinity, strings.Join(spreads, ", "))}
 }

@@ -27,8 +27,9 @@
 // kubeadm, EKS, RKE2 or k3s. Well-known startup taints do not count, nor do those that today's Nodes
 // have lost.
 //
-// Spread, pod affinity, zone anti-affinity and local volumes cost time in proportion to budgets times
-// Nodes.
+// A budget whose pods provably find a Node is not simulated: see alwaysFindsNode. Each other budget costs
+// time in proportion to the Nodes. That holds for pod affinity, zone anti-affinity, local volumes, and a
+// spread with zonal volumes or few Nodes in a domain.
 //
 // # Obstacles
 //

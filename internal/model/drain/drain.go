@@ -85,6 +85,7 @@ type forecast struct {
 	sites     *sites
 	terms     func() *terms
 	fits      map[string]*fit
+	layouts   map[layoutKey]*layout
 	evictedBy map[*pod]*Plan
 	// helpers remembers whether an operator's helper runs.
 	helpers map[*operator]bool
@@ -102,6 +103,7 @@ func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
 		sites:     newSites(c.Nodes, change),
 		terms:     sync.OnceValue(func() *terms { return newTerms(c, pods) }),
 		fits:      map[string]*fit{},
+		layouts:   map[layoutKey]*layout{},
 		evictedBy: map[*pod]*Plan{},
 		helpers:   map[*operator]bool{},
 	}

@@ -136,27 +136,8 @@ func (ss *sites) fit(d demands) *fit {
 			ft.usable = append(ft.usable, s)
 		}
 	}
-	ft.floor = ft.alwaysOpen()
+	ft.floor = alwaysOpen(ft.usable)
 	return ft
-}
-
-func (ft *fit) alwaysOpen() int {
-	count := 0
-	renewed := map[*Plan]int{}
-	for _, s := range ft.usable {
-		switch {
-		case s.origin == onDemand:
-		case s.plan == nil:
-			count++
-		case s.plan.Fate == Updated, s.successor != nil && ft.grades[s.successor.index] == fits:
-			renewed[s.plan]++
-		}
-	}
-
-	for plan, nodes := range renewed {
-		count += max(0, nodes-plan.Surge-plan.unavailable()-max(0, -plan.Growth))
-	}
-	return count
 }
 
 func (s *site) mayHave(labels map[string]string) bool {

@@ -36,13 +36,9 @@ type spread struct {
 
 // tallyKey says what a tally counts. All but the group is only for a spread.
 type tallyKey struct {
-	group *podGroup
-	// fit stands for the pod's node affinity and tolerations.
-	fit            *fit
-	honorsAffinity bool
-	honorsTaints   bool
-	// topologyKeys are those of all the pod's constraints. A Node needs each to count.
-	topologyKeys string
+	group        *podGroup
+	layout       *layout
+	honorsTaints bool
 }
 
 // relatedPods bounds how many pods of other workloads are placed with those of a budget.
@@ -137,20 +133,20 @@ func (w *workset) constrainSpread(r *replica) {
 
 	for i := range r.pod.Spread {
 		constraint := &r.pod.Spread[i]
-		t := w.tallyOf(tallyKey{
-			group:          w.forecast.terms().spreadOver(r.pod, constraint),
+		key := layoutKey{
 			fit:            r.fit,
 			honorsAffinity: ptr.Deref(constraint.NodeAffinityPolicy, "") != corev1.NodeInclusionPolicyIgnore,
 			honorsTaints:   ptr.Deref(constraint.NodeTaintsPolicy, "") == corev1.NodeInclusionPolicyHonor,
+			topologyKey:    constraint.TopologyKey,
 			topologyKeys:   strings.Join(keys, " "),
+		}
+		t := w.tallyOf(tallyKey{
+			group:        w.forecast.terms().spreadOver(r.pod, constraint),
+			layout:       w.forecast.layoutOf(key, r.pod),
+			honorsTaints: key.honorsTaints,
 		})
 		if t == nil {
 			continue
-		}
-
-		if t.eligible == nil {
-			t.findEligible(w.forecast.sites.all, r.pod)
-			w.spreads = append(w.spreads, t)
 		}
 		r.spreads = append(r.spreads, spread{t, int(constraint.MaxSkew), int(ptr.Deref(constraint.MinDomains, 1))})
 	}
@@ -171,22 +167,8 @@ func (w *workset) tallyOf(key tallyKey) *tally {
 		member.countedBy = append(member.countedBy, t)
 	}
 	w.tallies[key] = t
+	if key.layout != nil {
+		w.spreads = append(w.spreads, t)
+	}
 	return t
-}
-
-// alwaysFindsNode is a shortcut. It is safe for a pod with a controller whose only constraint on
-// other pods is anti-affinity by host: each rival then excludes at most one of the open Nodes.
-func (r *replica) alwaysFindsNode() bool {
-	if !isReplaced(r.pod) || len(r.partners)+len(r.spreads) > 0 {
-		return false
-	}
-
-	excluded := 0
-	for _, t := range r.rivals {
-		if t.group.topologyKey != corev1.LabelHostname {
-			return false
-		}
-		excluded += len(t.group.pods)
-	}
-	return r.fit.floor > excluded
 }

@@ -14,35 +14,8 @@ type tally struct {
 	total     int
 	unlocated int
 
-	// eligible marks the sites that a spread looks at, and nodes counts them in each domain.
-	eligible []bool
-	nodes    map[string]int
-}
-
-func (t *tally) findEligible(all []*site, p *pod) {
-	t.eligible = make([]bool, len(all))
-	for i, s := range all {
-		if t.honorsAffinity && t.fit.grades[i] == notSelected {
-			continue
-		}
-
-		// A tainted Node with unknown labels may not be selected at all.
-		taintsCount := t.honorsTaints || s.partial
-		if taints, _ := s.gradeTaints(p.Tolerations); taintsCount && taints != fits {
-			continue
-		}
-		t.eligible[i] = s.hasSpreadKeys(p)
-	}
-}
-
-func (s *site) hasSpreadKeys(p *pod) bool {
-	for i := range p.Spread {
-		key := p.Spread[i].TopologyKey
-		if _, found := s.object.Labels[key]; !found && !s.isUnknown(key) {
-			return false
-		}
-	}
-	return true
+	// nodes counts the sites that a spread looks at in each domain.
+	nodes map[string]int
 }
 
 func (t *tally) domain(s *site) (name string, found bool) {
@@ -57,7 +30,7 @@ func (t *tally) looksAt(s *site, state siteState) bool {
 	case state == cordoned && t.honorsTaints:
 		return false
 	}
-	return t.eligible == nil || t.eligible[s.index]
+	return t.layout == nil || t.layout.eligible[s.index]
 }
 
 func (t *tally) countPod(s *site, state siteState, delta int) {

@@ -57,7 +57,7 @@ func (w *workset) simulate(order int) *simulation {
 		allowed:   int(cmp.Or(status.DisruptionsAllowed, min(0, status.CurrentHealthy-status.DesiredHealthy))),
 	}
 	for _, t := range w.tallies {
-		*t = tally{tallyKey: t.tallyKey, eligible: t.eligible, pods: map[string]int{}, nodes: map[string]int{}}
+		*t = tally{tallyKey: t.tallyKey, pods: map[string]int{}, nodes: map[string]int{}}
 	}
 
 	sim.openAll(existing)
