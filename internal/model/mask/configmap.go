@@ -38,6 +38,12 @@ var settingForm = regexp.MustCompile(`^(?:` + strings.Join([]string{
 	`([a-z\d-]+\.)+(com|org|net|io|local|internal)(:\d+)?`, // a host
 }, "|") + `)$`)
 
+// imageReference needs a digest or a usual tag, since any other word after a colon may be a password.
+var imageReference = regexp.MustCompile(`^([a-z\d.-]+(:\d{1,5})?/)?[a-z][a-z\d._-]*(/[a-z\d._-]+)*` +
+	`(:` + imageTag + `|(:` + imageTag + `)?@sha256:[\da-f]{64})$`)
+
+const imageTag = `(latest|stable|main|master|nightly|sha-[\da-f]{7,40}|v\d{1,3}|v?\d{1,4}(\.\d{1,8}){1,3}([_-][a-z\d._-]{1,32})?)`
+
 // kernelSetting is a kernel argument or a sysctl, such as hugepages=16.
 var kernelSetting = regexp.MustCompile(`^([a-z][a-z_.-]*)=(.+)$`)
 
@@ -45,7 +51,10 @@ func hasFormOfSetting(text string) bool {
 	if parts := kernelSetting.FindStringSubmatch(text); parts != nil && !Credential(parts[1]) {
 		text = parts[2]
 	}
-	return neverSecret.MatchString(text) || settingForm.MatchString(text) || isIPAddress(text)
+	if neverSecret.MatchString(text) || isIPAddress(text) {
+		return true
+	}
+	return settingForm.MatchString(text) || imageReference.MatchString(text)
 }
 
 // isIPAddress allows a port or a prefix length.

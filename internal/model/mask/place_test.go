@@ -90,6 +90,13 @@ func TestFilesOfAConfigMap(t *testing.T) {
 		{"data/blob", "/c3Vuc2hp/bmU", true},
 		{"data/log.level", "debug", false},
 		{"data/image", "registry.example.com/pause:3.10", false},
+		{"data/sandbox", "registry.k8s.io/pause:3.10", false},
+		{"data/proxy", "nginx:1.27-alpine", false},
+		{"data/agent", "mirror.local:5000/team/agent@sha256:" + strings.Repeat("0a", 32), false},
+		{"data/login", "robot:sunshine", true},
+		{"data/login", "robot:4821", true},
+		{"data/login", "example.com/robot:sunshine", true},
+		{"data/hook", "hooks.example.com/services/sunshine", true},
 		{"data/kubelet.yaml/cgroupDriver", "systemd", false},
 		{"metadata/annotations/note", "two words", false},
 	} {
