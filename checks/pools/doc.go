@@ -94,6 +94,17 @@ type Cause struct {
 	By *Editor `json:"by,omitempty"`
 	// AskedBy is who wrote it in the Cluster, for what its topology writes to the pool.
 	AskedBy *Editor `json:"askedBy,omitempty"`
+
+	// title stands for the path in a sentence, where the field itself may not have changed.
+	title string
+}
+
+// String is the change in a few words.
+func (c Cause) String() string {
+	if c.title != "" {
+		c.Path = c.title
+	}
+	return c.Cause.String()
 }
 
 // Editor is a field manager with the time of its last edit, RFC 3339.

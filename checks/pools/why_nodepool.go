@@ -84,7 +84,7 @@ func templateCauses(p *nodepool.Pool) []Cause {
 	}
 
 	// The template also holds the release's boot image, and settings of the HostedCluster.
-	c.Path = "machine template"
+	c.title = "machine template"
 	c.By = nil
 	if changesRelease(p) {
 		return []Cause{c}

@@ -164,6 +164,9 @@ func scoreExplain(t *testing.T, got report, s snapshot, total scores) {
 	if len(s.Edited) > 0 {
 		var causes []string
 		for _, cause := range pool.Why {
+			if cause.Path == "spec.platform" && cause.By == nil {
+				continue // a new machine template, which claims no edit
+			}
 			causes = append(causes, cause.Path)
 		}
 		total.add(t, "cause", gradeCauses(causes, s.Edited), fmt.Sprintf("%q after %q", causes, s.Edited))
@@ -204,7 +207,7 @@ func gradeSecrets(verdicts []secret, left map[string]string) grade {
 func gradeCauses(causes, edited []string) grade {
 	result := unknown
 	for _, cause := range causes {
-		if cause == "ignition payload" || cause == "machine template" {
+		if cause == "ignition payload" {
 			continue
 		}
 		if strings.HasPrefix(cause, "spec.") {
