@@ -3,7 +3,6 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -12,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -53,17 +53,9 @@ func Load(name, dir string) (*Loaded, error) {
 	if name == "" {
 		return &Loaded{}, nil
 	}
-	f, err := os.Open(name)
+	data, err := inputfile.Read(name, maxSize)
 	if err != nil {
 		return nil, fmt.Errorf("read settings: %w", err)
-	}
-	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, maxSize+1))
-	if err != nil {
-		return nil, fmt.Errorf("read settings %s: %w", name, err)
-	}
-	if len(data) > maxSize {
-		return nil, fmt.Errorf("read settings %s: more than %d bytes", name, maxSize)
 	}
 	return Parse(data, name)
 }

@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
@@ -19,12 +20,16 @@ import (
 // in the envelope of an object of kind RolloutPin. An empty document is no
 // setting.
 func Parse(data []byte, file string) (*Loaded, error) {
+	data, err := inputfile.Text(file, data)
+	if err != nil {
+		return nil, err
+	}
 	if err := docsize.Check(data); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	loaded, err := parse(data, file)
 	if err != nil {
-		return loaded, blameFalseSpace(data, file, err)
+		return loaded, blamePasting(data, file, err)
 	}
 	return loaded, nil
 }

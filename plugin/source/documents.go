@@ -21,7 +21,7 @@ type Document struct {
 }
 
 // Documents reads every document of what the options name, lists as they are.
-// Kinds, Namespace and Tolerant mean nothing here.
+// Kinds, Namespace and Tolerant mean nothing here. Without Inputs, kubectl's warnings are text like any other.
 func Documents(ctx context.Context, o Options) ([]Document, error) {
 	o.Tolerant = false
 	var out []Document

@@ -84,7 +84,7 @@ func (p *fileParser) stream(f *manifest.File, name string, text []byte) {
 		return nil
 	}}
 	stream := yamlscan.NewStream(yamlscan.Options{Limits: p.limits, Workers: 1, Objects: true, Drop: input.Unwanted(p.kinds)})
-	r := files.NewReader(files.Options{Limits: p.limits, Objects: true}, stream)
+	r := files.NewReader(files.Options{Limits: p.limits, Objects: true, Verbatim: true}, stream)
 
 	send := func(ctx context.Context) error { return r.ReadMemory(ctx, name, text) }
 	if err := stream.Run(context.Background(), send, m); err != nil {

@@ -9,9 +9,9 @@
 //   - cluster lists and watches a cluster.
 //   - input, trim hold what those share: limits, errors, and the kinds and fields that are left out.
 //
-// Inputs are classified once, by their content, and plain input is streamed. Kinds that cannot matter
-// are dropped without being parsed. A fault is a manifest.Error with a position; Error remains because
-// it is exported.
+// Text passes through package inputfile, unless it is a render. Inputs are classified once, by their
+// content, and plain input is streamed. Kinds that cannot matter are dropped without being parsed. A fault is a
+// manifest.Error with a position; Error remains because it is exported.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package source
@@ -28,6 +28,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
@@ -82,6 +83,8 @@ type Options struct {
 	Retarget bool
 	// Limits bound what the input may cost.
 	Limits Limits
+	// Inputs, unless nil, is told what the named files hold. It is for the commands of this module.
+	Inputs *coverage.Inputs
 
 	// recordings, unless nil, keep what comes from pipes.
 	recordings files.Recordings
@@ -193,9 +196,13 @@ func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (fil
 		Tolerant:   o.Tolerant,
 		Limits:     o.Limits,
 		Objects:    objects,
+		Verbatim:   !objects && o.Inputs == nil,
 		Recordings: o.recordings,
 	}, stream)
 	err := stream.Run(ctx, r.Read, m)
+	if o.Inputs != nil {
+		*o.Inputs = r.Inputs
+	}
 	return r.Summary, err
 }
 

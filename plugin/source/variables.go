@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -67,6 +68,11 @@ func (v *Variables) Other() *Variables {
 // Read takes the values of a file: lines NAME=VALUE, a ConfigMap, a Secret, a
 // Kustomization of Flux, or a map of names and values as clusterctl has it.
 func (v *Variables) Read(name string, data []byte) error {
+	data, err := inputfile.Text(name, data)
+	if err != nil {
+		return err
+	}
+
 	// The line readers split at LF only, and would take a file with CR line ends for one line.
 	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
 	docs, err := yamlscan.Parse(name, data, Limits{})
@@ -94,7 +100,7 @@ func (v *Variables) Read(name string, data []byte) error {
 
 // lines reads an environment file.
 func (v *Variables) lines(file string, data []byte) error {
-	scan := bufio.NewScanner(bytes.NewReader(bytes.TrimPrefix(data, []byte("\uFEFF"))))
+	scan := bufio.NewScanner(bytes.NewReader(data))
 	scan.Buffer(nil, 1<<20)
 	for n := 1; scan.Scan(); n++ {
 		line := strings.TrimSpace(scan.Text())

@@ -33,7 +33,7 @@ type damage struct {
 }
 
 // qualified matches a first line that does not read as an all-clear.
-var qualified = regexp.MustCompile(`not evaluated|could not|not read|may roll|unknown|unpinned|which lacks`)
+var qualified = regexp.MustCompile(`not evaluated|could not|not read|may roll|unknown|unpinned|which lacks|No pools found`)
 
 // itemKind leaves a ResourceList whole, so that the function gets to its items.
 var itemKind = regexp.MustCompile(`(?m)^(|  |- )kind: (Cluster|Machine|NodePool|Kubeadm)`)
@@ -41,7 +41,7 @@ var itemKind = regexp.MustCompile(`(?m)^(|  |- )kind: (Cluster|Machine|NodePool|
 // A failing run must not become a plain pass because one of its inputs is empty, unparsable or misspelt.
 func TestDamageIsNoPass(t *testing.T) {
 	byCheck := failingRuns(t)
-	for _, check := range []string{"check", "check --base-ref", "check --checks", "check --workload", "lint", "render-version check", "render-version diff", "fn"} {
+	for _, check := range []string{"check", "check --base-ref", "check --checks", "check --workload", "lint", "render-version check", "render-version diff", "fn", "explain", "admission"} {
 		runs := byCheck[check]
 		require.NotEmpty(t, runs, check)
 
@@ -105,6 +105,9 @@ func (r failingRun) tryDamages(t *testing.T) {
 			text = got.Stderr
 		}
 		first, _, _ := strings.Cut(string(text), "\n")
+		if checkOf(args) == "explain" {
+			first = string(got.Stdout) + string(got.Stderr) // it begins with its pools
+		}
 		if got.Code == 0 && !qualified.MatchString(first) {
 			t.Errorf("%s, %s: %s passes with %q", r.dir, d.name, strings.Join(d.args, " "), first)
 		}

@@ -66,7 +66,7 @@ func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
 		"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate, "README.md": "old",
 		"apps/namespace.yaml":    "apiVersion: v1\nkind: Namespace\nmetadata: {name: apps}\n",
 		"dns/kustomization.yaml": "resources: [all.yaml]", "dns/all.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: dns}}",
-		"failed.yaml": "Error: no such chart\n", "other/pool.yaml": strings.Replace(wrappedPool, "name: ", "name: other-", 1),
+		"failed.yaml": "status: failed\n", "other/pool.yaml": strings.Replace(wrappedPool, "name: ", "name: other-", 1),
 	}
 	dir := commitAndEdit(t, before, before.with("README.md", "new"))
 

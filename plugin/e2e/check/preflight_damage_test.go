@@ -221,3 +221,26 @@ func TestEveryFormOfAnEmptyListIsRead(t *testing.T) {
 		assert.Equal(t, code, got.Code, body+got.Stdout+got.Stderr)
 	}
 }
+
+// TestDamageCoversEveryFileFlag in package cases lists these flags.
+func TestDamagedFilesOfAPreflight(t *testing.T) {
+	s := newHookScene(t, hookPool)
+	dir := t.TempDir()
+	fixture.Unpack(t, dir, "-- failed --\nerror: You must be logged in to the server (Unauthorized)\n")
+
+	for tool, flags := range map[string][]string{
+		"argocd": {"--argocd-ca-file=", "--argocd-token-file=", "--baseline="},
+		"flux":   {"--baseline=", "--source=https://git.example.com/a="},
+	} {
+		require.Zero(t, s.run(t, tool, "pools").Code)
+		for _, flag := range flags {
+			for _, name := range []string{"missing", "failed"} {
+				if name == "failed" && strings.HasPrefix(flag, "--source") {
+					continue // it names a folder or a chart
+				}
+				got := s.run(t, tool, "pools", flag+filepath.Join(dir, name))
+				assert.Equal(t, 2, got.Code, "%s %s%s: %s", tool, flag, name, got.Stdout)
+			}
+		}
+	}
+}

@@ -91,14 +91,19 @@ func (req *Request) coverRollouts(doc *report.Check, input *wholeInput, evaluati
 		entry.Missed(noBase)
 	case !doc.Empty(): // an unknown verdict is an answer too, and says itself what it lacks
 		entry.Examined(1)
-	case c.poolsElsewhere, slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
+	case c.poolsElsewhere:
+		entry.NotNeeded()
+	case changesOtherFolders(c.change) && !input.showsPools(req.Policy.options.Fetch):
+		// That an add-on may hide pools is no reason to call it the right folder.
+		req.coverWithoutVerdicts(c.change, entry)
+	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
 		entry.NotNeeded()
 	default:
 		req.coverWithoutVerdicts(c.change, entry)
 	}
 
 	entry.AddGaps(coverage.Whole, evaluation.Doubts...)
-	entry.AddGaps(coverage.Part, c.foreign...)
+	entry.AddGaps(coverage.Part, c.lost...)
 
 	unread := coverage.Part
 	if req.Policy.Gates() && c.change.HasBase() {
@@ -111,6 +116,19 @@ func (req *Request) coverRollouts(doc *report.Check, input *wholeInput, evaluati
 			entry.AddGaps(coverage.Part, gapNote(g))
 		}
 	}
+}
+
+// changesOtherFolders reports whether files change outside the named paths, which may roll pools.
+func changesOtherFolders(change *pipeline.Change) bool {
+	for _, file := range change.Files {
+		if file.Selected() || file.Ignored() {
+			continue
+		}
+		if !file.IsDocumentation() && !file.IsSettings() {
+			return true
+		}
+	}
+	return false
 }
 
 func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }

@@ -21,6 +21,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -217,13 +218,26 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 		}
 		files = append(files, more...)
 	}
-	for _, f := range files {
+	for i := range files {
 		// A change that repairs a file must be able to pass.
-		if err := chart.CheckLookup(f); err != nil && ref == "" {
+		if err := decodeLookup(&files[i]); err != nil && ref == "" {
 			return nil, err
 		}
 	}
 	return files, nil
+}
+
+// decodeLookup leaves a dump that is valid as it was saved, since its bytes enter the digest of a unit.
+func decodeLookup(f *render.File) error {
+	if chart.CheckLookup(*f) == nil {
+		return nil
+	}
+	text, err := inputfile.Text(f.Name, f.Text)
+	if err != nil {
+		return err
+	}
+	f.Text = text
+	return chart.CheckLookup(*f)
 }
 
 // filesAt reads files of a revision, "" for the work tree. A file that git does not track holds
@@ -236,6 +250,9 @@ func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.Fi
 			if err = nil; !source.Tracked(ctx, name) {
 				text, err = workdir.ReadNow(name)
 			}
+		}
+		if err == nil && ref == "" {
+			_, err = inputfile.Text(name, text) // the bytes stay, since they enter the digest of a unit
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", flag, err)

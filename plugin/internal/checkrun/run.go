@@ -65,6 +65,8 @@ type Result struct {
 	// Report and Ledger are nil with VerdictsOnly. The ledger has the approvals that the gate saw.
 	Report *report.Check
 	Ledger *approval.Ledger
+	// Lost are the named inputs that gave no object. It is for VerdictsOnly, since a report has them.
+	Lost []model.NotEvaluated
 
 	// Series compares the same input with other revisions.
 	Series Series
@@ -95,11 +97,6 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: read}}
-	if req.VerdictsOnly {
-		return result, nil
-	}
-
-	doc := req.newReport(compared, evaluation)
 
 	// From here on, a requested check that reports nothing counts as not evaluated.
 	record := req.openRecord()
@@ -107,6 +104,12 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	if err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation, record.Entry(coverage.Rollouts)); err != nil {
 		return Result{}, err
 	}
+	if req.VerdictsOnly {
+		result.Lost = compared.lost
+		return result, nil
+	}
+
+	doc := req.newReport(compared, evaluation)
 
 	// Drains come after the gate, so that no approval covers them.
 	if err := req.forecastDrains(ctx, doc, input, evaluation, record.Entry(coverage.Drains)); err != nil {

@@ -44,7 +44,11 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
 		how := advice(s.Value, lists.Concat(others, s.Choices))
 		hidden := slices.Concat(lists.Map(ofMachines(excluded, others), evaluate.Change.Title), controllers)
-		if len(hidden) > 0 && req.Policy.Gates() {
+		switch {
+		case len(hidden) == 0:
+		case req.VerdictsOnly:
+			return fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hidden[0]), how)
+		case req.Policy.Gates():
 			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
 		}
 		rollouts.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})

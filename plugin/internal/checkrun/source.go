@@ -29,8 +29,8 @@ type comparison struct {
 	approvals Approvals
 	// missing is evidence without which a gate must not pass.
 	missing []model.Problem
-	// foreign are the named inputs that gave no object.
-	foreign []model.NotEvaluated
+	// lost are the named inputs of either side that gave no object, and do not fail a gate.
+	lost []model.NotEvaluated
 	// baseUnknown is true if nobody said what exists, not even that nothing does.
 	baseUnknown bool
 	// poolsElsewhere is true if the input serves pools that the comparison leaves out as unchanged.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -65,14 +64,16 @@ func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *
 // workTree is the new side of a change, ready to be loaded.
 type workTree struct {
 	renderer
-	input     pipeline.Input
-	probe     *inputProbe
+	input pipeline.Input
+	// named is filled when the input is streamed.
+	named     coverage.Inputs
 	approvals Approvals
 }
 
 // openWorkTree reads what the rendering of the input needs. Charts may ask cluster, unless that is nil.
 func (r reader) openWorkTree(ctx context.Context, files source.Options, cluster *live.Connection) (*workTree, error) {
-	w := &workTree{probe: watchInput(&files)}
+	w := new(workTree)
+	files.Inputs = &w.named
 
 	var err error
 	if w.approvals, err = ReadApprovals(ctx, r.Request); err != nil {
@@ -98,12 +99,12 @@ func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 // compared completes the comparison of a work tree.
 func (r reader) compared(w *workTree, change *pipeline.Change) *comparison {
 	c := &comparison{change: change, approvals: w.approvals, downloads: w.downloads}
-	c.missing = r.emptyInputs(w.probe, change)
+	c.missing = r.emptyInputs(w.named, change)
 
 	// A named file may also be the values of a chart, or any changed file that a git hook passes.
 	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
 	if !rendered && !change.ComparesRevisions() {
-		c.foreign = w.probe.Foreign()
+		c.lost = w.named.With(coverage.Foreign).Notes()
 	}
 
 	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {
@@ -120,6 +121,9 @@ func isPipe(name string) bool {
 func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
 	w, err := r.openWorkTree(ctx, r.files(), nil)
 	if err != nil {
+		return nil, err
+	}
+	if w.named, err = probeFiles(ctx, r.Input.Files.Filenames); err != nil {
 		return nil, err
 	}
 	base, err := r.revisionInput(ctx, r.Policy.baseRef)
@@ -154,7 +158,8 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	base, err := s.input(ctx, r)
+	var namedBases coverage.Inputs
+	base, err := s.input(ctx, r, &namedBases)
 	if err != nil {
 		return nil, err
 	}
@@ -166,8 +171,10 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
-	if before != nil && r.lacksBase(head, before) {
-		return nil, fmt.Errorf("--base %s holds nothing that the rules compare with: name the current state, or use --base none if nothing exists yet", strings.Join(s.Base, " "))
+	if before != nil && r.needsBase(head) {
+		if err := RequireBase(s.Base, before.Snapshot()); err != nil {
+			return nil, err
+		}
 	}
 
 	change, err := pipeline.Compare(head, before, r.mode())
@@ -181,14 +188,18 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.compared(w, change)
+	if before != nil && before.Plain != nil {
+		c.lost = append(c.lost, namedBases.Lost().Notes()...)
+	}
 	if slices.ContainsFunc(s.Base, isPipe) {
 		c.rereading = piped
 	}
 	return c, nil
 }
 
-func (s Files) input(ctx context.Context, r reader) (pipeline.Input, error) {
+func (s Files) input(ctx context.Context, r reader, named *coverage.Inputs) (pipeline.Input, error) {
 	files := r.files()
+	files.Inputs = named
 	// The units around a base in the same repository are those of the input, with the change in them.
 	files.Follow = !pipeline.SameRepository(slices.Concat(s.Base, files.Filenames)...)
 	files.Filenames = s.Base
@@ -215,18 +226,10 @@ func (s Files) load(ctx context.Context, options pipeline.Options, in pipeline.I
 	return side, nil
 }
 
-// lacksBase leaves two empty sides to the second reading of the render check, since any kind may have a render version.
-func (r reader) lacksBase(head, base *pipeline.Side) bool {
+// needsBase leaves two empty sides to the second reading of the render check, since any kind may have a render version.
+func (r reader) needsBase(head *pipeline.Side) bool {
 	readsAgain := r.runs(RenderGroup) && !r.everyKind
-	if readsAgain && isEmpty(head) {
-		return false
-	}
-	return isEmpty(base)
-}
-
-func isEmpty(side *pipeline.Side) bool {
-	s := side.Snapshot()
-	return s.Objects() == 0 && len(s.Problems()) == 0
+	return !readsAgain || !isEmpty(head.Snapshot())
 }
 
 func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
@@ -251,7 +254,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	c := r.compared(w, change)
-	c.missing = slices.Concat(state.Missing, c.missing)
+	c.missing = slices.Concat(state.Missing, c.missing, r.misplacedPools(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -75,6 +76,32 @@ func (in *wholeInput) skipsPools() bool {
 		return false
 	}
 	return slices.ContainsFunc(all.Units.Head, isNotAtHand) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
+}
+
+// showsPools reports whether the input is known to have machine-related objects. With downloads, a chart
+// that --changed-only did not need may have them, and a full run would see that.
+func (in *wholeInput) showsPools(downloads bool) bool {
+	if showsPools(in.first.change) {
+		return true
+	}
+	if in.unabridged == nil {
+		return false
+	}
+
+	all, err := in.unabridged()
+	if err != nil {
+		return true // the change did not need the unit that fails
+	}
+	return showsPools(all) || downloads && slices.ContainsFunc(all.Units.Head, isNotAtHand)
+}
+
+func showsPools(change *pipeline.Change) bool {
+	for _, u := range change.Units.Head {
+		if u.Selected && u.Content.Has(manifest.Clusters|manifest.Machines) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(reportedObjects(change), kinds.MachineRelated)
 }
 
 // isNotAtHand is true for a remote base or a submodule of the input, which a job need not fetch while it is unchanged.

@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // compare explains the same pools as an earlier input has them, and compares.
@@ -20,9 +19,7 @@ func (v *view) compare(ctx context.Context) error {
 	earlier := *v.run
 	earlier.Files.Filenames = v.Since
 	earlier.Files.Kustomize = ""
-	opts := earlier.Files
-	opts.Kinds, opts.Tolerant = explained, true
-	s, err := source.Load(ctx, opts)
+	s, err := v.readDump(ctx, earlier.Files)
 	if err != nil {
 		return fmt.Errorf("--since: %w", err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -62,6 +63,8 @@ type view struct {
 	unread string
 	// management is the cluster that was read, nil for files.
 	management *source.Cluster
+	// lost are the named files that gave no object.
+	lost coverage.Inputs
 	// workloadGaps say what --workload could not read.
 	workloadGaps []model.NotEvaluated
 	// bundleGaps say that a trust bundle could not be read.
@@ -96,7 +99,7 @@ func (o *run) look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*
 func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
 	v := &view{run: o, namespace: o.selection.namespace}
 	if !o.live() {
-		s, err := o.read(ctx)
+		s, err := v.read(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -280,7 +283,8 @@ func (v *view) document() *report.Explain {
 	doc.Secrets = v.judgements
 	doc.Others = v.others
 	doc.Result.Findings = lists.Concat(v.clusters, clusterFindings)
-	doc.Result.NotEvaluated = append(unreadable(v.snapshot), v.workloadGaps...)
+	v.cover(doc)
+	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {

@@ -43,7 +43,10 @@ func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader)
 			p.Next = slices.Clone(advice)
 		}
 	}
-	return cmp.Or(errs...)
+	if err := cmp.Or(errs...); err != nil {
+		return err
+	}
+	return reader.ProbeUnread(ctx)
 }
 
 func (v *view) unwellMembers() []clusterMember {

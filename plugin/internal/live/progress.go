@@ -65,6 +65,9 @@ func (p *Progress) Add(objects int) {
 
 // Stop removes what is shown.
 func (p *Progress) Stop() {
+	if p == nil {
+		return
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.ended = true

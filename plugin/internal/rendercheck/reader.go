@@ -77,7 +77,7 @@ func (r Reader) Pin(ctx context.Context, name string) (*render.Pin, error) {
 	if err != nil {
 		return nil, err
 	}
-	return render.ParsePin(name, data)
+	return ParsePin(name, data)
 }
 
 // PinnedSide reads the version and renders that a pin names, relative to it. A

@@ -4,16 +4,16 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
-	"os"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 	sigsyaml "sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -41,25 +41,28 @@ func (o Options) readBaseline() ([]suppress.BaselineEntry, error) {
 	if o.Baseline == "" {
 		return nil, nil
 	}
-	f, err := os.Open(o.Baseline)
+	data, err := inputfile.Read(o.Baseline, maxBaseline)
 	if errors.Is(err, fs.ErrNotExist) && o.WriteBaseline != "" {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read baseline: %w", err)
 	}
-	defer f.Close()
-	data, err := workdir.ReadMost(f, maxBaseline)
-	if err != nil {
-		return nil, fmt.Errorf("read baseline %s: %w", o.Baseline, err)
-	}
 	return ParseBaseline(data, o.Baseline)
 }
 
 // ParseBaseline decodes a baseline. The name is for errors.
 func ParseBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) {
+	data, err := inputfile.Text(name, data)
+	if err != nil {
+		return nil, fmt.Errorf("baseline %w", err)
+	}
+
 	var node yaml.Node
-	if err := yaml.NewDecoder(bytes.NewReader(data)).Decode(&node); err != nil {
+	switch err := yaml.NewDecoder(bytes.NewReader(data)).Decode(&node); {
+	case errors.Is(err, io.EOF):
+		return nil, fmt.Errorf("baseline %s is empty: write it with --write-baseline", name)
+	case err != nil:
 		return nil, fmt.Errorf("baseline %s: %s", name, strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	var file baselineFile

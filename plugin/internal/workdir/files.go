@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -98,6 +99,15 @@ func RelativePath(name string) string {
 
 // ReadNow reads a file of the work tree.
 func ReadNow(name string) ([]byte, error) { return source.ReadFile(context.Background(), "", name) }
+
+// ReadText is ReadNow for a file that the user has named, and whose bytes enter no digest.
+func ReadText(name string) ([]byte, error) {
+	content, err := ReadNow(name)
+	if err != nil {
+		return nil, err
+	}
+	return inputfile.Text(name, content)
+}
 
 // RepositoryRoot is the top of the git repository relative to the working directory, or
 // "." when there is no repository.

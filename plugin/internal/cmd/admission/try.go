@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -117,14 +118,24 @@ type triedRule struct {
 func (o *admissionTestOptions) Run(ctx context.Context) error {
 	opts := o.input.FileOptions()
 	opts.Kinds = checkrun.Reads
+	opts.Inputs = new(coverage.Inputs)
 	desired, err := source.Load(ctx, opts)
 	if err != nil {
 		return err
 	}
+	o.input.WarnOfLost(opts.Inputs.Lost())
+
 	base, err := o.base.Load(ctx, &o.input, opts, desired)
 	if err != nil {
 		return err
 	}
+	if base.Kind == cli.BaseFiles {
+		if err := checkrun.RequireBase(o.base.Bases, base.Snapshot); err != nil {
+			return err
+		}
+		o.input.WarnOfLost(opts.Inputs.Lost())
+	}
+
 	findings := o.judge(desired, base)
 	var tried []triedObject
 	for _, obj := range desired.All() {

@@ -10,7 +10,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -117,4 +119,11 @@ func (o *InputOptions) ReadVariables() error {
 	}
 	o.Variables, err = o.Placeholders.Values(s)
 	return err
+}
+
+// WarnOfLost names the inputs that gave no object, for a command whose output has no place for them.
+func (o *InputOptions) WarnOfLost(lost coverage.Inputs) {
+	for _, note := range lost.Notes() {
+		fmt.Fprintln(o.ErrOut, report.Clean("warning: "+note.Because+"; "+note.How))
+	}
 }

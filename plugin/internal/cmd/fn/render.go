@@ -239,7 +239,7 @@ func (o *fnOptions) renderPin(ctx context.Context, call *fnCall) (pin *render.Pi
 		if err != nil {
 			return nil, "", err
 		}
-		pin, err := render.ParsePin(node.Value, text)
+		pin, err := rendercheck.ParsePin(node.Value, text)
 		return pin, node.Value, err
 	}
 	name = "functionConfig"

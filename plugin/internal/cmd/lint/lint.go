@@ -206,7 +206,7 @@ func (o *Options) Run(ctx context.Context) error {
 	for _, m := range modules {
 		m.AddTo(doc, told)
 	}
-	if err := o.planned(ctx, doc, modules, record); err != nil {
+	if err := o.planned(doc, modules, record); err != nil {
 		return errors.Join(failures, err)
 	}
 	snapshot, err := o.manifests(ctx, doc, record)

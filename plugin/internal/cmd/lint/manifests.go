@@ -19,6 +19,7 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *cover
 	}
 	opts := o.FileOptions()
 	opts.Kinds = manifest.Reads
+	opts.Inputs = new(coverage.Inputs)
 	snapshot, err := source.Load(ctx, opts)
 	if err != nil {
 		return nil, err
@@ -35,6 +36,7 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *cover
 
 	entry := record.Open(coverage.Manifests, model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
 	entry.AddGaps(coverage.Part, unread...)
+	entry.AddGaps(coverage.Part, opts.Inputs.Lost().Notes()...)
 	entry.Missed(checkrun.Unread(snapshot.Problems())...)
 	if hasPools {
 		entry.Examined(snapshot.Objects())

@@ -1,7 +1,6 @@
 package lint
 
 import (
-	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -13,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // validatePlans checks what goes with --plan.
@@ -30,14 +29,14 @@ func (o *Options) validatePlans() error {
 
 // planned adds what the plans say to the report; positions are those of the
 // modules that were read.
-func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
+func (o *Options) planned(doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
 	if len(o.plans) == 0 {
 		return nil
 	}
 	sources := lists.Map(modules, func(m *modulelint.Module) *module.Module { return m.Loaded })
 	in := planned.Input{Table: provider.Known(), Locate: planned.Locate(sources)}
 	for _, name := range o.plans {
-		data, err := source.ReadFile(ctx, "", name)
+		data, err := workdir.ReadText(name)
 		if err != nil {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -84,7 +85,7 @@ func (o *reportMergeOptions) Run(ctx context.Context, files []string) error {
 			return err
 		}
 		if report.IsShard(data) {
-			err = shards.Take(r.name, data, r.open)
+			err = shards.Take(r.name, data, r.text)
 		} else {
 			err = others.Merge(data, r.name)
 		}
@@ -173,8 +174,24 @@ func unzipped(r storedReport) storedReport {
 	}}
 }
 
-func (r storedReport) read() ([]byte, error) {
+// text opens the report, and decodes it.
+func (r storedReport) text() (io.ReadCloser, error) {
 	f, err := r.open()
+	if err != nil {
+		return nil, err
+	}
+	text, err := inputfile.Decode(f)
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("%s: %w", r.name, err), f.Close())
+	}
+	return struct {
+		io.Reader
+		io.Closer
+	}{text, f}, nil
+}
+
+func (r storedReport) read() ([]byte, error) {
+	f, err := r.text()
 	if err != nil {
 		return nil, fmt.Errorf("read report: %w", err)
 	}

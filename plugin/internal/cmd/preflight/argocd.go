@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -81,16 +82,19 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	return &checkrun.NextSync{Plan: plan, Approvals: checkrun.Approvals{Ledger: approval.NewLedger(), DeliveredFrom: running.Path}}, nil
 }
 
+// maxCredential bounds a token or a bundle of certificates, in bytes.
+const maxCredential = 8 << 20
+
 func (o *preflightArgoCDOptions) client() (client *hooks.ArgoCD, err error) {
 	token, ca := []byte(os.Getenv("ARGOCD_AUTH_TOKEN")), []byte(nil)
 	if o.tokenFile != "" {
 		// The path is left out of the error, in case it is the token itself.
-		if token, err = os.ReadFile(o.tokenFile); err != nil {
+		if token, err = inputfile.Read(o.tokenFile, maxCredential); err != nil {
 			return nil, fmt.Errorf("--argocd-token-file: %w; create the Job's Secret with the key token, as preflight init prints it", errors.Unwrap(err))
 		}
 	}
 	if o.caFile != "" {
-		if ca, err = os.ReadFile(o.caFile); err != nil {
+		if ca, err = inputfile.Read(o.caFile, maxCredential); err != nil {
 			return nil, fmt.Errorf("--argocd-ca-file: %w; add the key ca.crt to the Job's Secret", err)
 		}
 	}

@@ -131,7 +131,7 @@ func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 	}
 	var jobs []batchv1.Job
 	for _, name := range names {
-		text, err := workdir.ReadNow(name)
+		text, err := workdir.ReadText(name)
 		if err != nil {
 			return nil, err
 		}

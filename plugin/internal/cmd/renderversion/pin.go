@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 type renderPinOptions struct {
@@ -54,7 +53,7 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 	}
 	state := c.Head.Pinned()
 	state.Unbumped = o.unbumpedReason(c)
-	text, err := source.ReadFile(ctx, "", o.pinFile)
+	text, err := workdir.ReadText(o.pinFile)
 	if err != nil {
 		return err
 	}

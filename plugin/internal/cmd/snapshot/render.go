@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	gatesnapshot "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -29,6 +30,8 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
+	var named coverage.Inputs
+	req.Input.Files.Inputs = &named
 	side, err := checkrun.Render(ctx, req)
 	if err != nil {
 		return nil, err
@@ -40,6 +43,8 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 			}
 		}
 	}
+	o.WarnOfLost(named.With(coverage.Blank, coverage.Foreign, coverage.EmptyList))
+
 	rendered := side.Snapshot()
 	for _, p := range rendered.Problems() {
 		if !p.Idle {

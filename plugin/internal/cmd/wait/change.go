@@ -128,6 +128,9 @@ func planOf(ctx context.Context, req checkrun.Request) (*planned, error) {
 	if err != nil {
 		return nil, req.MaskError(err)
 	}
+	for _, lost := range result.Lost {
+		plan.Notes = append(plan.Notes, lost.Because+": "+lost.How)
+	}
 	plan.Notes = lists.Map(plan.Notes, req.Mask)
 	plan.Unevaluated = lists.Map(plan.Unevaluated, req.Mask)
 

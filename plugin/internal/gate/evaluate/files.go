@@ -16,7 +16,11 @@ import (
 )
 
 // FileCounts sums up the changed files that the user selected.
-type FileCounts struct{ Changed, Unread, Excluded int }
+type FileCounts struct {
+	Changed, Unread, Excluded int
+	// NoneDiffers is true if no file changes, in the input or beside it.
+	NoneDiffers bool
+}
 
 // reader is what a unit that reads a changed file makes of it.
 type reader struct {
@@ -78,7 +82,7 @@ func (c fileChange) disposition() (Disposition, string) {
 func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.Link) ([]Change, *FileCounts) {
 	readers, idle := fileReaders(change, gaps)
 	var out []Change
-	counts := new(FileCounts)
+	counts := &FileCounts{NoneDiffers: len(change.Files) == 0}
 	unread := newUnreadFiles(change, machineKinds)
 	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
 		file := change.Files[name]

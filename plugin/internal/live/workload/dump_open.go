@@ -2,6 +2,7 @@ package workload
 
 import (
 	"bufio"
+	"bytes"
 	"compress/gzip"
 	"context"
 	"errors"
@@ -13,10 +14,10 @@ import (
 	"regexp"
 
 	"github.com/bmatcuk/doublestar/v4"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -32,8 +33,6 @@ const (
 var (
 	objectStart = regexp.MustCompile(`^\s*\{\s*"`)
 	arrayStart  = regexp.MustCompile(`^\s*\[\s*\{\s*"`)
-	// warningStart is that of a line which kubectl writes to standard error.
-	warningStart = regexp.MustCompile(`^(Warning: |[IW]\d{4} )`)
 
 	errStdinTaken = errors.New("standard input is not available for this dump: write it to a file")
 )
@@ -115,9 +114,10 @@ func (d *dump) read(ctx context.Context, content io.Reader) (*workloadcluster.Cl
 		return d.load(ctx, source.Options{Filenames: []string{stdin}, Stdin: in})
 	}
 
-	// PowerShell redirects output as UTF-16.
-	err := d.readText(bufio.NewReader(transform.NewReader(in, unicode.BOMOverride(transform.Nop))))
+	err := d.readText(in)
 	switch {
+	case errors.Is(err, inputfile.ErrErrorMessage):
+		return nil, d.fault(1, "it holds the error message of a command")
 	case errors.As(err, new(*http.MaxBytesError)):
 		return nil, d.fault(1, "it unpacks to more than 4 GiB")
 	case errors.Is(err, io.ErrUnexpectedEOF):
@@ -133,24 +133,32 @@ func hasMagic(in *bufio.Reader, offset int, magic string) bool {
 	return err == nil && string(head[offset:]) == magic
 }
 
-func (d *dump) readText(in *bufio.Reader) error {
+func (d *dump) readText(content io.Reader) error {
+	text, err := inputfile.Decode(content)
+	if err != nil {
+		return err
+	}
+
+	in := bufio.NewReader(text)
 	for line := 1; ; line++ {
 		start, _ := in.Peek(256) // a short file is no error, and any other comes again
 		switch {
+		case bytes.HasPrefix(start, []byte("\n")): // in the place of a warning
 		case objectStart.Match(start):
 			return d.readJSON(in, line, listDepth)
 		case arrayStart.Match(start):
 			return d.readJSON(in, line, arrayDepth)
-		case !warningStart.Match(start):
+		default:
 			return d.readYAML(in, line)
 		}
-		if _, _, err := in.ReadLine(); err != nil {
+		if _, err := in.Discard(1); err != nil {
 			return err
 		}
 	}
 }
 
 func (d *dump) load(ctx context.Context, files source.Options) (*workloadcluster.Cluster, error) {
+	files.Inputs = new(coverage.Inputs) // a dump is no render
 	documents, err := source.Documents(ctx, files)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", d.path, err)

@@ -57,6 +57,8 @@ type Check struct {
 	deletionsUnchecked bool
 	// onlyInBase counts the pools that the input lacks, and that are assumed to stay.
 	onlyInBase int
+	// nothingDiffers is true if two revisions are the same.
+	nothingDiffers bool
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
 	// decided is set once every Cluster was.
@@ -90,6 +92,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
 	if f := r.Files; f != nil {
 		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}
+		d.nothingDiffers = f.NoneDiffers && len(r.Changes) == 0
 	}
 	return d
 }

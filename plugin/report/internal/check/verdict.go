@@ -83,6 +83,7 @@ const (
 	compared basis = iota
 	noPools
 	nothingExists
+	nothingDiffers
 )
 
 // VerdictOf is computed once for a sealed document.
@@ -128,6 +129,8 @@ func (d *Check) judge() *Verdict {
 		v.basis = noPools
 	case d.New:
 		v.basis = nothingExists
+	case d.nothingDiffers:
+		v.basis = nothingDiffers
 	}
 	v.findStanding(d)
 	v.failedChecks = findFailedChecks(d.Findings(), v.severity)

@@ -227,6 +227,8 @@ func (v *Verdict) allClear() string {
 		return "nothing rolls in the input, which lacks " + display.Count(v.onlyInBase, "pool") + " of the base"
 	case v.basis == nothingExists:
 		return "nothing rolls, since --base none says that nothing exists yet"
+	case v.basis == nothingDiffers:
+		return "nothing rolls, since nothing differs from the base revision"
 	}
 	return "nothing rolls"
 }

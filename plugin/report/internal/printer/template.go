@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -46,7 +46,7 @@ func NewTemplate(format string) (*Template, error) {
 	case text == "":
 		return nil, fmt.Errorf("-o %s needs a template: -o %s=TEMPLATE", name, name)
 	case name == customColumnsFile:
-		data, err := os.ReadFile(text)
+		data, err := inputfile.Read(text, maxColumnsFile)
 		if err != nil {
 			return nil, fmt.Errorf("-o %s: %w", name, err)
 		}
@@ -224,3 +224,6 @@ func columnText(p *jsonpath.JSONPath, row any) (string, error) {
 	}
 	return strings.Join(values, ","), nil
 }
+
+// maxColumnsFile bounds the file of -o custom-columns-file, in bytes.
+const maxColumnsFile = 1 << 20

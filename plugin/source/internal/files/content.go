@@ -8,8 +8,9 @@ import (
 	"io"
 
 	"github.com/klauspost/compress/gzip" // inflates faster than the standard library
-	"golang.org/x/text/encoding/unicode"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -71,11 +72,39 @@ func (r *Reader) content(ctx context.Context, e entry, in stream) error {
 		return r.zip(ctx, e, in)
 	case formatUnknown:
 		return errors.New("the archive format does not match the file extension")
-	case formatUTF16:
-		decoder := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder()
-		return r.out.Send(ctx, r.file(e), decoder.Reader(in))
+	}
+
+	switch {
+	case !r.Verbatim:
+		return r.text(ctx, e, in.Reader)
+	case format == formatUTF16:
+		return r.out.Send(ctx, r.file(e), inputfile.FromUTF16(in))
 	}
 	return r.out.Send(ctx, r.file(e), in.Reader)
+}
+
+// text sends manifests or a dump, which may be the redirected output of a command.
+func (r *Reader) text(ctx context.Context, e entry, in io.Reader) error {
+	f := r.file(e)
+	f.Messages = yamlscan.RefuseErrors
+	if f.Found {
+		f.Messages = yamlscan.SkipWarnings
+	}
+
+	text, err := inputfile.Decode(in)
+	switch {
+	case f.Found && errors.Is(err, inputfile.ErrErrorMessage):
+		r.Skipped++ // a repository may have any text
+		return nil
+	case err != nil:
+		return err
+	}
+
+	if e.named {
+		f.Input = &coverage.Input{Name: f.Name}
+		r.Inputs = append(r.Inputs, f.Input)
+	}
+	return r.out.Send(ctx, f, text)
 }
 
 // gzip reads a compressed file or, as one level, a compressed tar archive.
@@ -131,7 +160,7 @@ func sniff(head []byte, name string) format {
 		return formatTar
 	case input.ArchiveName(name):
 		return formatUnknown
-	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), bytes.HasPrefix(head, []byte{0xfe, 0xff}):
+	case inputfile.IsUTF16(head):
 		return formatUTF16
 	}
 	return formatText

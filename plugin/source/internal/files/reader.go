@@ -15,6 +15,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -31,6 +32,8 @@ type Options struct {
 	// Objects says that documents matter only as objects: then what has to be rendered is left
 	// out, and a patch is refused.
 	Objects bool
+	// Verbatim reads the messages of commands as any other text, as they are in a render.
+	Verbatim bool
 	// Recordings, unless nil, keep what comes from pipes.
 	Recordings Recordings
 }
@@ -43,6 +46,8 @@ type Summary struct {
 	Unrendered bool
 	// Sources say what each named input is.
 	Sources []*pipeline.Source
+	// Inputs say what the named files and pipes hold, once the stream has run.
+	Inputs coverage.Inputs
 }
 
 // Reader walks over the input and sends each file. What is wrong with the input

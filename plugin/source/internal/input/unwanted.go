@@ -24,6 +24,9 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 	}
 	wrappers := ReadsWrappers(kinds)
 	return func(apiVersion, kind string, text []byte) bool {
+		if kind == "Status" {
+			return false // the error of an API server must not count as an object
+		}
 		group, _, found := strings.Cut(apiVersion, "/")
 		if !found {
 			group = ""

@@ -55,6 +55,9 @@ func NewReader(data []byte, o Options) *Reader {
 // Dropped counts the documents that were left out so far.
 func (r *Reader) Dropped() int { return r.dropped }
 
+// DroppedItems counts the items of lists that were left out so far.
+func (r *Reader) DroppedItems() int { return r.items }
+
 // MayRepeatKeys reports whether a key may stand twice in a map of the latest value.
 func (r *Reader) MayRepeatKeys() bool { return r.twice }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -30,6 +31,9 @@ func (m *Merger) take(j *part) (err error) {
 	f := j.file
 	f.documents += j.dropped
 	m.Stats.Documents += j.dropped
+	if j.dropped > 0 {
+		f.holds(coverage.Objects)
+	}
 	switch {
 	case j.unread != nil:
 		err = m.failed(f, j.unread)
@@ -59,6 +63,7 @@ func (m *Merger) end(f *File) error {
 
 // text takes the outcome of one text.
 func (m *Merger) text(j *part) error {
+	j.file.noteContent(&j.outcome)
 	for _, d := range j.docs {
 		if err := m.Document(j.file.Name, j.file.documents+d.index, d); err != nil {
 			if err := m.failed(j.file, err); err != nil {

@@ -38,6 +38,8 @@ type Document struct {
 	// CutItems are those of a list that was cut; they are not in the value.
 	CutItems []model.Value
 	Cut      bool
+	// droppedItems is true for a list in JSON from which unwanted items were left out.
+	droppedItems bool
 	// Template is where Helm says that the text came from.
 	Template string
 	// FirstLine is a line such as #cloud-config above the text.
@@ -119,6 +121,7 @@ func (p parser) json(c chunk, file string) (out []Document, documents int, err e
 	reader := jsonscan.NewReader(c.data, jsonscan.Options{File: file, Line: c.line, Rendered: c.rendered, Depth: p.limits.Depth, Drop: p.drop})
 	checkSize := sync.OnceValue(func() error { return docsize.Check(c.data) })
 	for {
+		droppedBefore := reader.DroppedItems()
 		t, err := reader.Next()
 		if errors.Is(err, io.EOF) {
 			return out, len(out) + reader.Dropped(), nil
@@ -135,7 +138,7 @@ func (p parser) json(c chunk, file string) (out []Document, documents int, err e
 				return out, len(out) + reader.Dropped(), err
 			}
 		}
-		out = append(out, Document{Value: v, index: len(out) + reader.Dropped()})
+		out = append(out, Document{Value: v, index: len(out) + reader.Dropped(), droppedItems: reader.DroppedItems() > droppedBefore})
 	}
 }
 

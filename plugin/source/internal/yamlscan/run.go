@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 )
@@ -32,7 +33,10 @@ type File struct {
 	// Rendered text has no lines in any file.
 	Rendered bool
 	// Archive is set for a member of a named archive that may be rendered.
-	Archive *pipeline.Source
+	Archive  *pipeline.Source
+	Messages Messages
+	// Input is told what a named file holds, and is nil for any other.
+	Input *coverage.Input
 	// The rest belongs to the merger: the documents so far, and whether a
 	// problem is recorded.
 	documents int

@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/firstline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -39,6 +40,7 @@ type splitter struct {
 	max  int64
 	// fileMax, unless 0, bounds the bytes of all documents; bytes counts them.
 	fileMax, bytes int64
+	messages       Messages
 
 	// The document that is being collected.
 	buf       []byte
@@ -89,6 +91,8 @@ func (s *splitter) error(file string, err error) error {
 	case errors.Is(err, errTooLong):
 		err = input.TooLong(s.max)
 		return &input.Error{Position: at, Problem: "a document of " + err.Error(), Err: err}
+	case errors.Is(err, inputfile.ErrErrorMessage):
+		return &input.Error{Position: at, Problem: err.Error(), Err: err}
 	case errors.Is(err, errNoText):
 		return &input.Error{Position: at, Problem: "not UTF-8 text", Err: err}
 	}
@@ -108,6 +112,10 @@ func (s *splitter) next() (chunk, error) {
 			return chunk{}, err
 		}
 		piece, err := s.read()
+		piece, refusal := s.withoutMessage(piece)
+		if refusal != nil {
+			return chunk{}, refusal
+		}
 		if len(piece) > 0 {
 			if s.add(piece) {
 				return s.take(), nil
@@ -145,7 +153,7 @@ func (s *splitter) advance() {
 	data, _ := s.r.Peek(s.r.Buffered())
 	data = data[:bytes.LastIndexByte(data, '\n')+1]
 	n := 0
-	for n < len(data) && !mayEndDocument(data[n:]) {
+	for n < len(data) && !mayEndDocument(data[n:]) && !s.isMessage(data[n:]) {
 		n += nextUnindented(data[n:])
 	}
 	s.line += bytes.Count(data[:n], []byte{'\n'})

@@ -14,6 +14,7 @@ import (
 func (l *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 	s := newSplitter(in, l.parser.limits.DocumentBytes)
 	s.fileMax, s.fresh = l.parser.limits.FileBytes, l.buffer
+	s.messages = f.Messages
 	long := &longList{drop: l.parser.drop}
 	if l.cutLists {
 		s.portion, s.ask = long.portion, int(l.parser.limits.ParseBytes)

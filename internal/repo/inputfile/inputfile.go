@@ -1,0 +1,148 @@
+// Package inputfile is how every command reads the files that a user names: manifests, dumps, plans,
+// variables, settings, baselines, reports and pins.
+//
+// Such a file is often the redirected output of a command. PowerShell writes that in UTF-16 or with a
+// byte order mark, and 2>&1 adds the command's warnings, or leaves nothing but its error.
+//
+// Renders and whatever else enters a stored digest are compared as they were written, and are not decoded here.
+package inputfile
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+// headSize is how much of a text is searched for data below an error message.
+const headSize = 4096
+
+var (
+	utf8Mark         = []byte("\xef\xbb\xbf")
+	littleEndianMark = []byte("\xff\xfe")
+	bigEndianMark    = []byte("\xfe\xff")
+)
+
+// Decode returns a text in UTF-8, without a byte order mark and the warnings above it. Lines keep their
+// numbers. If the text is only the error message of a command, the error is ErrErrorMessage.
+func Decode(content io.Reader) (io.Reader, error) {
+	in, err := asUTF8(bufio.NewReaderSize(content, headSize))
+	if err != nil {
+		return nil, err
+	}
+	skipped, err := skipWarnings(in)
+	if err != nil {
+		return nil, err
+	}
+
+	failed, err := holdsError(in)
+	switch {
+	case err != nil:
+		return nil, err
+	case failed:
+		return nil, ErrErrorMessage
+	case skipped == 0:
+		return in, nil
+	}
+	return io.MultiReader(strings.NewReader(strings.Repeat("\n", skipped)), in), nil
+}
+
+// Text is Decode for the content of a file in memory. Its error names the file.
+func Text(name string, content []byte) ([]byte, error) {
+	text, err := Decode(bytes.NewReader(content))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return io.ReadAll(text)
+}
+
+// Read is Text for a file on disk of at most limit bytes. Its error names the file, and wraps one that does not.
+func Read(name string, limit int64) ([]byte, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }() // it was only read
+
+	content, err := io.ReadAll(io.LimitReader(file, limit+1))
+	if err != nil {
+		return nil, err
+	}
+	if int64(len(content)) > limit {
+		return nil, fmt.Errorf("%s: %w", name, fmt.Errorf("more than %d bytes", limit))
+	}
+	return Text(name, content)
+}
+
+// IsUTF16 goes by the byte order mark at the start of a file.
+func IsUTF16(head []byte) bool {
+	return bytes.HasPrefix(head, littleEndianMark) || bytes.HasPrefix(head, bigEndianMark)
+}
+
+// FromUTF16 converts a text for which IsUTF16 holds, and changes nothing else.
+func FromUTF16(content io.Reader) io.Reader {
+	return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(content)
+}
+
+func asUTF8(in *bufio.Reader) (*bufio.Reader, error) {
+	head, err := peek(in, len(utf8Mark))
+	switch {
+	case err != nil:
+		return nil, err
+	case IsUTF16(head):
+		return bufio.NewReaderSize(FromUTF16(in), headSize), nil
+	case bytes.Equal(head, utf8Mark):
+		_, err = in.Discard(len(utf8Mark))
+	}
+	return in, err
+}
+
+// skipWarnings returns how many lines it has skipped.
+func skipWarnings(in *bufio.Reader) (int, error) {
+	for lines := 0; ; lines++ {
+		start, err := peek(in, longestPrefix)
+		if err != nil || !IsWarning(start) {
+			return lines, err
+		}
+		if err := skipLine(in); err != nil {
+			return lines, err
+		}
+	}
+}
+
+// holdsError reads ahead only if it must: a dump may have a hundred thousand small files.
+func holdsError(in *bufio.Reader) (bool, error) {
+	start, err := peek(in, longestPrefix)
+	if err != nil || !hasErrorPrefix(bytes.TrimLeft(start, "\r\n")) {
+		return false, err
+	}
+	head, err := peek(in, headSize)
+	return isErrorMessage(head), err
+}
+
+func skipLine(in *bufio.Reader) error {
+	for {
+		_, err := in.ReadSlice('\n')
+		switch {
+		case errors.Is(err, bufio.ErrBufferFull):
+		case errors.Is(err, io.EOF):
+			return nil
+		default:
+			return err
+		}
+	}
+}
+
+// peek returns fewer bytes at the end of the text.
+func peek(in *bufio.Reader, size int) ([]byte, error) {
+	head, err := in.Peek(size)
+	if errors.Is(err, io.EOF) {
+		return head, nil
+	}
+	return head, err
+}

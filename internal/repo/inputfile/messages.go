@@ -1,0 +1,76 @@
+package inputfile
+
+import (
+	"bytes"
+	"errors"
+	"regexp"
+	"strings"
+)
+
+// This file recognises what kubectl, Helm, kustomize and a shell write to standard error.
+
+// ErrErrorMessage does not quote the message, which may hold a credential.
+var ErrErrorMessage = errors.New("it holds the error message of a command: run the command that writes it again, and check that it succeeds")
+
+// longestPrefix is enough of a line for IsWarning.
+const longestPrefix = 32
+
+// words tells a message from the value of a key that happens to be called error or Warning.
+const words = `[^\s"'{\[|>&*#]\S* \S`
+
+var (
+	warningLine = regexp.MustCompile(`^(?:Warning: |WARNING: |[IWE]\d{4} \d\d:\d\d:\d\d)`)
+
+	errorLine = regexp.MustCompile(`^(?:` + strings.Join([]string{
+		`(?:error|Error|ERROR|fatal): ` + words,
+		`Error from server[ :]`,
+		`Unable to connect to the server: `,
+		`The connection to the server \S+ was refused`,
+		`(?:ba|z)?sh: .*not found`,
+	}, "|") + `)`)
+
+	// dataLine matches the start of JSON, a YAML document, a key or a variable.
+	dataLine = regexp.MustCompile(`^(?:[{\[]|---|(?:export )?[\w./-]+(?::\s|:$|=))`)
+)
+
+// MayBeMessage is a quick test of the first byte of a line.
+func MayBeMessage(first byte) bool {
+	switch first {
+	case 'E', 'I', 'T', 'U', 'W', 'b', 'e', 'f', 's', 'z':
+		return true
+	}
+	return false
+}
+
+// IsWarning reports whether a line is a warning or a log entry, after which a command goes on.
+func IsWarning(line []byte) bool {
+	return len(line) > 0 && strings.IndexByte("WIE", line[0]) >= 0 && warningLine.Match(line)
+}
+
+// IsError reports whether a line is the error with which a command ends.
+func IsError(line []byte) bool {
+	return hasErrorPrefix(line) && errorLine.Match(line)
+}
+
+// hasErrorPrefix spares the expression for the keys of every object, such as spec and status.
+func hasErrorPrefix(line []byte) bool {
+	if len(line) < 2 || !MayBeMessage(line[0]) {
+		return false
+	}
+	return line[0] != 's' || line[1] == 'h'
+}
+
+// isErrorMessage is false if data follows, since settings or values may begin with a key called error.
+func isErrorMessage(text []byte) bool {
+	text = bytes.TrimLeft(text, "\r\n")
+	if !IsError(text) {
+		return false
+	}
+
+	for line := range bytes.Lines(text) {
+		if dataLine.Match(line) && !IsError(line) && !IsWarning(line) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,60 @@
+package checkrun
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// misplacedPools finds the manifests without a namespace that look new only because --namespace is missing
+// or misspelt: the cluster has their namesakes elsewhere. A namespace that has pools is taken at its word.
+func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapshot) []model.Problem {
+	assumed := r.Input.Files.Namespace
+	created := lists.Filter(desired.All(), func(o *model.Object) bool {
+		if o.Namespace != assumed || !kinds.OwnsMachines(o.GroupKind()) {
+			return false
+		}
+		_, exists := state.Get(o.GroupKind(), o.Namespace, o.Name)
+		return !exists && o.Find("metadata", "namespace").Text() == ""
+	})
+	if len(created) == 0 {
+		return nil
+	}
+
+	// A user who may read only one namespace cannot have meant another.
+	existing, err := r.Cluster.Names(ctx)
+	if err != nil {
+		return nil
+	}
+	isChosen := assumed != "default"
+	if isChosen && slices.ContainsFunc(existing, func(o *model.Object) bool { return o.Namespace == assumed }) {
+		return nil
+	}
+
+	namespaces := map[model.Reference][]string{}
+	for _, o := range existing {
+		name := model.Reference{GroupKind: o.GroupKind(), Namespace: assumed, Name: o.Name}
+		namespaces[name] = append(namespaces[name], o.Namespace)
+	}
+	for _, o := range created {
+		if others := namespaces[o.Reference()]; len(others) > 0 {
+			return []model.Problem{misplaced(o, lists.Set(others))}
+		}
+	}
+	return nil
+}
+
+func misplaced(o *model.Object, others []string) model.Problem {
+	return model.Problem{
+		Position: o.At(o.Get("metadata", "name")),
+		Evidence: "input",
+		Message: report.Clean(fmt.Sprintf("%s %s has no namespace, and would be new in %s, but the cluster has it in %s",
+			o.Kind, o.Name, o.Namespace, lists.Few(others, fewNames))),
+		How: "pass --namespace " + others[0] + ", or set metadata.namespace if it is meant to be new",
+	}
+}
