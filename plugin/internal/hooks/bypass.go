@@ -99,6 +99,13 @@ func (a *fluxAudit) auditSource(unit *model.Object) {
 		return
 	}
 	ref, chart := SourceOf(unit), unit.Get("spec", "chart", "spec")
+	if kind := unit.Get("spec", "chart", "kind").Text(); kind == "OCIRepository" {
+		if !isPinned(kind, chart) {
+			a.add(unit, "has an inline OCI chart with a version range or a moving tag, so Flux installs new versions without a commit", "pin spec.chart.spec.ref to a version tag or a digest")
+		}
+		return
+	}
+
 	source := a.get(ref)
 	if source != nil && ref.Kind == "HelmChart" {
 		ref, chart = SourceOf(source), source.Get("spec")
@@ -111,7 +118,7 @@ func (a *fluxAudit) auditSource(unit *model.Object) {
 		if version := cmp.Or(chart.Get("version").Text(), "*"); !isExactVersion(version) {
 			a.add(unit, fmt.Sprintf("has the chart version range %q, so Flux installs new versions without a commit", version), "pin an exact chart version")
 		}
-	case source == nil || isPinned(source):
+	case source == nil || isPinned(source.Kind, source.Get("spec")):
 	case unit.Group() == kustomizeGroup:
 		a.add(unit, "follows "+describe(ref)+", which moves without a commit to the gated source",
 			"pin that source, or run kubectl rollout-pin preflight init flux --kustomization "+unit.Namespace+"/"+unit.Name)
@@ -136,8 +143,8 @@ func (a *fluxAudit) auditValues(unit *model.Object) {
 }
 
 // isPinned reports whether a source names one revision. Flux ranks the fields of spec.ref in this order.
-func isPinned(source *model.Object) bool {
-	field := func(name string) string { return source.Get("spec", "ref", name).Text() }
+func isPinned(kind string, spec model.Value) bool {
+	field := func(name string) string { return spec.Get("ref", name).Text() }
 	switch {
 	case field("digest") != "" || field("commit") != "":
 		return true
@@ -145,7 +152,7 @@ func isPinned(source *model.Object) bool {
 		return strings.HasPrefix(field("name"), "refs/tags/")
 	case field("semver") != "":
 		return isExactVersion(field("semver"))
-	case source.Kind == "OCIRepository":
+	case kind == "OCIRepository":
 		// A tag such as latest or stable is meant to move. Helm writes + as _ in tags.
 		return isExactVersion(strings.ReplaceAll(field("tag"), "_", "+"))
 	}

@@ -13,6 +13,7 @@ func TestBypassesOfAHelmRelease(t *testing.T) {
 	const (
 		fromRepository = "chart: {spec: {sourceRef: {kind: HelmRepository, name: charts}, version: "
 		fromSource     = "chartRef: {kind: OCIRepository, name: chart}"
+		inline         = "chart: {kind: OCIRepository, spec: {url: 'oci://example.com/pool', ref: "
 	)
 	for _, c := range []struct{ release, ref, want string }{
 		{release: fromRepository + "v1.2.3}}"},
@@ -22,6 +23,10 @@ func TestBypassesOfAHelmRelease(t *testing.T) {
 		{release: fromSource, ref: "tag: stable, digest: 'sha256:00'"},
 		{release: fromSource, ref: "tag: stable", want: "moves without a commit"},
 		{release: fromSource, ref: "tag: 1.2.3, semver: 1.x", want: "moves without a commit"},
+		{release: inline + "{tag: 1.2.3}}}"},
+		{release: inline + "{semver: 1.x, digest: 'sha256:00'}}}"},
+		{release: inline + "{semver: 1.x}}}", want: "inline OCI chart"},
+		{release: inline + "{}}}", want: "inline OCI chart"},
 		{release: "chart: {spec: {sourceRef: {kind: GitRepository, name: fleet}}}", want: "reads the source by itself"},
 		{release: fromRepository + "1.2.3}}, valuesFrom: [{kind: ConfigMap, name: values}]", want: "Kustomization ns/root applies outside the gate"},
 	} {
