@@ -14,6 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
+// SharedHookRelease is the Helm release by which an Application lists a hook that several share.
+const SharedHookRelease = "rollout-pin"
+
 // Sync is the running sync operation of an Application.
 type Sync struct {
 	// Revisions has one resolved revision for each source.
@@ -28,6 +31,11 @@ type Sync struct {
 
 // applicationSource is untyped because all of its fields are compared, also future ones.
 type applicationSource map[string]any
+
+func (s applicationSource) isSharedHook() bool {
+	helm, _ := s["helm"].(map[string]any)
+	return helm["releaseName"] == SharedHookRelease
+}
 
 type sourceSet struct {
 	Source  applicationSource   `json:"source,omitempty"`
@@ -193,7 +201,7 @@ func (a *application) manifestPath() (chart string) {
 	}
 	for i, source := range a.Spec.unpinned() {
 		switch path, _ := source["path"].(string); {
-		case path == "":
+		case path == "", source.isSharedHook():
 		case i < len(sourceTypes) && sourceTypes[i] == "Helm":
 			chart = path + "/templates"
 		default:

@@ -23,6 +23,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/doctor"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -47,7 +48,7 @@ cluster, and list what can change machines without passing it. Nothing is change
 
 Without a name, all preflights are checked, and whatever applies clusters or pools
 without one is a problem too. Exits 1 if there is a problem, and 3 if there is none
-but something could not be checked.`,
+but something could not be checked. Warnings do not change the exit code.`,
 		Example: `  kubectl rollout-pin preflight doctor
   kubectl rollout-pin preflight doctor --kustomization flux-system/clusters`,
 		Args: cli.TakesNone(""),
@@ -55,7 +56,7 @@ but something could not be checked.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "check only the preflight of this Kustomization, as [NAMESPACE/]NAME")
-	flags.StringVar(&o.application, "application", "", "check only the preflight of this Application, as [NAMESPACE/]NAME")
+	flags.StringVar(&o.application, "application", "", "check only the preflight of this Application or ApplicationSet, as [NAMESPACE/]NAME; a * in NAME matches several Applications")
 	flags.StringArrayVarP(&o.filenames, "filename", "f", nil, "manifest of a Job that the cluster does not have yet; repeatable (default: rollout-pin/NAME/hook/job.yaml)")
 	cli.AddOutputFlag(flags, &o.output, "", "json", "yaml")
 	return cmd
@@ -74,6 +75,9 @@ func (o *preflightDoctorOptions) Validate() error {
 	}
 	if value := cmp.Or(o.kustomization, o.application); value != "" {
 		name, err := parseName(flag, value, "")
+		if o.application != "" {
+			name, err = parsePattern(flag, value)
+		}
 		if err != nil {
 			return err
 		}
@@ -124,7 +128,7 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 // repository may hold the hooks of several clusters.
 func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 	names := o.filenames
-	if generated := filepath.Join(defaultHookDir(o.target.Name), "hook", "job.yaml"); len(names) == 0 && o.target.Name != "" {
+	if generated := filepath.Join(defaultHookDir(install.HookName(o.target.Name)), "hook", "job.yaml"); len(names) == 0 && o.target.Name != "" {
 		if _, err := os.Stat(generated); err == nil {
 			names = []string{generated}
 		}
@@ -138,6 +142,9 @@ func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 		inFile := leadingJobs(text)
 		if !slices.ContainsFunc(inFile, doctor.IsPreflight) {
 			return nil, fmt.Errorf("%s is not the manifest of a preflight Job: name the hook/job.yaml that preflight init wrote", name)
+		}
+		if o.application == "" && slices.ContainsFunc(inFile, install.IsShared) {
+			return nil, fmt.Errorf("several Applications share the hook %s: name their ApplicationSet or pattern with --application", name)
 		}
 		jobs = append(jobs, inFile...)
 	}

@@ -78,7 +78,7 @@ to the Job's command.`,
 	flags.StringVar(&o.hook.Dir, "dir", "", "folder of the files, relative to the root of the repository (default: rollout-pin/NAME)")
 	flags.BoolVar(&o.write, "write", false, "write the files into --dir instead of printing them")
 	flags.BoolVar(&o.overwrite, "overwrite", false, "like --write, and replace files that differ")
-	flags.BoolVar(&o.reportOnly, "report-only", false, "make the Job report without blocking")
+	flags.BoolVar(&o.reportOnly, "report-only", false, "report without blocking anything")
 	return cmd
 }
 

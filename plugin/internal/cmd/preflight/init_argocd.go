@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
@@ -25,11 +28,11 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	o := &initArgoCDOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{ArgoCD: argo}}}
 	cmd := o.command(newPreflightArgoCDCommand, o.parse)
 	cmd.Use = "argocd --application NAME [--image IMAGE] [-- JOB_FLAG...]"
-	cmd.Short = "Generate a PreSync hook for an Argo CD Application"
+	cmd.Short = "Generate a PreSync hook and admission policies for an Argo CD Application or ApplicationSet"
 	cmd.Example = `  # in the root of the repository
   kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`
 	flags := cmd.Flags()
-	flags.StringVar(&o.target, "application", "", "Application to gate, as [NAMESPACE/]NAME")
+	flags.StringVar(&o.target, "application", "", "Application or ApplicationSet to gate, as [NAMESPACE/]NAME; a * in NAME matches several Applications")
 	flags.StringVar(&argo.Project, "project", "", "project of the Application (default: from the cluster or the repository, else default)")
 	flags.StringVar(&argo.Namespace, "argocd-namespace", "", "namespace of Argo CD (default: from the cluster, else argocd)")
 	flags.StringVar(&argo.Service, "argocd-service", "", "Service of its API server (default: from the cluster, else argocd-server)")
@@ -41,7 +44,7 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	return cmd
 }
 
-func (o *initArgoCDOptions) parse(*pflag.FlagSet) (err error) {
+func (o *initArgoCDOptions) parse(job *pflag.FlagSet) (err error) {
 	argo := o.hook.ArgoCD
 	if err := cmp.Or(
 		validDNSLabel("--argocd-namespace", argo.Namespace), validDNSLabel("--argocd-service", argo.Service),
@@ -62,6 +65,30 @@ func (o *initArgoCDOptions) parse(*pflag.FlagSet) (err error) {
 			return fmt.Errorf("--argocd-server: %w", err)
 		}
 	}
-	o.hook.Target, err = parseName("--application", o.target, "")
+	if argo.ReportOnly, err = job.GetBool("report-only"); err != nil {
+		return err
+	}
+	argo.ReportOnly = argo.ReportOnly || o.reportOnly
+
+	target, err := parsePattern("--application", o.target)
+	if inspect.IsPattern(target.Name) {
+		argo.Pattern = target.Name
+	}
+	o.hook.Target = types.NamespacedName{Namespace: target.Namespace, Name: install.HookName(target.Name)}
 	return err
+}
+
+// parsePattern is parseName for a name that may contain *.
+func parsePattern(flag, value string) (types.NamespacedName, error) {
+	namespace, pattern := path.Split(value)
+	if !inspect.IsPattern(pattern) {
+		return parseName(flag, value, "")
+	}
+
+	name, err := parseName(flag, namespace+install.HookName(pattern), "")
+	if err != nil {
+		return name, fmt.Errorf("%s %q is not a valid pattern: use [NAMESPACE/]NAME, with * for any part of NAME", flag, value)
+	}
+	name.Name = pattern
+	return name, nil
 }

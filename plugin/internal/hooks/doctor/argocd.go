@@ -37,6 +37,7 @@ func (e *examination) examineArgoCD(ctx context.Context) {
 	e.run(ctx, "server", a.checkServer)
 	e.run(ctx, "application", a.checkApplication)
 	e.run(ctx, "races", a.checkRaces)
+	e.run(ctx, "policies", a.checkPolicies)
 	e.run(ctx, "token", a.checkToken)
 	if a.address != nil {
 		e.run(ctx, "certificate", a.checkCertificate)
@@ -44,6 +45,9 @@ func (e *examination) examineArgoCD(ctx context.Context) {
 	}
 	if a.app != nil {
 		e.run(ctx, "bypasses", a.checkChildren)
+	}
+	if a.app != nil && inspect.SetOf(a.app) != "" {
+		e.run(ctx, "removal", a.checkRemoval)
 	}
 }
 
@@ -150,9 +154,9 @@ func (a *argoGate) checkLastSync() error {
 	case complete && sync.Get("syncStrategy", "apply").Exists():
 		a.problem("its last sync used the apply strategy, which runs no hooks", "sync it again without --strategy apply")
 	case complete:
-		a.problem("its last sync did not run the Job", "add hook/job.yaml to its manifests or sources, and sync it")
+		a.problem("its last sync did not run the Job", a.addHook())
 	case a.Job.UID == "": // it was read from a file
-		return errors.New("no sync has run the Job yet; add hook/job.yaml to the Application and sync it")
+		return errors.New("no sync has run the Job yet; " + a.addHook())
 	}
 	return nil
 }
@@ -195,7 +199,7 @@ func (a *argoGate) checkChildren(ctx context.Context) error {
 		ref := unit.Reference()
 		a.covered[ref] = true
 		if ref.GroupKind == manifest.Application && !a.hasGate(ref) && deliveries.ReachesMachines(unit) {
-			a.problem("its child "+describe(ref)+" applies clusters or pools, and syncs without a hook", initCommand(ref))
+			a.problem("its child "+describe(ref)+" applies clusters or pools, and syncs without a hook", initCommandFor(unit))
 		}
 	}
 	return nil

@@ -12,7 +12,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
@@ -28,14 +27,10 @@ func (a *argoGate) checkRaces(context.Context) error {
 	}
 
 	if a.app == nil {
-		return errors.New("the Application was not read; make sure that it has no selfHeal, and syncs its pools after the Job")
+		return errors.New("the Application was not read; make sure that it syncs its pools after the Job")
 	}
 	if runsIn(a.Job, "Sync") {
 		a.checkWaves()
-	}
-	if inspect.SelfHeals(a.app) {
-		a.problem("it has selfHeal, so Argo CD can take a new commit for drift and apply it without any hook",
-			"set spec.syncPolicy.automated.selfHeal to false")
 	}
 	return nil
 }
@@ -125,10 +120,9 @@ func (a *argoGate) syncedWithoutBarriers() bool {
 func (a *argoGate) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
-		kind := model.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
-		shapesMachines := kinds.Describes(kind) && kinds.Purpose(kind) == ""
+		ref := referenceOf(resource)
+		shapesMachines := kinds.Describes(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
 		if shapesMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
-			ref := model.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
 			early = append(early, describe(ref))
 		}
 	}
@@ -142,6 +136,12 @@ func (a *argoGate) checkWaves() {
 	}
 	a.problem("it syncs "+subject+" without waiting for the Job's second run"+staleResult,
 		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower one", waveOf(a.Job)))
+}
+
+// referenceOf reads an entry of an Application's status.resources.
+func referenceOf(resource model.Value) model.Reference {
+	kind := model.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
+	return model.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
 }
 
 // jobRun is a Job in the record of a sync.

@@ -34,10 +34,19 @@ type Result struct {
 	Fix     string `json:"fix,omitempty"`
 }
 
+// Warning is a way around the preflight, or a way in which syncs stall, that an installation may accept.
+type Warning struct {
+	Check   string `json:"check"`
+	Message string `json:"message"`
+	Fix     string `json:"fix,omitempty"`
+}
+
 // Section holds the results for one gated object, or for the rest of the cluster.
 type Section struct {
 	Subject string   `json:"subject"`
 	Results []Result `json:"results"`
+	// Warnings do not change the exit code.
+	Warnings []Warning `json:"warnings,omitempty"`
 }
 
 // Report is what the doctor found.
@@ -60,23 +69,37 @@ func (r *Report) Count(status Status) (count int) {
 // Write prints the report. clean makes text from the cluster safe to print.
 func (r *Report) Write(w io.Writer, clean func(string) string) error {
 	var out strings.Builder
+	warnings := 0
 	for _, section := range r.Sections {
 		fmt.Fprintln(&out, clean(section.Subject))
 		for _, result := range section.Results {
-			fmt.Fprintf(&out, "  %-11s  %s", result.Status, result.Check)
-			if result.Message != "" {
-				fmt.Fprintf(&out, ": %s", clean(result.Message))
-			}
-			if result.Fix != "" {
-				fmt.Fprintf(&out, "\n%15sfix: %s", "", clean(result.Fix))
-			}
-			fmt.Fprintln(&out)
+			out.WriteString(result.text(clean))
+		}
+		for _, warning := range section.Warnings {
+			out.WriteString(Result{Check: warning.Check, Status: "warning", Message: warning.Message, Fix: warning.Fix}.text(clean))
+			warnings++
 		}
 		fmt.Fprintln(&out)
 	}
-	fmt.Fprintf(&out, "Problems: %d. Not checked: %d.\n", r.Count(Problem), r.Count(NotChecked))
+
+	fmt.Fprintf(&out, "Problems: %d. Not checked: %d.", r.Count(Problem), r.Count(NotChecked))
+	if warnings > 0 {
+		fmt.Fprintf(&out, " Warnings: %d.", warnings)
+	}
+	fmt.Fprintln(&out)
 	_, err := io.WriteString(w, out.String())
 	return err
+}
+
+func (r Result) text(clean func(string) string) string {
+	text := fmt.Sprintf("  %-11s  %s", r.Status, r.Check)
+	if r.Message != "" {
+		text += ": " + clean(r.Message)
+	}
+	if r.Fix != "" {
+		text += fmt.Sprintf("\n%15sfix: %s", "", clean(r.Fix))
+	}
+	return text + "\n"
 }
 
 // examination collects the results for one section.
@@ -95,12 +118,16 @@ type examination struct {
 	approvalsDir string
 	// deliveries reads the pools once.
 	deliveries func() (*hooks.Deliveries, error)
+	// admission reads the admission policies once.
+	admission func() (*admission, error)
+	// denied has the answers of checkRBAC, as the Applications of a set share one account.
+	denied map[accountUse][]string
 }
 
-// run records a check as passed unless it reports a problem or cannot finish.
+// run records a check as passed unless it reports something or cannot finish.
 func (e *examination) run(ctx context.Context, name string, check func(context.Context) error) {
 	e.check = name
-	before := len(e.section.Results)
+	before := len(e.section.Results) + len(e.section.Warnings)
 	err := check(ctx)
 	if refused, ok := errors.AsType[*hooks.ForbiddenError](err); ok {
 		err = refused // without the advice that is meant for the Job
@@ -108,13 +135,22 @@ func (e *examination) run(ctx context.Context, name string, check func(context.C
 	switch {
 	case err != nil:
 		e.section.Results = append(e.section.Results, Result{Check: name, Status: NotChecked, Message: err.Error()})
-	case len(e.section.Results) == before:
+	case len(e.section.Results)+len(e.section.Warnings) == before:
 		e.section.Results = append(e.section.Results, Result{Check: name, Status: OK})
 	}
 }
 
 func (e *examination) problem(message, fix string) {
 	e.section.Results = append(e.section.Results, Result{Check: e.check, Status: Problem, Message: message, Fix: fix})
+}
+
+func (e *examination) warn(message, fix string) {
+	e.section.Warnings = append(e.section.Warnings, Warning{Check: e.check, Message: message, Fix: fix})
+}
+
+// pass records a check as passed, with what it does not cover.
+func (e *examination) pass(message string) {
+	e.section.Results = append(e.section.Results, Result{Check: e.check, Status: OK, Message: message})
 }
 
 // regenerate is the fix for whatever init gets right by itself, or with the given flags.

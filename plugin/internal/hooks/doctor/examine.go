@@ -15,12 +15,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Options say what to examine.
 type Options struct {
 	// Target is the gated Kustomization or Application, whose namespace may be empty.
+	// The name of an Application may also be that of an ApplicationSet, or a pattern.
 	// Without a name, all are examined, and so is what delivers machines without a gate.
 	Target model.Reference
 	// Namespace limits the search for Jobs.
@@ -37,37 +39,83 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	if err != nil {
 		return nil, fmt.Errorf("%w; name the Job's namespace with --namespace", err)
 	}
-	jobs := slices.Concat(live.Items, o.Jobs)
+
+	var members []*model.Object
+	if o.Target.Name != "" && o.Target.GroupKind == manifest.Application {
+		members, err = membersOf(ctx, cluster, o.Target)
+	}
+	// The check of a single Application needs no right to list them.
+	if err != nil && (inspect.IsPattern(o.Target.Name) || slices.ContainsFunc(o.Jobs, install.IsShared)) {
+		return nil, err
+	}
+
+	jobs := slices.Concat(live.Items, jobsFor(o.Jobs, members))
 	shared := examination{
 		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
 		deliveries: sync.OnceValues(func() (*hooks.Deliveries, error) { return hooks.ReadDeliveries(ctx, cluster.Objects) }),
+		admission:  sync.OnceValues(func() (*admission, error) { return readAdmission(ctx, cluster) }),
+		denied:     map[accountUse][]string{},
 	}
-	report := &Report{}
-	for _, gate := range shared.gates {
-		if o.Target.Name != "" && !gate.guards(o.Target) {
-			continue
-		}
-		e := shared
-		e.Gate, e.section.Subject = gate, describe(gate.Target)
-		e.examineGate(ctx)
-		report.Sections = append(report.Sections, e.section)
+	if o.Target.Name == "" {
+		return &Report{Sections: shared.examineAll(ctx, o.Namespace)}, ctx.Err()
 	}
-	rest := shared
+	return &Report{Sections: shared.examineNamed(ctx, o.Target, members)}, ctx.Err()
+}
+
+func (e *examination) examineAll(ctx context.Context, namespace string) []Section {
+	sections := e.examineGates(ctx, e.gates)
 	switch {
-	case o.Target.Name == "" && o.Namespace == "":
+	case namespace == "":
+		rest := *e
 		rest.section.Subject = "Cluster"
 		rest.run(ctx, "coverage", rest.checkCoverage)
-	case len(report.Sections) > 0:
-		return report, ctx.Err()
-	case o.Target.Name == "":
-		rest.section.Subject, rest.check = "Namespace "+o.Namespace, "job"
-		rest.problem("it has no preflight Job", "run kubectl rollout-pin preflight init, or leave out --namespace")
-	default:
-		rest.section.Subject, rest.check = describe(o.Target), "job"
-		rest.problem("no preflight Job checks it", initCommand(o.Target)+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")
+		return append(sections, rest.section)
+	case len(sections) == 0:
+		return []Section{missingJob("Namespace "+namespace, "it has no preflight Job", "run kubectl rollout-pin preflight init, or leave out --namespace")}
 	}
-	report.Sections = append(report.Sections, rest.section)
-	return report, ctx.Err()
+	return sections
+}
+
+// examineNamed takes the live Applications that the target stands for, if there are any.
+func (e *examination) examineNamed(ctx context.Context, target model.Reference, members []*model.Object) []Section {
+	if len(members) == 0 && inspect.IsPattern(target.Name) {
+		return []Section{missingJob(describe(target), "no Application matches this pattern", "correct the pattern or its namespace")}
+	}
+	// Namesakes in other namespaces need no gate.
+	named := !slices.ContainsFunc(members, func(app *model.Object) bool { return app.Name != target.Name })
+	if len(members) == 0 || named && e.hasGate(target) {
+		return e.examineTarget(ctx, target, initCommand(target))
+	}
+
+	var sections []Section
+	for _, app := range members {
+		sections = append(sections, e.examineTarget(ctx, app.Reference(), initCommandFor(app))...)
+	}
+	return sections
+}
+
+func (e *examination) examineTarget(ctx context.Context, target model.Reference, init string) []Section {
+	gates := lists.Filter(e.gates, func(g Gate) bool { return g.guards(target) })
+	if len(gates) == 0 {
+		return []Section{missingJob(describe(target), "no preflight Job checks it", init+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")}
+	}
+	return e.examineGates(ctx, gates)
+}
+
+func missingJob(subject, message, fix string) Section {
+	return Section{Subject: subject, Results: []Result{{Check: "job", Status: Problem, Message: message, Fix: fix}}}
+}
+
+func (e *examination) examineGates(ctx context.Context, gates []Gate) []Section {
+	var sections []Section
+	for _, gate := range gates {
+		one := *e
+		one.Gate = gate
+		one.section.Subject = describe(gate.Target)
+		one.examineGate(ctx)
+		sections = append(sections, one.section)
+	}
+	return sections
 }
 
 func (e *examination) examineGate(ctx context.Context) {
@@ -101,7 +149,7 @@ func (e *examination) checkCoverage(ctx context.Context) error {
 		}
 		for _, unit := range units {
 			if ref := unit.Reference(); !e.covered[ref] && !e.hasGate(ref) && deliveries.ReachesMachines(unit) {
-				e.problem(describe(ref)+" applies clusters or pools, and no preflight checks it", initCommand(ref))
+				e.problem(describe(ref)+" applies clusters or pools, and no preflight checks it", initCommandFor(unit))
 			}
 		}
 	}

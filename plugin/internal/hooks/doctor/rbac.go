@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -28,24 +29,43 @@ func (e *examination) checkRBAC(ctx context.Context) error {
 	} else if err != nil {
 		return err
 	}
-	rules, err := e.neededRules(ctx)
-	if err != nil {
-		return err
-	}
-	var denied []string
-	for _, request := range lists.Concat(rules, requestsOf) {
-		allowed, err := e.Can(ctx, account, request)
-		if err != nil {
+
+	use := accountUse{account, e.Target.GroupKind}
+	denied, known := e.denied[use]
+	if !known {
+		if denied, err = e.deniedRequests(ctx, account); err != nil {
 			return err
 		}
-		if !allowed {
-			denied = append(denied, request.Verb+" "+strings.TrimSuffix(request.Resource+"."+request.Group, "."))
-		}
+		e.denied[use] = denied
 	}
 	if len(denied) > 0 {
 		e.problem(fmt.Sprintf("ServiceAccount %s may not %s", account, lists.Few(lists.Distinct(denied), 5)), e.regenerate())
 	}
 	return nil
+}
+
+// accountUse is a ServiceAccount, and the kind of object that its Job gates.
+type accountUse struct {
+	account types.NamespacedName
+	gates   model.GroupKind
+}
+
+func (e *examination) deniedRequests(ctx context.Context, account types.NamespacedName) ([]string, error) {
+	rules, err := e.neededRules(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var denied []string
+	for _, request := range lists.Concat(rules, requestsOf) {
+		allowed, err := e.Can(ctx, account, request)
+		if err != nil {
+			return nil, err
+		}
+		if !allowed {
+			denied = append(denied, request.Verb+" "+strings.TrimSuffix(request.Resource+"."+request.Group, "."))
+		}
+	}
+	return denied, nil
 }
 
 // neededRules leaves out the API groups that the cluster does not have.

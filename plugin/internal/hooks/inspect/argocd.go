@@ -9,10 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 const (
@@ -32,21 +28,6 @@ type ArgoCD struct {
 	Insecure bool
 	// RootPath is the prefix of the API's paths.
 	RootPath string
-}
-
-// Applications lists the Applications of all namespaces.
-func (c *Cluster) Applications(ctx context.Context) ([]*model.Object, error) {
-	return c.List(ctx, source.Resource{Group: "argoproj.io", Name: "applications", Kind: "Application"})
-}
-
-// SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no
-// hooks, and a commit that arrives during another sync can be taken for drift.
-func SelfHeals(app *model.Object) bool {
-	automated := app.Get("spec", "syncPolicy", "automated")
-	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
-		return false
-	}
-	return manifest.True(automated.Get("selfHeal"))
 }
 
 // ArgoCDServices lists the Services of API servers in a namespace, or in all for "".

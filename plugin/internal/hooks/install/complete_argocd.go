@@ -5,14 +5,12 @@ import (
 	"context"
 	"fmt"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -32,7 +30,7 @@ func (c *completion) completeArgoCD(ctx context.Context) error {
 			argo.Namespace, argo.Service = cmp.Or(argo.Namespace, service.Namespace), cmp.Or(argo.Service, service.Name)
 		}
 	}
-	if err := c.completeApplication(ctx); err != nil {
+	if err := c.completeTarget(ctx); err != nil {
 		return err
 	}
 	service, err := c.findArgoCD(ctx)
@@ -58,32 +56,7 @@ func (c *completion) completeArgoCD(ctx context.Context) error {
 	}
 	argo.CASecret, argo.CAKey = cmp.Or(argo.CASecret, inspect.SelfSignedSecret), cmp.Or(argo.CAKey, corev1.TLSCertKey)
 	argo.CA = cmp.Or(argo.CA, SecretCA)
-	return nil
-}
-
-// completeApplication reads the live Application, or else its manifest.
-func (c *completion) completeApplication(ctx context.Context) error {
-	argo := c.ArgoCD
-	app, err := c.findApplication(ctx)
-	if err != nil {
-		return err
-	}
-	if app == nil {
-		app = c.declaredApplication()
-	}
-	if app == nil {
-		if c.cluster != nil {
-			c.note("Found no Application %s in this cluster. Assuming --project %s.", c.Target.Name, cmp.Or(argo.Project, "default"))
-		}
-		return nil
-	}
-
-	c.Target.Namespace = cmp.Or(c.Target.Namespace, writtenNamespace(app))
-	argo.Project = cmp.Or(argo.Project, app.Get("spec", "project").Text())
-	argo.Namespace = cmp.Or(argo.Namespace, app.Get("status", "controllerNamespace").Text())
-	if inspect.SelfHeals(app) {
-		c.note("Warning: Application %s has selfHeal, so Argo CD can apply a new commit without any hook. Turn it off.", app.Name)
-	}
+	c.completePolicies(ctx)
 	return nil
 }
 
@@ -114,30 +87,6 @@ func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 	}
 	names := lists.Map(services, func(s corev1.Service) string { return s.Namespace + "/" + s.Name })
 	return nil, fmt.Errorf("several Services belong to Argo CD (%s): choose one with --argocd-namespace and --argocd-service", strings.Join(names, ", "))
-}
-
-// findApplication returns nil if the Application does not exist yet.
-func (c *completion) findApplication(ctx context.Context) (*model.Object, error) {
-	if c.cluster == nil {
-		return nil, nil
-	}
-	apps, err := c.cluster.Applications(ctx)
-	if c.unread(err, "the Application", "--project") {
-		return nil, nil
-	}
-	apps = lists.Filter(apps, func(app *model.Object) bool { return app.Name == c.Target.Name })
-	wanted := cmp.Or(c.Target.Namespace, c.ArgoCD.Namespace)
-	if i := slices.IndexFunc(apps, func(app *model.Object) bool { return app.Namespace == cmp.Or(wanted, stockNamespace) }); i >= 0 {
-		return apps[i], nil
-	}
-	switch {
-	case wanted != "" || len(apps) == 0:
-		return nil, nil
-	case len(apps) > 1:
-		namespaces := lists.Map(apps, func(app *model.Object) string { return app.Namespace })
-		return nil, fmt.Errorf("several namespaces have an Application %s (%s): use --application NAMESPACE/NAME", c.Target.Name, strings.Join(namespaces, ", "))
-	}
-	return apps[0], nil
 }
 
 // assumeArgoCD derives the rest from the namespace and the name of the Service.

@@ -70,6 +70,15 @@ func (c *completion) declaredApplication() *model.Object {
 	return c.declared(manifest.Application, names, "--project")
 }
 
+// declaredSet spares a second reading of the repository if that has the Application.
+func (c *completion) declaredSet(app *model.Object) *model.Object {
+	if app != nil {
+		return nil
+	}
+	names := func(set *model.Object) []string { return []string{writtenNamespace(set)} }
+	return c.declared(manifest.ApplicationSet, names, "a pattern as --application")
+}
+
 // readDeclaredKustomization is discoverFlux without a cluster.
 func (c *completion) readDeclaredKustomization() {
 	kind := hooks.KustomizationRef("", "").GroupKind

@@ -111,6 +111,14 @@ type ArgoCD struct {
 	CA      CA
 	// CASecret and CAKey say where in Namespace a SecretCA is copied from.
 	CASecret, CAKey string
+	// Pattern matches the names of the Applications that share the hook. It is "" for a single one.
+	Pattern string
+	// Set is true if the hook's target is an ApplicationSet.
+	Set bool
+	// MutatingVersion is the one in which the cluster serves MutatingAdmissionPolicies, if that is known.
+	MutatingVersion string
+	// ReportOnly keeps the admission policies from refusing or changing anything.
+	ReportOnly bool
 }
 
 // CA is what the Job verifies Argo CD's certificate with.
@@ -132,6 +140,7 @@ type File struct {
 	Content []byte
 	// Optional is true if the instructions say when to apply it.
 	Optional bool
+	template string
 }
 
 // JobName returns the name of the Job, and of its ServiceAccount, for a gated object.
@@ -167,7 +176,15 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 		"yaml":             scalar,
 		"rules":            func() string { return strings.TrimSpace(string(rulesText)) },
 		"name":             func() string { return JobName(h.Target.Name) },
-		"barrierNames":     func() []string { return BarrierNames(h.Target.Name) },
+		"barrierNames":     func() []string { return BarrierNames(h.gatedName()) },
+		"jobName":          func() string { return JobName(h.gatedName()) },
+		"gatedName":        h.gatedName,
+		"gatedCondition":   h.gatedCondition,
+		"policyName":       func() string { return globalPrefix + h.Target.Namespace + "." + shorten(h.Target.Name) },
+		"roleObject":       h.roleObject,
+		"selection":        h.selection,
+		"shell":            shellWord,
+		"sharedRelease":    func() string { return hooks.SharedHookRelease },
 		"globalName":       h.globalName,
 		"preflightName":    func() string { return hooks.RunnerName(h.Target.Name) },
 		"ports":            h.egressPorts,
@@ -178,13 +195,20 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 	if err != nil {
 		return nil, "", err
 	}
-	files = []File{{Path: "kustomization.yaml"}, {Path: "install.yaml"}, {Path: "hook/job.yaml"}}
+	files = []File{
+		{Path: "kustomization.yaml", template: "kustomization.yaml"},
+		{Path: "install.yaml", template: "install.yaml"},
+		{Path: "hook/job.yaml", template: "job.yaml", Optional: h.isShared()},
+	}
+	if h.ArgoCD != nil {
+		files = append(files, h.argoFiles()...)
+	}
 	if len(optional) > 0 {
-		files = append(files, File{Path: "source-access.yaml", Optional: true})
+		files = append(files, File{Path: "source-access.yaml", template: "source-access.yaml", Optional: true})
 	}
 	for i, file := range files {
 		var out bytes.Buffer
-		if err := t.ExecuteTemplate(&out, path.Base(file.Path)+".tmpl", h); err != nil {
+		if err := t.ExecuteTemplate(&out, file.template+".tmpl", h); err != nil {
 			return nil, "", err
 		}
 		files[i].Path, files[i].Content = path.Join(h.Dir, file.Path), out.Bytes()

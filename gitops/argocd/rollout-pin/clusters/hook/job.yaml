@@ -5,6 +5,9 @@ kind: Job
 metadata:
   name: rollout-pin-clusters
   namespace: clusters
+  labels:
+    app.kubernetes.io/name: rollout-pin
+    rollout-pin.dev/preflight: rollout-pin-clusters
   annotations:
     # Keep both phases, and the barriers below.
     argocd.argoproj.io/hook: PreSync,Sync

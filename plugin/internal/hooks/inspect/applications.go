@@ -1,0 +1,55 @@
+package inspect
+
+import (
+	"context"
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// ArgoObjects lists the Applications or ApplicationSets of all namespaces.
+func (c *Cluster) ArgoObjects(ctx context.Context, kind model.GroupKind) ([]*model.Object, error) {
+	return c.List(ctx, source.Resource{Group: kind.Group, Name: strings.ToLower(kind.Kind) + "s", Kind: kind.Kind})
+}
+
+// SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no
+// hooks, and a new commit can be taken for drift.
+func SelfHeals(app *model.Object) bool {
+	automated := app.Get("spec", "syncPolicy", "automated")
+	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
+		return false
+	}
+	return manifest.True(automated.Get("selfHeal"))
+}
+
+// SetOf returns the name of the ApplicationSet that generated an Application, or "".
+func SetOf(app *model.Object) string {
+	for _, owner := range app.Get("metadata", "ownerReferences").Items() {
+		if owner.Get("kind").Text() == manifest.ApplicationSet.Kind {
+			return owner.Get("name").Text()
+		}
+	}
+	return ""
+}
+
+// Generates reports whether an Application belongs to a set.
+func Generates(set, app *model.Object) bool {
+	return app.Namespace == set.Namespace && SetOf(app) == set.Name
+}
+
+// IsPattern reports whether a name has a *, the only wildcard that Argo CD's project roles allow.
+func IsPattern(name string) bool { return strings.Contains(name, "*") }
+
+// PatternRegexp has no backslash, so that it needs no escapes in CEL.
+func PatternRegexp(pattern string) string {
+	return "^" + strings.NewReplacer(".", "[.]", "*", ".*").Replace(pattern) + "$"
+}
+
+// MatchesPattern reports whether a pattern matches the whole of a name.
+func MatchesPattern(pattern, name string) bool {
+	matched, err := regexp.MatchString(PatternRegexp(pattern), name)
+	return err == nil && matched
+}
