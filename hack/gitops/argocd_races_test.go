@@ -36,6 +36,7 @@ func TestArgoCDRaces(t *testing.T) {
 	p, login := startArgoCD(t)
 	r := &race{argoCD: argoCD{newRepo(t, p), "clusters"}, login: login}
 	r.install(t, login, "source: {REPO, path: clusters}")
+	r.shell(t, "kubectl delete -k rollout-pin/clusters/policies") // TestArgoCDPolicies has those
 
 	step(t, "a stale Job passes for the hook of 46caf007", func(t *testing.T) {
 		released, err := os.ReadFile("testdata/hook-46caf007.yaml")
@@ -135,9 +136,7 @@ func (r *race) rolled(t *testing.T) bool {
 	return strings.HasPrefix(r.livePool(t, "web"), unapprovedVersion)
 }
 
-func (r *race) doctor(t *testing.T) string {
-	return r.shell(t, "kubectl rollout-pin preflight doctor --application clusters || true")
-}
+func (r *race) doctor(t *testing.T) string { return r.doctorOf(t, r.name) }
 
 // leaveBarriers creates completed barriers that belong to the Application.
 func (r *race) leaveBarriers(t *testing.T) {
@@ -244,26 +243,37 @@ func (r *race) pushAfterTermination(t *testing.T, barrier string) (rolled bool) 
 	return r.finish(t, commit)
 }
 
-// pushDuringSync lets Argo CD see an unapproved rollout while it syncs the commit before. Its first
-// comparison after that sync is caused by the pool, and so finds no new revision.
+// pushDuringSync lets Argo CD see an unapproved rollout while it syncs the commit before.
 func (r *race) pushDuringSync(t *testing.T) (rolled bool) {
-	r.shell(t, "kubectl delete jobs --all -n clusters")
-	letCacheCatchUp()
-	r.lag.jobs.hold(t)
-	r.lag.completion.hold(t)
-	harmless := r.push(t, approvedVersion)
-	eventually(t, "the sync to begin", func() bool { return r.status(t).OperationState.hasBegun(harmless) })
-
-	commit := r.push(t, unapprovedVersion)
-	eventually(t, "Argo CD to see the commit", func() bool { return r.status(t).Sync.Revision == commit })
-	r.lag.jobs.release()
-	eventually(t, "the sync to end", func() bool { return r.status(t).OperationState.Phase != "Running" })
-
-	for i := range 5 {
-		r.shell(t, fmt.Sprintf("kubectl label --overwrite machinedeployment web -n clusters touched=%d", i))
-		letCacheCatchUp()
-	}
-	r.lag.completion.release()
+	commit := r.commitDuringSync(t, "web",
+		func() string { return r.push(t, approvedVersion) },
+		func() string { return r.push(t, unapprovedVersion) })
 	r.await(t, commit)
 	return r.rolled(t)
+}
+
+// commitDuringSync lets Argo CD see a second commit while it syncs the first. Its first
+// comparison after that sync is caused by the pool, and so finds no new revision.
+func (a argoCD) commitDuringSync(t *testing.T, pool string, first, second func() (commit string)) string {
+	a.shell(t, "kubectl delete job -n clusters --ignore-not-found rollout-pin-"+a.name)
+	letCacheCatchUp()
+	a.lag.jobs.hold(t)
+	a.lag.completion.hold(t)
+	harmless := first()
+	eventually(t, "the sync to begin", func() bool { return a.status(t).OperationState.hasBegun(harmless) })
+
+	commit := second()
+	eventually(t, "Argo CD to see the commit", func() bool { return a.status(t).Sync.Revision == commit })
+	a.lag.jobs.release()
+	eventually(t, "the sync to end", func() bool {
+		state := a.status(t).OperationState
+		return state.Phase != "Running" || !state.hasBegun(harmless)
+	})
+
+	for i := range 5 {
+		a.shell(t, fmt.Sprintf("kubectl label --overwrite machinedeployment %s -n clusters touched=%d", pool, i))
+		letCacheCatchUp()
+	}
+	a.lag.completion.release()
+	return commit
 }

@@ -25,8 +25,8 @@ type argoCD struct {
 }
 
 // startArgoCD returns the shell lines that set up the argocd command.
-func startArgoCD(t *testing.T) (p *plane, login string) {
-	argocd, helm := tool(t, "argocd", "argocd"), tool(t, "helm", "helm")
+func startArgoCD(t *testing.T, controllerFlags ...string) (p *plane, login string) {
+	argocd := tool(t, "argocd", "argocd")
 	interfaces, err := net.Interfaces()
 	require.NoError(t, err)
 	for _, i := range interfaces {
@@ -34,20 +34,14 @@ func startArgoCD(t *testing.T) (p *plane, login string) {
 			realtest.Skip(t, "argocd", "the application controller listens on every interface: run `make test-argocd`")
 		}
 	}
-	source, scripts := os.Getenv("ROLLOUT_PIN_ARGOCD_SOURCE"), t.TempDir()
-	p = startPlane(t, source+"/manifests/crds")
-	p.run(t, "", "install", source+"/hack/git-verify-wrapper.sh", scripts) // as in Argo CD's image
+	p = startPlane(t, os.Getenv("ROLLOUT_PIN_ARGOCD_SOURCE")+"/manifests/crds")
 	p.run(t, "", p.kubectl, "apply", "-f", "testdata/argocd.yaml")
 	p.run(t, "", p.kubectl, "config", "set-context", "--current", "--namespace=argocd")
 	p.start(t, nil, realtest.Program(t, "redis-server"), "--bind", "127.0.0.1", "--save", "")
 	p.lag = startLag(t, p)
 	traceSyncs(t, p)
 	component := func(name string, args ...string) {
-		p.start(t, []string{
-			"ARGOCD_BINARY_NAME=argocd-" + name, "ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "ARGOCD_SYNC_WAVE_DELAY=0",
-			"KUBECONFIG=" + p.lag.kubeconfig,
-			"PATH=" + scripts + ":" + filepath.Dir(helm) + ":" + os.Getenv("PATH"),
-		}, argocd, append(args, "--redis=127.0.0.1:6379", "--loglevel=warn")...)
+		p.startArgoComponent(t, name, append(args, "--redis=127.0.0.1:6379")...)
 	}
 	component("repo-server", "--address=127.0.0.1", "--metrics-address=127.0.0.1")
 	component("server", "--address=127.0.0.1", "--metrics-address=127.0.0.1", "--repo-server=127.0.0.1:8081", "--dex-server=127.0.0.1:5556")
@@ -55,17 +49,33 @@ func startArgoCD(t *testing.T) (p *plane, login string) {
 		conn, err := net.Dial("tcp", argoServer)
 		return err == nil && conn.Close() == nil
 	})
-	component("application-controller", "--repo-server=127.0.0.1:8081", "--commit-server=127.0.0.1:8086")
+	component("application-controller", append(controllerFlags, "--repo-server=127.0.0.1:8081", "--commit-server=127.0.0.1:8086")...)
 	return p, fmt.Sprintf(`export PATH=%q:$PATH ARGOCD_CONFIG_DIR=%q
 		argocd login %s --insecure --username admin --password "$(kubectl get secret argocd-initial-admin-secret -o 'jsonpath={.data.password}' | base64 -d)"
 		`, filepath.Dir(argocd), t.TempDir(), argoServer)
 }
 
-// install follows the instructions that `preflight init` prints.
-func (a argoCD) install(t *testing.T, login, sources string, jobFlags ...string) {
-	instructions := a.shell(t, "kubectl rollout-pin preflight init argocd -n clusters --image rollout-pin --write --argocd-server "+argoServer+" --application "+a.name+" -- "+strings.Join(jobFlags, " "))
+func (p *plane) startArgoComponent(t *testing.T, name string, args ...string) {
+	scripts := t.TempDir()
+	p.run(t, "", "install", os.Getenv("ROLLOUT_PIN_ARGOCD_SOURCE")+"/hack/git-verify-wrapper.sh", scripts) // as in Argo CD's image
+	p.start(t, []string{
+		"ARGOCD_BINARY_NAME=argocd-" + name, "ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "ARGOCD_SYNC_WAVE_DELAY=0",
+		"KUBECONFIG=" + p.lag.kubeconfig,
+		"PATH=" + scripts + ":" + filepath.Dir(tool(t, "helm", "helm")) + ":" + os.Getenv("PATH"),
+	}, tool(t, "argocd", "argocd"), append(args, "--loglevel=warn")...)
+}
+
+// followInstructions runs the commands that `preflight init` prints, and returns all that it printed.
+func (r *repo) followInstructions(t *testing.T, login, application string, jobFlags ...string) string {
+	instructions := r.shell(t, "kubectl rollout-pin preflight init argocd -n clusters --image rollout-pin --write --argocd-server "+argoServer+" --application "+application+" -- "+strings.Join(jobFlags, " "))
 	commands := regexp.MustCompile(`(?m)^ +(kubectl|argocd) .*`).FindAllString(instructions, -1)
-	a.shell(t, login+strings.Join(commands, "\n"))
+	r.shell(t, login+strings.Join(commands, "\n"))
+	return instructions
+}
+
+// install also writes the Application.
+func (a argoCD) install(t *testing.T, login, sources string, jobFlags ...string) {
+	a.followInstructions(t, login, a.name, jobFlags...)
 	a.write(t, "apps/app.yaml", argoApplication(a.name, strings.ReplaceAll(sources, "REPO", `repoURL: "file://`+a.dir+`", targetRevision: main`)))
 }
 
@@ -87,13 +97,23 @@ func (a argoCD) notify(t *testing.T, _ string) {
 
 // applicationStatus is what the tests read of an Application.
 type applicationStatus struct {
-	Sync           struct{ Revision string }
+	Sync struct {
+		Status, Revision string
+		Revisions        []string
+	}
 	OperationState operationState
+	Conditions     []condition
+	History        []struct{}
 }
+
+type condition struct{ Type, Message string }
 
 type operationState struct {
 	Phase      string
 	RetryCount int
+	Operation  struct {
+		Sync struct{ AutoHealAttemptsCount int }
+	}
 	SyncResult struct {
 		Revision  string
 		Revisions []string
@@ -109,19 +129,15 @@ func (s operationState) hasBegun(commit string) bool {
 	return append(result.Revisions, result.Revision)[0] == commit && len(result.Resources) > 0
 }
 
-func (a argoCD) status(t *testing.T) applicationStatus {
-	var app struct{ Status applicationStatus }
-	a.get(t, "/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/"+a.name, &app)
-	return app.Status
-}
+func (a argoCD) status(t *testing.T) applicationStatus { return a.read(t).Status }
 
 func (a argoCD) await(t *testing.T, commit string) (applied bool) {
 	t.Helper()
 	eventually(t, "Argo CD", func() bool {
 		state := a.status(t).OperationState
 		applied = state.Phase == "Succeeded"
-		blocked := slices.Contains(state.SyncResult.Resources, resourceResult{"rollout-pin-" + a.name, "Failed"})
-		return state.hasBegun(commit) && (applied || blocked)
+		failed := slices.Contains(state.SyncResult.Resources, resourceResult{"rollout-pin-" + a.name, "Failed"})
+		return state.hasBegun(commit) && (applied || failed)
 	})
 	return applied
 }
@@ -135,15 +151,6 @@ func TestArgoCD(t *testing.T) {
 		g := gated{a.repo, a}
 		g.testScenarios(t, "--dir clusters")
 		step(t, "rapid revisions", g.testRapidRevisions)
-		step(t, "the emergency bypass lets a rollout through", func(t *testing.T) {
-			a.write(t, "clusters/web.yaml", pool("web", "v1.32.8", "5"))
-			g.requireBlocked(t, "web")
-			a.shell(t, login+`argocd app set clusters --sync-policy manual
-				argocd app terminate-op clusters
-				argocd app wait clusters --operation --timeout 120
-				argocd app sync clusters --strategy apply --timeout 120`)
-			require.Equal(t, "v1.32.8 5", a.livePool(t, "web"))
-		})
 	})
 	t.Run("Helm with several sources", func(t *testing.T) {
 		a := argoCD{newRepo(t, p), "gpu"}

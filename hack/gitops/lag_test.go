@@ -93,7 +93,10 @@ func startLag(t *testing.T, p *plane) *lag {
 			r.Out.Header.Del("Accept-Encoding") // the valves read what passes
 			l.delayCompletion(r.Out)
 		},
-		ModifyResponse: l.delayJobs,
+		ModifyResponse: func(response *http.Response) error {
+			reportRefusedStatus(t, response)
+			return l.delayJobs(response)
+		},
 	})
 	l.url = server.URL
 	t.Cleanup(func() {
@@ -107,6 +110,22 @@ func startLag(t *testing.T, p *plane) *lag {
 		CurrentContext: "lag",
 	}, l.kubeconfig))
 	return l
+}
+
+// reportRefusedStatus fails the test if a policy refuses a patch of an Application, which is how the
+// controller writes the status. It starts a sync with an update.
+func reportRefusedStatus(t *testing.T, response *http.Response) {
+	request := response.Request
+	patchesApplication := request.Method == http.MethodPatch && path.Base(path.Dir(request.URL.Path)) == "applications"
+	if !patchesApplication || response.StatusCode < http.StatusBadRequest {
+		return
+	}
+
+	status, _ := io.ReadAll(response.Body) // the client reports one that is cut off
+	response.Body = io.NopCloser(bytes.NewReader(status))
+	if bytes.Contains(status, []byte(policyPrefix)) {
+		t.Errorf("a write of the status was refused: %s", status)
+	}
 }
 
 func (l *lag) delayJobs(response *http.Response) error {

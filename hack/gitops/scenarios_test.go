@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"context"
 	"math/rand/v2"
 	"strconv"
 	"strings"
@@ -13,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/tools/cache"
+	watchtools "k8s.io/client-go/tools/watch"
 )
 
 // controller delivers the folder clusters/ of a repository, behind a preflight.
@@ -130,13 +133,38 @@ func (g gated) testScenarios(t *testing.T, approveFlags string) {
 	step(t, "new machines that cannot start are reported", g.testNewMachines)
 }
 
+// watchWrites reports an object's writes from now on. After an error, the watch resumes at the
+// last write that it saw. Only if the server no longer has that one is the error reported.
+func (p *plane) watchWrites(t *testing.T, resource schema.GroupVersionResource, namespace, name string) <-chan watch.Event {
+	client := dynamic.NewForConfigOrDie(p.cfg).Resource(resource).Namespace(namespace)
+	selector := "metadata.name=" + name
+	current, err := client.List(t.Context(), metav1.ListOptions{FieldSelector: selector})
+	require.NoError(t, err)
+
+	watcher, err := watchtools.NewRetryWatcherWithContext(t.Context(), current.GetResourceVersion(), &cache.ListWatch{
+		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
+			options.FieldSelector = selector
+			return client.Watch(ctx, options)
+		},
+	})
+	require.NoError(t, err)
+
+	// The server drops a watch that nobody reads.
+	writes := make(chan watch.Event, 10000)
+	go func() {
+		defer close(writes)
+		for event := range watcher.ResultChan() {
+			writes <- event
+		}
+	}()
+	return writes
+}
+
 // testRapidRevisions pushes 20 good and bad commits, at every stage of the last one's
 // delivery, and watches each write to the pool.
 func (g gated) testRapidRevisions(t *testing.T) {
 	pools := schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinedeployments"}
-	writes, err := dynamic.NewForConfigOrDie(g.cfg).Resource(pools).Namespace(namespace).Watch(t.Context(), metav1.ListOptions{FieldSelector: "metadata.name=web"})
-	require.NoError(t, err)
-	defer writes.Stop()
+	writes := g.watchWrites(t, pools, namespace, "web")
 
 	random := rand.New(rand.NewPCG(1, 2))
 	for i := range 20 {
@@ -152,8 +180,8 @@ func (g gated) testRapidRevisions(t *testing.T) {
 	g.requireApplied(t)
 
 	var applied []int64
-	for event := range writes.ResultChan() {
-		require.NotEqual(t, watch.Deleted, event.Type)
+	for event := range writes {
+		require.Equal(t, watch.Modified, event.Type, "%v", event.Object)
 		object := event.Object.(*unstructured.Unstructured).Object
 		version, _, _ := unstructured.NestedString(object, "spec", "template", "spec", "version")
 		require.Equal(t, "v1.32.2", version)

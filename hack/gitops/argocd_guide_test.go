@@ -1,0 +1,205 @@
+package gitops
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// guideCommands returns the first shell block below a heading of the guide, for another name than its own.
+func guideCommands(t *testing.T, heading, name string) string {
+	guide, err := os.ReadFile(repository + "/docs/guides/argocd.md")
+	require.NoError(t, err)
+	block := regexp.MustCompile("(?s)\n## " + heading + "\n.*?```sh\n(.*?)```").FindSubmatch(guide)
+	require.NotNil(t, block, heading)
+	return strings.ReplaceAll(string(block[1]), "fleet", name)
+}
+
+func (r *repo) doctorOf(t *testing.T, application string) string {
+	return r.shell(t, "kubectl rollout-pin preflight doctor --application "+application+" || true")
+}
+
+// requireRemoved follows the guide, once the hook is out of the Applications.
+func (r *repo) requireRemoved(t *testing.T, login, name string) {
+	r.shell(t, login+guideCommands(t, "Remove the preflight", name))
+	left := r.shell(t, `kubectl get -A -o name jobs,secrets,serviceaccounts,networkpolicies,clusterroles,clusterrolebindings,$(
+		kubectl api-resources --api-group admissionregistration.k8s.io -o name | paste -sd,)
+		kubectl get appproject default -o 'jsonpath={.spec.roles}'`)
+	require.NotRegexp(t, `rollout-pin(-|\.\w+\.)`+name, left)
+}
+
+// TestArgoCDGuide has self-heal on, and both policies.
+func TestArgoCDGuide(t *testing.T) {
+	p, login := startArgoCD(t)
+	t.Run("an Application with the hook of v0.9.0", func(t *testing.T) {
+		testReleasedHook(t, argoCD{newRepo(t, p), "clusters"}, login)
+	})
+	t.Run("an ApplicationSet", func(t *testing.T) {
+		p.startArgoComponent(t, "applicationset-controller", "--argocd-repo-server=127.0.0.1:8081",
+			"--metrics-addr=127.0.0.1:8087", "--probe-addr=127.0.0.1:8088", "--webhook-addr=127.0.0.1:8089")
+		testApplicationSet(t, &applicationSet{repo: newRepo(t, p), sites: []string{"a", "b", longSite}}, login)
+	})
+}
+
+func testReleasedHook(t *testing.T, a argoCD, login string) {
+	const hookSource = ", {REPO, path: rollout-pin/clusters/hook}"
+	a.install(t, login, "sources: [{REPO, path: clusters}"+hookSource+"]")
+	a.shell(t, "sed -i 's/prune: true/prune: true, selfHeal: true/' apps/app.yaml")
+	released, err := os.ReadFile("testdata/hook-ee3c21fc.yaml")
+	require.NoError(t, err)
+	a.write(t, "rollout-pin/clusters/hook/job.yaml", strings.ReplaceAll(string(released), "argocd-server.argocd.svc", argoServer))
+
+	g := gated{a.repo, a}
+	a.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
+	g.requireApplied(t)
+	require.Contains(t, a.doctorOf(t, "clusters"), "Problems: 0.")
+
+	a.write(t, "clusters/web.yaml", pool("web", unapprovedVersion, "1"))
+	require.False(t, g.push(t))
+	require.Equal(t, approvedVersion+" 1", a.livePool(t, "web"))
+
+	a.shell(t, login+guideCommands(t, "In an emergency", "clusters"))
+	require.Equal(t, unapprovedVersion+" 1", a.livePool(t, "web"))
+
+	a.shell(t, `sed -i 's|, {[^{]*/hook}||' apps/app.yaml; kubectl apply -f apps/app.yaml`)
+	a.requireRemoved(t, login, "clusters")
+	a.write(t, "clusters/web.yaml", pool("web", approvedVersion, "1"))
+	g.requireApplied(t)
+}
+
+// longSite gives an Application's name 63 characters.
+var longSite = strings.Repeat("c", 63-len("fleet-"))
+
+// applicationSet is the set fleet, which has no goTemplate. Each site has a folder and a pool.
+type applicationSet struct {
+	*repo
+	sites []string
+	// hook is the source that init printed.
+	hook     string
+	preserve bool
+}
+
+func (s *applicationSet) app(site string) argoCD { return argoCD{s.repo, "fleet-" + site} }
+
+func (s *applicationSet) writePool(t *testing.T, site, version, replicas string) {
+	s.write(t, "sites/"+site+"/pool.yaml", pool(site, version, replicas))
+}
+
+// deliver applies the set, and waits until it has generated its Applications.
+func (s *applicationSet) deliver(t *testing.T) {
+	s.write(t, "apps/set.yaml", fmt.Sprintf(`
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: fleet, namespace: argocd}
+spec:
+  generators: [{list: {elements: [{site: %s}]}}]
+  syncPolicy: {preserveResourcesOnDeletion: %t}
+  template:
+    metadata: {name: "fleet-{{site}}"}
+    spec:
+     project: default
+     destination: {server: "https://kubernetes.default.svc", namespace: clusters}
+     syncPolicy: {automated: {prune: true, selfHeal: true}, retry: {limit: 2, backoff: {duration: 3s}}}
+     sources:
+     - {repoURL: "file://%s", targetRevision: main, path: "sites/{{site}}"}
+%s`, strings.Join(s.sites, "}, {site: "), s.preserve, s.dir, s.hook))
+	s.commit(t)
+	s.shell(t, "kubectl apply -f apps/set.yaml")
+
+	eventually(t, "the set's Applications", func() bool {
+		apps := s.shell(t, `kubectl get applications -o 'jsonpath={range .items[?(@.metadata.ownerReferences)]}{.spec.sources[*].path} {.metadata.finalizers};{end}'`)
+		hooksAgree := strings.Count(apps, "/hook") == len(s.sites)*min(len(s.hook), 1)
+		return hooksAgree && strings.Count(apps, ";") == len(s.sites) && strings.Contains(apps, "resources-finalizer") != s.preserve
+	})
+}
+
+func (s *applicationSet) push(t *testing.T) (commit string) {
+	commit = s.commit(t)
+	for _, site := range s.sites {
+		s.app(site).refresh(t)
+	}
+	return commit
+}
+
+func (s *applicationSet) awaitPool(t *testing.T, site, want string) {
+	eventually(t, "pool "+site+" to be "+want, func() bool { return s.app(site).read(t).isIdle() && s.livePool(t, site) == want })
+}
+
+// awaitBlocked returns the log of the Application's Job.
+func (s *applicationSet) awaitBlocked(t *testing.T, site, commit string) (log string) {
+	eventually(t, "the sync to fail", func() bool {
+		state := s.app(site).status(t).OperationState
+		return state.Phase == "Failed" && state.hasBegun(commit)
+	})
+	return s.kubelet.jobLog(t, s.app(site).status(t).OperationState.SyncResult.Resources[0].Name)
+}
+
+func testApplicationSet(t *testing.T, s *applicationSet, login string) {
+	step(t, "the printed steps install one hook for three Applications", func(t *testing.T) {
+		for _, site := range s.sites {
+			s.writePool(t, site, approvedVersion, "1")
+		}
+		s.deliver(t)
+		for _, site := range s.sites {
+			s.awaitPool(t, site, approvedVersion+" 1")
+		}
+
+		instructions := s.followInstructions(t, login, "fleet")
+		require.Equal(t, 3, strings.Count(s.doctorOf(t, "fleet"), "to the template of ApplicationSet fleet"))
+		s.hook = regexp.MustCompile(`(?s) +- repoURL: .*?\n\n`).FindString(instructions)
+		s.hook = strings.Replace(s.hook, "URL_OF_THIS_REPOSITORY", "file://"+s.dir, 1)
+		s.deliver(t)
+	})
+	step(t, "one is blocked while the others sync, and its approval releases it", func(t *testing.T) {
+		s.writePool(t, "a", unapprovedVersion, "2")
+		s.writePool(t, "b", approvedVersion, "2")
+		s.writePool(t, longSite, approvedVersion, "2")
+		commit := s.push(t)
+		s.awaitPool(t, "b", approvedVersion+" 2")
+		s.awaitPool(t, longSite, approvedVersion+" 2")
+		log := s.awaitBlocked(t, "a", commit)
+		require.Contains(t, log, "BLOCKED: Application argocd/fleet-a")
+		require.Equal(t, approvedVersion+" 1", s.livePool(t, "a"))
+
+		approve := regexp.MustCompile(`kubectl rollout-pin approve .*`).FindString(log)
+		require.Contains(t, s.shell(t, approve), "sites/a/")
+		s.push(t)
+		s.awaitPool(t, "a", unapprovedVersion+" 2")
+	})
+	step(t, "doctor checks each", func(t *testing.T) {
+		report := s.doctorOf(t, "fleet")
+		require.Contains(t, report, "Problems: 0.")
+		require.Len(t, regexp.MustCompile(`ok +(races|policies|application)`).FindAllString(report, -1), 9, report)
+		require.Equal(t, 3, strings.Count(report, "preserveResourcesOnDeletion: true"), report)
+	})
+	step(t, "the emergency steps work, with a name of 63 characters", func(t *testing.T) {
+		s.writePool(t, longSite, unapprovedVersion, "2")
+		require.Contains(t, s.awaitBlocked(t, longSite, s.push(t)), "without a valid approval")
+		s.shell(t, login+guideCommands(t, "In an emergency", s.app(longSite).name))
+		require.Equal(t, unapprovedVersion+" 2", s.livePool(t, longSite))
+	})
+	step(t, "removing an element deletes its pool, unless the set has doctor's fix", func(t *testing.T) {
+		s.sites = []string{"a", "b"}
+		s.deliver(t)
+		require.Empty(t, s.livePool(t, longSite))
+
+		s.preserve = true
+		s.deliver(t)
+		require.Regexp(t, `ok +removal`, s.doctorOf(t, "fleet"))
+		s.sites = []string{"a"}
+		s.deliver(t)
+		require.Equal(t, approvedVersion+" 2", s.livePool(t, "b"))
+	})
+	step(t, "the printed steps remove it", func(t *testing.T) {
+		s.hook = ""
+		s.deliver(t)
+		s.requireRemoved(t, login, "fleet")
+		s.writePool(t, "a", approvedVersion, "2")
+		s.push(t)
+		s.awaitPool(t, "a", approvedVersion+" 2")
+	})
+}
