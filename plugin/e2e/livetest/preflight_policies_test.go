@@ -1,0 +1,270 @@
+package livetest
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// refusals has, for each recording, the validating policy's answer to the write that starts the sync. "" admits it.
+var refusals = map[string]string{
+	"race":                "self-heal would skip the preflight of this revision",
+	"dry-run":             "self-heal would skip the preflight of this revision",
+	"selective":           "self-heal would skip the preflight of this revision",
+	"late-drift":          "self-heal would skip the preflight of this revision",
+	"sources-late-drift":  "self-heal would skip the preflight of this revision",
+	"retry-refresh-drift": "with retry.refresh",
+	"no-prune":            "self-heal may prune",
+	"destination":         "self-heal may prune",
+	"drift":               "",
+	"sources-drift":       "",
+	"ignore-rule":         "",
+	"manual-selective":    "a sync of selected resources",
+	"manual-apply":        "the apply strategy",
+	"rollback":            "a rollback",
+	"manual-force":        "a forced sync",
+	"manual-whole":        "",
+	"manual-meant":        "",
+}
+
+// write is an update of an Application. The stored object is the one before it.
+type write struct {
+	recording string
+	// starts is true if it starts the sync. The others write the status.
+	starts bool
+	object *unstructured.Unstructured
+}
+
+// recordedWrites reads what a real Argo CD wrote without policies: a line for each state of the Application.
+// To record again: hack/gitops/argocd.sh -run TestArgoCDPolicies//none -record
+func recordedWrites(t *testing.T, p *plane, dir, namespace string) []write {
+	var writes []write
+	for recording := range refusals {
+		text, err := os.ReadFile(filepath.Join(dir, recording+".jsonl"))
+		require.NoError(t, err)
+		states := bytes.Split(bytes.TrimSpace(text), []byte("\n"))
+		require.Greater(t, len(states), 1, recording)
+
+		for i := range len(states) - 1 {
+			var before, after unstructured.Unstructured
+			require.NoError(t, before.UnmarshalJSON(states[i]))
+			require.NoError(t, after.UnmarshalJSON(states[i+1]))
+			before.SetNamespace(namespace)
+			before.SetName(fmt.Sprintf("pools-%s-%d", recording, i))
+			require.NoError(t, p.create(&before))
+
+			after.Object["metadata"] = before.Object["metadata"]
+			writes = append(writes, write{recording: recording, starts: i == 0, object: &after})
+		}
+	}
+	return writes
+}
+
+// send returns the object as the server would store it.
+func (o operator) send(object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	sent := object.DeepCopy()
+	return sent, o.client.Update(o.t.Context(), sent, client.DryRunAll)
+}
+
+func lacksResources(app *unstructured.Unstructured) bool {
+	_, found, _ := unstructured.NestedSlice(app.Object, "operation", "sync", "resources")
+	return !found
+}
+
+func TestPoliciesOnRecordedWrites(t *testing.T) {
+	dir, err := filepath.Abs("testdata/argocd-writes")
+	require.NoError(t, err)
+	o := newOperator(t, "--application", "recorded/pools-*", "--project", "default")
+	o.define("", "Application.argoproj.io/v1alpha1")
+	writes := recordedWrites(t, o.plane, dir, "recorded")
+	const policies = "rollout-pin/pools-all/policies"
+
+	// The server takes a moment to use a policy.
+	requireAnswers := func(check func(*assert.CollectT, write, *unstructured.Unstructured, error)) {
+		require.EventuallyWithT(t, func(c *assert.CollectT) {
+			for _, w := range writes {
+				stored, err := o.send(w.object)
+				if w.starts {
+					check(c, w, stored, err)
+					continue
+				}
+				require.NoError(t, err, "a write of the status in %s", w.recording)
+				require.Equal(t, w.object.Object["operation"], stored.Object["operation"], w.recording)
+			}
+		}, 2*time.Minute, 200*time.Millisecond)
+	}
+	validates := func(c *assert.CollectT, w write, _ *unstructured.Unstructured, err error) {
+		if refusals[w.recording] == "" {
+			require.NoError(c, err, w.recording)
+			return
+		}
+		require.True(c, apierrors.IsForbidden(err), "%s: %v", w.recording, err)
+		require.ErrorContains(c, err, refusals[w.recording], w.recording)
+	}
+
+	o.generate("argocd")
+	o.kubectl("", "apply", "-f", policies+"/validating.yaml")
+	requireAnswers(validates)
+	t.Run("other requests", func(t *testing.T) { testOtherRequests(t, o) })
+
+	o.kubectl("", "apply", "-k", policies)
+	requireAnswers(func(c *assert.CollectT, w write, stored *unstructured.Unstructured, err error) {
+		if automated, _, _ := unstructured.NestedBool(w.object.Object, "operation", "initiatedBy", "automated"); !automated {
+			validates(c, w, stored, err)
+			return
+		}
+		require.NoError(c, err, w.recording)
+		require.True(c, lacksResources(stored), w.recording)
+	})
+
+	o.generate("argocd", "--report-only")
+	o.kubectl("", "apply", "-k", policies)
+	requireAnswers(func(c *assert.CollectT, w write, stored *unstructured.Unstructured, err error) {
+		require.NoError(c, err, w.recording)
+		require.Equal(c, w.object.Object["operation"], stored.Object["operation"], w.recording)
+	})
+	o.kubectl("", "delete", "-k", policies)
+}
+
+// testOtherRequests has what people write with kubectl, which leaves out more than Argo CD does.
+func testOtherRequests(t *testing.T, o operator) {
+	const selective = `"sync": {"resources": [{"kind": "A", "name": "a"}]`
+	for _, c := range []struct{ name, operation, refusal string }{
+		{"pools-new", selective + "}", "selected resources"},
+		{"other-pools-new", selective + "}", ""},
+		{"pools-new", selective + `, "dryRun": true}`, ""},
+		{"pools-new", selective + `}, "info": [{"name": "rollout-pin.dev/allow-rollout", "value": ""}]`, "selected resources"},
+		{"pools-new", selective + `}, "initiatedBy": {"automated": true}`, "self-heal would skip"},
+		{"pools-new", `"sync": {"manifests": ["{}"]}`, "local manifests"},
+		{"pools-new", `"sync": {}`, ""},
+		{"pools-new", "", ""},
+	} {
+		var app unstructured.Unstructured
+		require.NoError(t, app.UnmarshalJSON(fmt.Appendf(nil, `{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application",
+			"metadata": {"namespace": "recorded", "name": %q}, "spec": {}, "operation": {%s}}`, c.name, c.operation)))
+		err := o.client.Create(t.Context(), &app, client.DryRunAll)
+		if c.refusal == "" {
+			require.NoError(t, err, c)
+			continue
+		}
+		require.ErrorContains(t, err, c.refusal, c)
+	}
+}
+
+func (o operator) doctor(kubeconfig string) ran {
+	return run(o.t, append([]string{"preflight", "doctor", "--kubeconfig", kubeconfig}, o.target...)...)
+}
+
+// requireWarnings requires a pass, with one warning for each text.
+func (o operator) requireWarnings(texts ...string) {
+	o.t.Helper()
+	r := o.doctor(o.admin)
+	require.Equal(o.t, 0, r.code, r.out+r.errOut)
+	require.Equal(o.t, len(texts), strings.Count(r.out, "\n  warning "), r.out)
+	for _, text := range texts {
+		require.Contains(o.t, r.out, text)
+	}
+}
+
+func (o operator) deployStock(namespace string) {
+	o.deploy(argoInstance{namespace: namespace, service: "argocd-server", selector: "app.kubernetes.io/name: argocd-server", account: "argocd-application-controller", clusterAdmin: true})
+	o.put(selfSigned(o.t, namespace, year))
+}
+
+func TestDoctorOnSelfHeal(t *testing.T) {
+	o := newOperator(t, "--application", "healing", "-n", "healing-pools")
+	o.deployStock("healing")
+	o.storeToken(o.install("argocd"))
+	o.requireProblems()
+	o.requireWarnings("a rollback, a selective sync and the apply strategy skip the Job")
+
+	// The rights that v0.9.0 needed suffice until the policies matter.
+	reader := kubeconfig(t, o.plane, "no-policies")
+	o.put(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: no-policies}, rules: [{verbs: ["*"], resources: ["*"], apiGroups: [
+		"", apps, batch, argoproj.io, networking.k8s.io, discovery.k8s.io, authorization.k8s.io, apiextensions.k8s.io, cluster.x-k8s.io, controlplane.cluster.x-k8s.io, hypershift.openshift.io]}]}`)
+	o.kubectl("", "create", "clusterrolebinding", "no-policies", "--clusterrole=no-policies", "--user=no-policies")
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		r := o.doctor(reader)
+		require.Equal(c, 0, r.code, r.out+r.errOut)
+	}, time.Minute, 200*time.Millisecond)
+
+	o.patch("healing", "application/healing", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true, "prune": true}}}}`)
+	o.requireProblems("it has selfHeal, and no validating admission policy matches it")
+
+	const policies = "rollout-pin/healing/policies"
+	for edit, problem := range map[string]string{
+		`s/\[Deny\]/[Warn]/`:                                            "is not bound with Deny",
+		"s/name == 'healing'/name == 'x'/":                              "no validating admission policy matches it",
+		"s/CREATE, UPDATE/CREATE/":                                      "no validating admission policy matches it",
+		"s/variables.repeatsLastSync$/true/":                            "no validating admission policy matches it",
+		"s/^  policyName: .*/&-other/":                                  "no binding of ValidatingAdmissionPolicy",
+		`$ a\  matchResources: {objectSelector: {matchLabels: {a: b}}}`: "no binding of ValidatingAdmissionPolicy",
+	} {
+		o.shell("", `sed "$1" `+policies+"/validating.yaml | kubectl apply -f -", edit)
+		o.requireProblems(problem)
+	}
+
+	o.kubectl("", "apply", "-f", policies+"/validating.yaml")
+	o.requireWarnings("a removed ignoreDifferences rule", "waits for the next poll")
+	unread := o.doctor(reader)
+	require.Equal(t, 3, unread.code, unread.out)
+	require.Contains(t, unread.out, "not checked  policies: it has selfHeal")
+
+	o.patch("healing", "application/healing", `{"metadata": {"annotations": {"argocd.argoproj.io/manifest-generate-paths": "."}},
+		"spec": {"revisionHistoryLimit": 0, "syncPolicy": {"retry": {"limit": -1, "refresh": true}}},
+		"status": {"resources": [{"kind": "ConfigMap", "name": "kept", "requiresPruning": true}]}}`)
+	o.requireWarnings("ignoreDifferences", "next poll", "with retry.refresh", "with manifest-generate-paths", "revisionHistoryLimit: 0", "ConfigMap kept")
+	o.kubectl("", "apply", "-k", policies)
+	o.requireWarnings()
+	o.patch("healing", "application/healing", `{"spec": {"syncPolicy": {"retry": {"refresh": false}}}}`)
+	o.requireWarnings("retries a blocked commit for ever")
+}
+
+func TestDoctorOnAnApplicationSet(t *testing.T) {
+	o := newOperator(t, "--application", "sites", "-n", "sets-pools")
+	o.deployStock("sets")
+	o.define("", "ApplicationSet.argoproj.io/v1alpha1")
+	o.patch("sets", "appproject/infra", `{"spec": {"roles": [{"name": "gate", "policies": ["p, proj:infra:gate, applications, get, infra/site-*, allow"], "jwtTokens": [{"id": "first"}]}]}}`)
+	o.put(`{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {namespace: sets, name: sites}, spec: {template: {metadata: {name: "site-{{name}}"}, spec: {project: "{{team}}"}}}}`)
+	for _, name := range []string{"site-a", "site-b"} {
+		o.put(strings.ReplaceAll(`
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  namespace: sets
+  name: NAME
+  finalizers: [resources-finalizer.argocd.argoproj.io]
+  ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: sites, uid: "1"}]
+spec: {project: infra, syncPolicy: {automated: {selfHeal: true}}}
+status:
+  controllerNamespace: sets
+  operationState: {phase: Succeeded, syncResult: {resources: [
+    {kind: Job, name: rollout-pin-NAME, syncPhase: PreSync}, {kind: Job, name: barrier-rollout-pin-NAME, syncPhase: PreSync},
+    {kind: Job, name: second-barrier-rollout-pin-NAME, syncPhase: PreSync}, {kind: Job, name: rollout-pin-NAME, syncPhase: Sync}]}}`, "NAME", name))
+	}
+	require.Equal(t, 2, strings.Count(o.doctor(o.admin).out, "preflight init argocd --application sets/sites."))
+
+	printed := o.install("argocd")
+	require.Contains(t, printed, "add-policy infra rollout-pin-sites --action get --permission allow --object 'site-*'")
+	o.storeToken(printed)
+	o.kubectl("", "apply", "-k", "rollout-pin/sites/policies")
+	o.requireWarnings("removing its element from ApplicationSet sets/sites", "preserveResourcesOnDeletion: true")
+
+	o.patch("sets", "application/site-b", `{"status": {"operationState": {"syncResult": null}}}`)
+	r := o.doctor(o.admin)
+	require.Equal(t, 1, r.code, r.out)
+	require.Regexp(t, `(?s)site-b\n.*did not run the Job.*template of ApplicationSet sites.*Problems: 1\.`, r.out)
+
+	o.target = []string{"--application", "nothing-*"}
+	o.requireProblems("no Application matches this pattern")
+}
