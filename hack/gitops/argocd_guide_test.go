@@ -166,7 +166,7 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 		require.Equal(t, approvedVersion+" 1", s.livePool(t, "a"))
 
 		approve := regexp.MustCompile(`kubectl rollout-pin approve .*`).FindString(log)
-		require.Contains(t, s.shell(t, approve), "sites/a/")
+		require.Contains(t, s.shell(t, strings.Replace(approve, "'WHY'", "planned", 1)), "sites/a/")
 		s.push(t)
 		s.awaitPool(t, "a", unapprovedVersion+" 2")
 	})

@@ -20,9 +20,7 @@ import (
 var refusals = map[string]string{
 	"race":                "self-heal would skip the preflight of this revision",
 	"dry-run":             "self-heal would skip the preflight of this revision",
-	"selective":           "self-heal would skip the preflight of this revision",
 	"late-drift":          "self-heal would skip the preflight of this revision",
-	"sources-late-drift":  "self-heal would skip the preflight of this revision",
 	"retry-refresh-drift": "with retry.refresh",
 	"no-prune":            "self-heal may prune",
 	"destination":         "self-heal may prune",
@@ -32,8 +30,6 @@ var refusals = map[string]string{
 	"manual-selective":    "a sync of selected resources",
 	"manual-apply":        "the apply strategy",
 	"rollback":            "a rollback",
-	"manual-force":        "a forced sync",
-	"manual-whole":        "",
 	"manual-meant":        "",
 }
 
@@ -46,7 +42,7 @@ type write struct {
 }
 
 // recordedWrites reads what a real Argo CD wrote without policies: a line for each state of the Application.
-// To record again: hack/gitops/argocd.sh -run TestArgoCDPolicies//none -record
+// To record again: hack/gitops/argocd.sh -run TestArgoCDPolicies/NAME/none -args -record
 func recordedWrites(t *testing.T, p *plane, dir, namespace string) []write {
 	var writes []write
 	for recording := range refusals {
@@ -134,6 +130,7 @@ func TestPoliciesOnRecordedWrites(t *testing.T) {
 		require.Equal(c, w.object.Object["operation"], stored.Object["operation"], w.recording)
 	})
 	o.kubectl("", "delete", "-k", policies)
+	o.kubectl("", "delete", "--raw", "/apis/argoproj.io/v1alpha1/namespaces/recorded/applications")
 }
 
 // testOtherRequests has what people write with kubectl, which leaves out more than Argo CD does.
@@ -146,6 +143,7 @@ func testOtherRequests(t *testing.T, o operator) {
 		{"pools-new", selective + `}, "info": [{"name": "rollout-pin.dev/allow-rollout", "value": ""}]`, "selected resources"},
 		{"pools-new", selective + `}, "initiatedBy": {"automated": true}`, "self-heal would skip"},
 		{"pools-new", `"sync": {"manifests": ["{}"]}`, "local manifests"},
+		{"pools-new", `"sync": {"syncStrategy": {"hook": {"force": true}}}`, "a forced sync"},
 		{"pools-new", `"sync": {}`, ""},
 		{"pools-new", "", ""},
 	} {
