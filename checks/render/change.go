@@ -11,6 +11,8 @@ type Change struct {
 	Case string `json:"case,omitempty"`
 	// Document is Kind/namespace/name, or #N by position if it has no kind.
 	Document string `json:"document"`
+	// File is where a document without a name is, as FILE or FILE:LINE. A pin does not record it.
+	File string `json:"file,omitempty"`
 	// Path is a JSON pointer, "" for a whole document.
 	Path string `json:"path"`
 	// Kind is "added", "removed" or "changed".

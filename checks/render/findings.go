@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -42,7 +43,7 @@ func (c *Comparison) moved(earlier *Side) string {
 			end = len(changes)
 		}
 
-		document := inCase(first.Case, first.Document)
+		document := inCase(first.Case, cmp.Or(first.File, first.Document))
 		switch fields := lists.Few(changedFields(changes[:end]), fewMoved); {
 		case fields == "":
 			documents = append(documents, document)

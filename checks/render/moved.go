@@ -3,6 +3,7 @@ package render
 import (
 	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -36,9 +37,43 @@ func (s *Side) changesSince(base *Side, level detail) []Change {
 			// Reordering documents without metadata changes the fingerprint, but no path.
 			changes = moved(name, before[name], after[name])
 		}
+		locate(changes, find(base.Outputs, name), find(s.Outputs, name))
 		out = append(out, changes...)
 	}
 	return out
+}
+
+// locate gives the changes of documents without a name their file.
+func locate(changes []Change, base, head []Content) {
+	before, after := unnamedPlaces(base), unnamedPlaces(head)
+	for i, c := range changes {
+		if c.Kind == Removed && c.Path == "" {
+			changes[i].File = before[c.Document]
+		} else {
+			changes[i].File = after[c.Document]
+		}
+	}
+}
+
+// unnamedPlaces maps labels such as #3 to files, with a line if the file has several documents.
+func unnamedPlaces(documents []Content) map[string]string {
+	perFile := map[string]int{}
+	for _, doc := range documents {
+		perFile[doc.File]++
+	}
+
+	places := map[string]string{}
+	for _, doc := range documents {
+		unnamed := doc.Object == nil && !doc.file
+		if !unnamed || doc.File == "" {
+			continue
+		}
+		places[doc.Label] = doc.File
+		if perFile[doc.File] > 1 {
+			places[doc.Label] += ":" + strconv.Itoa(doc.Line)
+		}
+	}
+	return places
 }
 
 // keysOf are the keys that any of the maps has, sorted.

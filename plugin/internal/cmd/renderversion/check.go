@@ -173,6 +173,7 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 		doc.Changes = head.ChangesSince(base)
 	}
 	doc.Name, doc.Chart = command, c.Chart
+	doc.PinOnly = c.Base == nil && c.Pinned != nil
 	doc.Result = model.Run(render.Rules(), c)
 	for _, o := range c.Head.Outputs {
 		doc.Summary.Objects += len(o.Documents)

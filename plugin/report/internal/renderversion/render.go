@@ -35,6 +35,8 @@ type Render struct {
 	SemanticVersion SemanticVersionPair
 	// Chart is true if the output is that of a Helm chart.
 	Chart bool
+	// PinOnly is true if the pin was all that there was to compare with.
+	PinOnly bool
 }
 
 // RenderObject is the verdict for one object.
@@ -138,6 +140,9 @@ func (r *Render) machines() string {
 		return describe(r.Verdict)
 	case newOutput:
 		return "Machines get the new output in the way that your renderer applies a new version, which may restart or replace them."
+	case r.PinOnly && sameVersion:
+		// The pin moves with each bump, so it cannot tell that nothing changed.
+		return "Machines get this output with version " + head + ". To see what changed since a revision, run `render-version check --base-ref REVISION`."
 	case r.BaseFingerprint != "" && (sameVersion || head == ""):
 		return "None: version and output stay the same."
 	}
@@ -253,10 +258,11 @@ func writeChanges(p *display.Page, list []rendering.Change) {
 }
 
 func caseDocument(c rendering.Change) string {
+	name := cmp.Or(c.File, c.Document)
 	if c.Case == "" {
-		return c.Document
+		return name
 	}
-	return c.Case + ": " + c.Document
+	return c.Case + ": " + name
 }
 
 // changeText is "~ /data/hostname  pool-a -> pool-b".
