@@ -23,5 +23,9 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 		what = "the rollout to this pin stops as well, and so do scaling up and remediation"
 	}
 	f := c.findHeld(p, "with a control plane at %s the preflight check ControlPlaneVersionSkew stops new Machines of %s at %s: %s", c.To(), p, c.heldAt(p), what)
-	out.Report(fix(f, "before the pool scales, or rolls to any version below the control plane's, have Cluster API skip that check: %s", c.howToSkip(p, "ControlPlaneVersionSkew")))
+	advice := "before the pool scales, or rolls to any version below the control plane's, have Cluster API skip that check: " + c.howToSkip(p, "ControlPlaneVersionSkew")
+	if p.pinned() {
+		advice += ". Upstream's draft of pins skips it by itself (--profile draft-impl)"
+	}
+	out.Report(fix(f, "%s", advice))
 })}

@@ -271,6 +271,9 @@ func TestFunctionAgreesWithCommands(t *testing.T) {
 				if !evaluated {
 					continue
 				}
+				if call.spec["base"] == nil {
+					want = slices.DeleteFunc(want, needsEmptyBase)
+				}
 				assert.Equal(t, slices.DeleteFunc(want, cannotReport), call.findings(t), "%v", run.Args)
 				compared[run.Args[0]]++
 			}
@@ -283,6 +286,9 @@ func TestFunctionAgreesWithCommands(t *testing.T) {
 		}
 	}
 }
+
+// needsEmptyBase is true of what --base none shows, and a function without a base cannot know.
+func needsEmptyBase(finding string) bool { return strings.HasPrefix(finding, "pin/new-pool-behind ") }
 
 func cannotReport(finding string) bool {
 	rule, _, _ := strings.Cut(finding, " ")

@@ -49,9 +49,9 @@ func TestFnGroups(t *testing.T) {
 		"explain reads the base": {list: listOf("checks: [explain], "+base(pool), other), errOut: "state NodePool a/workers: "},
 		"nothing to explain":     {list: listOf("checks: [explain], requireComplete: true", other), code: program.ExitIncomplete, errOut: "no pool to explain"},
 
-		"routine notes fold": {list: listOf("", pool), out: "notEvaluated: release-version", errOut: "for lack of input: release-version;"},
+		"routine notes fold": {list: listOf("", pool), out: "notEvaluated: release-version", errOut: "for lack of input: release-version (NodePool a/workers)"},
 		"required notes do not": {
-			list: listOf("requireComplete: true", pool), code: program.ExitIncomplete, errOut: "not evaluated release-version: ",
+			list: listOf("requireComplete: true", pool), code: program.ExitIncomplete, errOut: "not evaluated release-version (NodePool a/workers): ",
 		},
 
 		"lint is opt-in":        {list: listOf("", broken), lacks: "input/required"},

@@ -13,6 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
+// LacksBase reports whether a note says that a function has no base.
+func LacksBase(n model.NotEvaluated) bool { return n.ID == noBase.ID && n.Object == nil }
+
 // The notes of checks that find no subject.
 var (
 	noPools = model.NotEvaluated{

@@ -14,9 +14,14 @@ import (
 // first. It is all that kustomize shows of a function.
 func (c *fnCall) lines(doc *report.Check) string {
 	var lines []string
-	if verdict := c.verdict(doc); verdict != "" {
+	verdict, notes := c.verdict(doc), noteLines(doc, doc.NotEvaluated())
+	if c.holdsWithoutBase(doc) {
+		verdict, notes = plainPass(doc)
+	}
+	if verdict != "" {
 		lines = append(lines, report.Clean("Verdict: "+verdict))
 	}
+
 	for _, f := range doc.Findings() {
 		if f.Suppressed != nil {
 			continue
@@ -29,7 +34,10 @@ func (c *fnCall) lines(doc *report.Check) string {
 	for _, s := range c.states {
 		lines = append(lines, report.Clean(s.line()))
 	}
-	lines = append(lines, noteLines(doc)...)
+	if assumption := doc.Assumption(); assumption != "" {
+		lines = append(lines, "assumes: "+report.Clean(assumption))
+	}
+	lines = append(lines, notes...)
 	if c.assumedReferences {
 		lines = append(lines, "note: not every kustomization of the build can be read, so references between "+
 			"Cluster API and HyperShift objects are assumed to follow renamed objects")

@@ -25,6 +25,9 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 		return s
 	}
 	s.Verdict = clean(cmp.Or(doc.Effect(), "the revision changes no pool"))
+	if assumption := doc.Assumption(); assumption != "" {
+		s.Warnings = append(s.Warnings, clean("the verdict assumes that "+assumption))
+	}
 	outcome := o.flags.Output.Outcome(doc)
 	if outcome.Status == coverage.Passed {
 		s.Status = "PASSED"

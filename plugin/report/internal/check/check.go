@@ -129,6 +129,9 @@ func (d *Check) Seal() {
 // it. It is empty when the input has no pools.
 func (d *Check) Verdict() string { return VerdictOf(d).String() }
 
+// Assumption is what the Verdict rests on and the input cannot show, or empty.
+func (d *Check) Assumption() string { return VerdictOf(d).Assumption() }
+
 // Effect is the Verdict without the gate's answer, for a caller that gives its own.
 func (d *Check) Effect() string { return VerdictOf(d).summary(Extent) }
 

@@ -51,6 +51,7 @@ func (d *Check) page(style display.Style, pools, findings func(*display.Page)) s
 	p := &display.Page{Style: style}
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
+		p.Labelled("assumes", d.Assumption())
 		p.Labelled("next", VerdictOf(d).NextStep())
 	}
 	pools(p)

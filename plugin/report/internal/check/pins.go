@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// restingOnPins names the pools that a pin keeps from an upgrade, upgrades by itself, or gets
-// refused. No release of Cluster API is known to act on pins.
+// restingOnPins names the pools that get a pin, or that a pin keeps from an upgrade, upgrades by
+// itself, or gets refused. No release of Cluster API is known to act on pins.
 func (d *Check) restingOnPins() []string {
 	var out []string
 	refusals := d.pinRefusals()
@@ -19,19 +19,35 @@ func (d *Check) restingOnPins() []string {
 			out = append(out, refusedPins(c.Change, refusals[*c.New.Ref()])...)
 			continue
 		}
-		if c.Headroom == nil {
-			continue
-		}
-		var pools []string
-		for _, stay := range c.Stays {
-			if stay.Why == "pinned" {
-				_, name, _ := strings.Cut(stay.Pool, "/")
-				pools = append(pools, name)
+
+		pools := firstPins(c.Change)
+		if c.Headroom != nil {
+			for _, stay := range c.Stays {
+				if stay.Why == "pinned" {
+					_, name, _ := strings.Cut(stay.Pool, "/")
+					pools = append(pools, name)
+				}
 			}
+			pools = append(pools, raisedPins(c.Change)...)
 		}
-		out = append(out, lists.Distinct(append(pools, raisedPins(c.Change)...))...)
+		out = append(out, lists.Distinct(pools)...)
 	}
 	return out
+}
+
+func hasPin(e *topology.Entry) bool { return e != nil && e.Get("version").Exists() }
+
+// firstPins names the pools that the change gives a pin.
+func firstPins(c *topology.Change) (pools []string) {
+	if c.Profile == topology.Released {
+		return nil
+	}
+	for _, p := range c.Pools {
+		if hasPin(p.New) && !hasPin(p.Old) {
+			pools = append(pools, p.Name)
+		}
+	}
+	return pools
 }
 
 // raisedPins names the pools that roll to a version of their own.
@@ -67,7 +83,6 @@ func refusedPins(c *topology.Change, subjects []string) (pools []string) {
 		return nil
 	}
 
-	hasPin := func(e *topology.Entry) bool { return e != nil && e.Get("version").Exists() }
 	for _, p := range c.Pools {
 		pinned := hasPin(p.Old) || hasPin(p.New)
 		if pinned && slices.Contains(subjects, p.String()) {

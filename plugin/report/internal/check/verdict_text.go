@@ -53,6 +53,19 @@ func (v *Verdict) NextStep() string {
 	return v.missing.step
 }
 
+// Assumption is what the verdict rests on and the input cannot show. It is empty if there is nothing.
+func (v *Verdict) Assumption() string {
+	if len(v.pinned) == 0 {
+		return ""
+	}
+
+	pins := "the pin of " + v.pinned[0]
+	if len(v.pinned) > 1 {
+		pins = "the pins of " + display.Count(len(v.pinned), "pool")
+	}
+	return "Cluster API honors " + pins + ". No release does: it refuses or ignores the field."
+}
+
 // Guide is the address of the page for an author whom the gate blocks. It is empty for any other.
 func (v *Verdict) Guide() string {
 	if v.standing != blocked || v.waived {
@@ -273,12 +286,6 @@ func (v *Verdict) caveats() []string {
 		parts = append(parts, "the controller "+v.controllers[0]+" changes")
 	} else if len(v.controllers) > 1 {
 		parts = append(parts, "the controllers "+lists.Few(v.controllers, 2)+" change")
-	}
-	const unreleased = ", which no release does yet (in a release, pinned pools follow the topology version)"
-	if len(v.pinned) == 1 {
-		parts = append(parts, "assumes that Cluster API honors the pin of "+v.pinned[0]+unreleased)
-	} else if len(v.pinned) > 1 {
-		parts = append(parts, "assumes that Cluster API honors the pins of "+display.Count(len(v.pinned), "pool")+unreleased)
 	}
 	if len(v.notCovered) > 0 {
 		parts = append(parts, "not covered: "+display.SomeOf(v.notCovered, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))

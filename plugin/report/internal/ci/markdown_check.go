@@ -32,6 +32,9 @@ func (m *markdown) check(d *check.Check) {
 	if line := v.String(); line != "" {
 		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
 	}
+	if assumption := v.Assumption(); assumption != "" {
+		m.printf("Assumes: %s\n\n", escapeMarkdown(assumption))
+	}
 	if step := v.NextStep(); step != "" {
 		m.printf("Next: %s\n\n", clipped(step))
 	}

@@ -1,0 +1,55 @@
+package fn
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// skewRules say whether the versions of one revision fit together.
+var skewRules = []string{
+	"pin/skew", "pin/above-control-plane", "pin/max-minor-skew", "pin/legacy-kubelet-skew", "topology/skew-pinned-worker",
+	"pin/nodepool-skew", "pin/nodepool-above-cluster", "rollout/plain-skew",
+}
+
+func isSkewRule(id string) bool { return slices.Contains(skewRules, id) }
+
+// holdsWithoutBase reports whether pins and skew were checked and hold, so that only the rollouts are open.
+func (c *fnCall) holdsWithoutBase(doc *report.Check) bool {
+	if c.hasBase() || doc.RequireComplete {
+		return false
+	}
+	if !c.settings.Evaluates("topology") || !c.settings.Evaluates("nodepool") {
+		return false
+	}
+
+	// Any other gap means that there are no pools, or that some could not be read.
+	record := coverage.Of(doc)
+	gaps := slices.Concat(record.Gaps(coverage.Rollouts, coverage.Subject), record.Gaps(coverage.Rollouts, coverage.Part), record.Gaps(coverage.Rollouts, coverage.Whole))
+	if len(gaps) != 1 || !checkrun.LacksBase(gaps[0]) {
+		return false
+	}
+
+	// A finding that somebody accepted does not hold either.
+	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
+}
+
+// plainPass puts the missing base and the routine notes into the verdict, and returns the lines of the other notes.
+func plainPass(doc *report.Check) (verdict string, notes []string) {
+	open := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
+	important, routine := evidence.Fold(open, doc.NodePools)
+
+	holds := "pins and skew hold"
+	if slices.ContainsFunc(open, func(n model.NotEvaluated) bool { return slices.ContainsFunc(n.Rules, isSkewRule) }) {
+		holds += " as far as the build shows"
+	}
+
+	parts := []string{holds, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+	return strings.Join(parts, "; "), noteLines(doc, important)
+}
