@@ -143,3 +143,18 @@ func readPending(t *testing.T) map[string]string {
 	}
 	return pending
 }
+
+// Any rule or mistake could cause a failing exit code.
+func TestFailingRunsNameTheirCause(t *testing.T) {
+	for _, found := range casetest.Select(t, 1, func(casetest.Case) bool { return true }) {
+		c, err := load(found.Dir)
+		require.NoError(t, err)
+
+		for i, r := range c.Runs {
+			mayPass := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "0")
+			readsJSON := r.Expect != nil || r.Findings != nil
+			readsText := len(r.StdoutHas)+len(r.StderrHas)+len(r.FirstLinesMatch) > 0
+			assert.True(t, mayPass || readsJSON || readsText, "run %d of %s: name the rule or the message", i+1, found.Name)
+		}
+	}
+}
