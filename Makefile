@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install generate docs golden trust release-snapshot reproducible clean
+.PHONY: demo test test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -28,6 +28,10 @@ install: build
 	mkdir -p "$(GOBIN)" && install $(BIN) "$(GOBIN)/"
 	@if [ -n "$$(hack/origin.sh)" ] && [ -z "$$(git branch -r --contains HEAD)" -o -n "$$(git status --porcelain -uno)" ]; then \
 		echo "note: a job from init --write builds this commit from the origin, so commit and push your changes." >&2; fi
+
+# The same binary, as a plugin of the user's Krew.
+krew-install:
+	@hack/krew-install.sh $(BIN)
 
 # The inner loop: one package or one test, without the slow ones.
 #   make test-unit PACKAGES=./plugin/internal/gate/evaluate RUN=TestObjectRules
