@@ -1,64 +1,82 @@
 #!/usr/bin/env bash
-# Runs each kind of check on the samples in examples/. None needs a cluster.
+# Runs the four checks, the function and the gate on the samples in examples/. None needs a cluster.
 set -euo pipefail
 binary=$(cd "$(dirname "${1:?usage: demo.sh BINARY}")" && pwd)/$(basename "$1")
 cd "$(dirname "$0")/.."
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
 
-heading() { printf '\n==== %s ====\n' "$1"; }
+heading() { printf '\n== %s\n' "$1"; }
 
-run() { # run EXIT_CODE ARGUMENT...
-  local status=0
-  printf '\n$ kubectl rollout-pin %s\n' "${*:2}"
-  "$binary" "${@:2}" 2>&1 || status=$?
-  printf '\n(exit code %d)\n' "$status"
-  [ "$status" = "$1" ]
+# The demo fits two screens, so it shows the paragraphs of a report that a list selects, such as 1,3.
+paragraphs() {
+  awk -v wanted=",$1," 'BEGIN { RS = "" } index(wanted, "," NR ",") { print; next } { cut = 1 } END { if (cut) print "..." }' | wrap
 }
+
+# A report wraps its lines only on a terminal.
+wrap() {
+  awk '{
+    match($0, /^ */)
+    indent = substr($0, 1, RLENGTH) "  "
+    while (length($0) > 100) {
+      end = 101
+      while (end > 50 && substr($0, end, 1) != " ") end--
+      if (end == 50) break
+      print substr($0, 1, end - 1)
+      $0 = indent substr($0, end + 1)
+    }
+    print
+  }'
+}
+
+run() { # run EXIT_CODE PARAGRAPHS ARGUMENT...
+  local status=0 report
+  printf '$ kubectl rollout-pin %s\n' "${*:3}"
+  report=$("$binary" "${@:3}" 2>"$log") || status=$?
+  paragraphs "$2" <<<"$report"
+  expect "$1" "$status"
+}
+
+expect() { # expect WANTED GOT
+  [ "$1" = "$2" ] && return
+  cat "$log" >&2
+  echo "error: the exit code is $2, and should be $1" >&2
+  return 1
+}
+
+log=$(mktemp)
+trap 'rm -f "$log"' EXIT
+
+echo "The samples have mistakes on purpose, so all commands but the first exit with 1."
+echo "Reports are cut at \"...\": run a command for the rest."
+
+heading "1. Which Secrets does a rolling NodePool keep?"
+run 0 1,2,4 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
+
+heading "2. Do version pins and the skew hold?"
+run 1 1,2 check -f examples/pins/new.yaml --base examples/pins/base.yaml
+
+heading "3. Does a Terraform pool module keep its contract?"
+run 1 1 lint examples/pool-module
+
+heading "4. Did rendered output change without a version bump?"
+run 1 2,4 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
 
 # The function's standard output is for kustomize, and repeats as YAML what it tells the user.
-run_function() { # run_function EXIT_CODE INPUT OUTPUT
-  local status=0
-  mkdir -p "$(dirname "$3")"
-  printf '\n$ kubectl rollout-pin fn < %s > %s\n' "$2" "$3"
-  { "$binary" fn <"$2" >"$3"; } 2>&1 || status=$?
-  printf '\n(exit code %d)\n' "$status"
-  [ "$status" = "$1" ]
-}
+heading "The KRM function stops a kustomize build"
+echo '$ kubectl rollout-pin fn < examples/function.yaml > /dev/null'
+status=0
+"$binary" fn <examples/function.yaml >/dev/null 2>"$log" || status=$?
+sed '/^assumes:/,$d' "$log" | wrap
+echo ...
+expect 1 "$status"
 
-heading "A recorded NodePool, as released operators roll it: which Secrets are kept, and which expire"
-run 0 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
-
-heading "The seven secret states of HyperShift's new design, which no known release has"
-run 0 explain --demo workers gpu rollback batch migrated web infra
-
-heading "Management drift in the new design: a NodePool keeps its Secrets, and no node rolls"
-run 0 explain --demo np/gpu
-
-heading "Version pins, which are a proposal, and skew"
-run 1 check -f examples/pins/new.yaml --base examples/pins/base.yaml
-
-heading "Rendered output that changed without a version bump"
-run 1 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
-
-heading "A Terraform module that replaces its instances"
-run 1 lint examples/pool-module
-
-heading "Why a MachineDeployment is stuck, and the edit that started its rollout"
-run 0 explain --demo md/shop-web
-
-heading "A rollout that would hang on a PodDisruptionBudget of the workload cluster"
-run 1 check -f examples/drain/new.yaml --base examples/drain/base.yaml --workload shop=examples/drain/workload.yaml
-
-heading "The KRM function, which stops a kustomize build"
-run_function 1 examples/function.yaml bin/demo-results.yaml
-
-heading "A pull request against a Flux repository whose clusters come from a Helm chart"
+heading "The gate blocks a pull request to a Flux repository"
 hack/demo-repository.sh
-echo
-git -C bin/demo --no-pager diff -U1 --no-color --no-ext-diff | grep -Ev '^(diff|index|---|@@)'
-printf '\n$ cd bin/demo\n'
-cd bin/demo
-run 1 check --base-ref main --require-approval
+echo '$ cd bin/demo'
+(cd bin/demo && run 1 1,2,3 check --base-ref main --require-approval)
 
-heading "The comment that the gate leaves on that pull request"
-run 1 check --base-ref main --require-approval -o markdown
+heading "Now try your own, after make krew-install or make install"
+cat <<'END'
+kubectl rollout-pin explain -A              # every pool of your management cluster
+kubectl rollout-pin check --base-ref main   # in your repository: what does this branch roll?
+END

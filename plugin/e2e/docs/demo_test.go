@@ -3,6 +3,7 @@ package docs
 import (
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
-func TestDemoLeadsWithTheFixOfTheFunction(t *testing.T) {
+func TestDemoFitsTwoScreens(t *testing.T) {
 	s := newShell(t)
 	script := filepath.Join("hack", "demo.sh")
 	writeProgram(t, script, fixture.Read(t, filepath.Join(s.top, script)))
@@ -20,6 +21,19 @@ func TestDemoLeadsWithTheFixOfTheFunction(t *testing.T) {
 
 	out, err := exec.CommandContext(t.Context(), "bash", script, binary).CombinedOutput()
 	require.NoError(t, err, string(out))
-	assert.Regexp(t, `\$ kubectl rollout-pin fn < examples/function.yaml > \S+\nerror .*\n  fix: `, string(out))
+	assert.LessOrEqual(t, strings.Count(string(out), "\n"), 95, string(out))
+
+	// Each part shows its answer, although it is cut.
+	for _, answer := range []string{
+		`token-workers-\w+ +kept`,
+		`raise MachineDeployment/gpu`,
+		`error +pool/bootstrap-rolls(?s:.*)fix: `,
+		`error +render/missing-bump`,
+		`fn < examples/function.yaml > \S+\n(?s:.*)error pin/above-control-plane(?s:.*)\n  fix: `,
+		`Verdict: not allowed: deletes`,
+	} {
+		assert.Regexp(t, answer, string(out))
+	}
 	assert.NotContains(t, string(out), "kind: ResourceList")
+	assert.NotContains(t, string(out), "--demo", "the sample assumes hashes that no user can know")
 }
