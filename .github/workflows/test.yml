@@ -1,4 +1,4 @@
-# Runs what must pass before a change lands.
+# Runs the steps of .ci/run side by side, and the tests with a real Argo CD.
 name: test
 on:
   pull_request:
@@ -10,7 +10,51 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  test:
+  lint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      # The compatibility tests and the linter read the history.
+      with: {fetch-depth: 0, persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - name: Cache the real components
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        path: ~/.cache/rollout-pin
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+    - run: make lint
+  go:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      # The compatibility tests and the linter read the history.
+      with: {fetch-depth: 0, persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - run: make demo
+    - run: . hack/env.sh && go run ./internal/e2e/isolate/canary make test
+      env: {ROLLOUT_PIN_REQUIRE: history}
+    - run: make test-race
+  integration:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      # The compatibility tests and the linter read the history.
+      with: {fetch-depth: 0, persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - name: Cache the real components
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        path: ~/.cache/rollout-pin
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+    - run: . hack/env.sh && go run ./internal/e2e/isolate/canary make test-integration
+      env: {ROLLOUT_PIN_REQUIRE: "history,kube,kustomize,krew,flux,helm"}
+  argocd:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -23,5 +67,10 @@ jobs:
       uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ~/.cache/rollout-pin
-        key: components-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
-    - run: .ci/run
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+    - name: Install Redis, and allow the network namespace of the tests
+      run: |
+        sudo apt-get update -qq
+        sudo apt-get install -y -qq --no-install-recommends redis-server iproute2
+        sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+    - run: make test-argocd
