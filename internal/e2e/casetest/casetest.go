@@ -81,6 +81,14 @@ func Dir(t *testing.T, name string) string {
 	return dirs[0]
 }
 
+// Copy is a copy of that folder. In place, check would read this whole repository as the case's context.
+func Copy(t *testing.T, name string) string {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(Dir(t, name))))
+	return dir
+}
+
 // Command is that of the first run.
 func (c Case) Command() string {
 	if len(c.Runs[0].Args) == 0 {

@@ -154,7 +154,12 @@ func TestHarmlessEditsHideNoRollout(t *testing.T) {
 
 // The way in which the two sides are given does not decide whether the gate passes.
 func TestEveryWayToCompareAgrees(t *testing.T) {
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 3)), checksRevisions) {
+	// A case that maps URLs to folders depends on how its repository is recognised.
+	withoutSources := func(c casetest.Case) bool {
+		return checksRevisions(c) && !slices.Contains(c.Runs[0].Args, "--source")
+	}
+
+	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 3)), withoutSources) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			repository, copies := commitAndEdit(t, c.before, c.after), t.TempDir()

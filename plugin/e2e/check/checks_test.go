@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -206,15 +207,15 @@ func TestChecksDoNotCallALintedFileUnread(t *testing.T) {
 }
 
 func TestChecksExplainThePoolsOfADump(t *testing.T) {
-	const dump = "../../../testdata/cases/explain-nodepool/user-data-missing"
-	const args = "-f " + dump + " --base " + dump + " --now 2026-09-20T10:30:00Z"
+	dump := casetest.Copy(t, "user-data-missing")
+	args := "-f " + dump + " --base " + dump + " --now 2026-09-20T10:30:00Z"
 	const rule = "nodepool/user-data-missing"
 	assert.NotContains(t, failingRules(t, "", args), rule)
 	assert.Contains(t, failingRules(t, "", args+" --checks explain"), rule)
 }
 
 func TestChecksExplainThePoolsOfACluster(t *testing.T) {
-	const dump = "../../../testdata/cases/explain-nodepool/user-data-missing/input.yaml"
+	dump := casetest.Copy(t, "user-data-missing") + "/input.yaml"
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
 	// The server does not convert the status, so the pool seems to roll. Then only a Machine without a Node needs its Secret.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/htmlpage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -22,13 +23,16 @@ func TestCheckHTML(t *testing.T) {
 		"spec: {topology: {classRef: {name: " + evil + "}, version: " + evil + ", workers: {machineDeployments: [{name: " + evil + ", class: a}]}}}\n"
 	file := filepath.Join(t.TempDir(), "evil.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(hostile), 0o600))
+	held := casetest.Copy(t, "x-on-delete-holds-others")
+	patched := casetest.Copy(t, "c01-variable-in-worker-patch")
+	refused := casetest.Copy(t, "v43-skew-pinned")
 	for _, c := range []struct {
 		input, base string
 		want        []string
 	}{
-		{"../../../testdata/cases/check-topology/x-on-delete-holds-others/new.yaml", "../../../testdata/cases/check-topology/x-on-delete-holds-others/base", []string{"rolls: 5 machines", "unknown", "then it stops", "rollout/stalls-behind", "spec.topology.version v1.31.4 -> v1.32.1"}},
-		{"../../../testdata/cases/check-topology/c01-variable-in-worker-patch/new", "../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base", []string{"rolls: 2 machines", `patch "worker image"`, "stays"}},
-		{"../../../testdata/cases/check-topology/v43-skew-pinned/new.yaml", "../../../testdata/cases/check-topology/v43-skew-pinned/base", []string{"refused: nothing rolls", "What to do instead"}},
+		{held + "/new.yaml", held + "/base", []string{"rolls: 5 machines", "unknown", "then it stops", "rollout/stalls-behind", "spec.topology.version v1.31.4 -> v1.32.1"}},
+		{patched + "/new", patched + "/base", []string{"rolls: 2 machines", `patch "worker image"`, "stays"}},
+		{refused + "/new.yaml", refused + "/base", []string{"refused: nothing rolls", "What to do instead"}},
 		{file, "none", []string{"<script>alert(1)</script>"}},
 	} {
 		var out, errOut bytes.Buffer

@@ -57,7 +57,7 @@ func TestCheckLive(t *testing.T) {
 // TestCheckFollowsReferences: what machines are made from is read object by object, so
 // that no list of templates crosses the wire.
 func TestCheckFollowsReferences(t *testing.T) {
-	dir := casetest.Dir(t, "c13-patch-removed")
+	dir := casetest.Copy(t, "c13-patch-removed")
 	persisted, err := os.ReadFile(filepath.Join(dir, "base", "all.yaml"))
 	require.NoError(t, err)
 	serve := func(refused string) (program.Result, []string) {
