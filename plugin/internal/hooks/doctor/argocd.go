@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gobwas/glob"
 	corev1 "k8s.io/api/core/v1"
@@ -21,6 +22,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
+
+// clockSkew is how far Argo CD's clock may be ahead of the API server's.
+const clockSkew = time.Minute
 
 // argoGate is the examination of a gated Application.
 type argoGate struct {
@@ -157,8 +161,22 @@ func (a *argoGate) checkLastSync() error {
 		a.problem("its last sync did not run the Job", a.addHook())
 	case a.Job.UID == "": // it was read from a file
 		return errors.New("no sync has run the Job yet; " + a.addHook())
+	case a.predatesLastWholeSync():
+		a.problem("its last whole sync did not run the Job", a.addHook())
 	}
 	return nil
+}
+
+// predatesLastWholeSync finds a Job that is left over from a removed hook. Self-heal replaces
+// the record of the last sync, but only a whole sync enters the history, and that recreates the Job.
+func (a *argoGate) predatesLastWholeSync() bool {
+	history := a.app.Get("status", "history").Items()
+	if len(history) == 0 {
+		return false
+	}
+
+	started, err := time.Parse(time.RFC3339, history[len(history)-1].Get("deployStartedAt").Text())
+	return err == nil && a.Job.CreationTimestamp.Add(clockSkew).Before(started)
 }
 
 func (a *argoGate) checkProject(ctx context.Context) (err error) {

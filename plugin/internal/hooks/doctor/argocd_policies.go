@@ -126,7 +126,8 @@ func (ad *admission) mutatingFix() string {
 	case ad.served.Mutating == "":
 		return "apply policies/mutating.yaml once the cluster has Kubernetes 1.36"
 	}
-	return "add the mutating policy: " + applyPolicies
+	// Offline, init leaves it out of that folder's kustomization.
+	return "add the mutating policy: without --offline, " + applyPolicies
 }
 
 // warnOfSelfHeal names what the validating policy alone lets through, and where it refuses a harmless sync.
