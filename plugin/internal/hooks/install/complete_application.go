@@ -30,8 +30,9 @@ func (c *completion) completeTarget(ctx context.Context) error {
 		return err
 	}
 	if app == nil && set == nil {
-		app = c.declaredApplication()
-		set = c.declaredSet(app)
+		if app, set, err = c.declaredTarget(); err != nil {
+			return err
+		}
 	}
 
 	switch {
@@ -39,8 +40,6 @@ func (c *completion) completeTarget(ctx context.Context) error {
 		c.completeApplication(app, set)
 	case set != nil:
 		return c.completeSet(set, apps)
-	case c.cluster != nil:
-		c.note("Found no Application or ApplicationSet %s in this cluster. Assuming an Application, and --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
 	}
 	return nil
 }
@@ -99,6 +98,10 @@ func (c *completion) adopt(o *model.Object) {
 }
 
 func (c *completion) completePattern(apps []*model.Object) error {
+	if c.cluster == nil {
+		apps = c.declaredMembers()
+	}
+
 	pattern := c.ArgoCD.Pattern
 	members, err := c.inOneNamespace(lists.Filter(apps, func(app *model.Object) bool { return inspect.MatchesPattern(pattern, app.Name) }))
 	switch {
@@ -108,6 +111,8 @@ func (c *completion) completePattern(apps []*model.Object) error {
 		c.note("The pattern matches %s.", lists.Few(lists.Map(members, func(app *model.Object) string { return app.Name }), 5))
 	case c.cluster != nil:
 		c.note("Warning: no Application in this cluster matches %s.", pattern)
+	default:
+		c.note("Found no Application that matches %s. Assuming --project %s.", pattern, cmp.Or(c.ArgoCD.Project, "default"))
 	}
 	return c.adoptMembers(members)
 }
@@ -123,15 +128,20 @@ func (c *completion) completeSet(set *model.Object, apps []*model.Object) error 
 		return err
 	}
 
-	project := set.Get("spec", "template", "spec", "project").Text()
-	if argo.Project == "" && isInvalidName(project) {
+	project := c.projectOfSet(set)
+	if isInvalidName(project) {
 		return fmt.Errorf("ApplicationSet %s has a variable for its project, and the Job's token belongs to one project: name it with --project", set.Name)
 	}
-	argo.Project = cmp.Or(argo.Project, project)
+	argo.Project = project
 	return nil
 }
 
-// adoptMembers reads the live Applications that share the hook.
+// projectOfSet prefers a project that is already known to the template's, which may be a variable.
+func (c *completion) projectOfSet(set *model.Object) string {
+	return cmp.Or(c.ArgoCD.Project, set.Get("spec", "template", "spec", "project").Text())
+}
+
+// adoptMembers reads the Applications that share the hook.
 func (c *completion) adoptMembers(members []*model.Object) error {
 	for _, app := range members {
 		c.adopt(app)

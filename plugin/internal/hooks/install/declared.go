@@ -21,17 +21,26 @@ type Repository func(model.GroupKind) ([]*model.Object, error)
 // declared finds the manifest of the gated object, or nil. Names lists what the hook takes from
 // it, and flags are the ones that say the same.
 func (c *completion) declared(kind model.GroupKind, names func(*model.Object) []string, flags string) *model.Object {
+	return c.agreed(c.candidates(kind, flags), names, flags)
+}
+
+// candidates are the manifests that may be the gated object.
+func (c *completion) candidates(kind model.GroupKind, flags string) []*model.Object {
 	objects, err := c.repository(kind)
 	if c.unread(err, "the repository", flags) {
 		return nil
 	}
-	objects = lists.Filter(objects, c.mayBeTarget)
+	return lists.Filter(objects, c.mayBeTarget)
+}
+
+// agreed returns the first of the objects if all have the same valid names, else nil.
+func (c *completion) agreed(objects []*model.Object, names func(*model.Object) []string, flags string) *model.Object {
 	if len(objects) == 0 {
 		return nil
 	}
 
 	first := objects[0]
-	title := fmt.Sprintf("%s %s in %s", kind.Kind, first.Name, first.Origin.File)
+	title := fmt.Sprintf("%s %s in %s", first.Kind, first.Name, first.Origin.File)
 	for _, other := range objects[1:] {
 		if !slices.Equal(names(first), names(other)) {
 			c.note("Warning: %s differs from the one in %s, so the defaults apply. If they are wrong, pass %s.", title, other.Origin.File, flags)
@@ -49,11 +58,18 @@ func (c *completion) declared(kind model.GroupKind, names func(*model.Object) []
 }
 
 func (c *completion) mayBeTarget(o *model.Object) bool {
-	if o.Name != c.Target.Name {
+	if !c.hasTargetName(o) {
 		return false
 	}
 	namespace := writtenNamespace(o)
 	return namespace == "" || c.Target.Namespace == "" || namespace == c.Target.Namespace
+}
+
+func (c *completion) hasTargetName(o *model.Object) bool {
+	if c.isShared() {
+		return inspect.MatchesPattern(c.ArgoCD.Pattern, o.Name)
+	}
+	return o.Name == c.Target.Name
 }
 
 // writtenNamespace is empty for a manifest that leaves its namespace to whoever applies it.
@@ -63,20 +79,41 @@ func isInvalidName(name string) bool {
 	return name != "" && len(validation.IsDNS1123Subdomain(name)) > 0
 }
 
-func (c *completion) declaredApplication() *model.Object {
-	names := func(app *model.Object) []string {
-		return []string{writtenNamespace(app), app.Get("spec", "project").Text(), app.Get("status", "controllerNamespace").Text()}
-	}
-	return c.declared(manifest.Application, names, "--project")
+func namesInApplication(app *model.Object) []string {
+	return []string{writtenNamespace(app), projectOf(app), app.Get("status", "controllerNamespace").Text()}
 }
 
-// declaredSet spares a second reading of the repository if that has the Application.
-func (c *completion) declaredSet(app *model.Object) *model.Object {
-	if app != nil {
-		return nil
+// declaredTarget returns the Application or the set that the repository has under the target's name, or neither.
+func (c *completion) declaredTarget() (app, set *model.Object, err error) {
+	if apps := c.candidates(manifest.Application, "--project"); len(apps) > 0 {
+		return c.agreed(apps, namesInApplication, "--project"), nil, nil
 	}
-	names := func(set *model.Object) []string { return []string{writtenNamespace(set)} }
-	return c.declared(manifest.ApplicationSet, names, "a pattern as --application")
+
+	const flags = "a pattern as --application"
+	sets := c.candidates(manifest.ApplicationSet, flags)
+	if len(sets) == 0 {
+		c.note("Found no Application or ApplicationSet %s. Assuming an Application, and --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
+		return nil, nil, nil
+	}
+
+	// A token for the Applications of the wrong set would block every sync.
+	first := sets[0]
+	for _, other := range sets[1:] {
+		if patternOf(other) != patternOf(first) || c.projectOfSet(other) != c.projectOfSet(first) {
+			return nil, nil, fmt.Errorf("ApplicationSet %s generates %s in %s, and %s in %s: pass the pattern of the one to gate as --application, and its --project",
+				first.Name, shellWord(patternOf(first)), first.Origin.File, shellWord(patternOf(other)), other.Origin.File)
+		}
+	}
+
+	names := func(o *model.Object) []string { return []string{writtenNamespace(o)} }
+	return nil, c.agreed(sets, names, flags), nil
+}
+
+// declaredMembers are the repository's Applications that match the pattern, except those with a variable or an invalid name.
+func (c *completion) declaredMembers() []*model.Object {
+	return slices.DeleteFunc(c.candidates(manifest.Application, "--project"), func(app *model.Object) bool {
+		return slices.ContainsFunc(namesInApplication(app), isInvalidName)
+	})
 }
 
 // readDeclaredKustomization is discoverFlux without a cluster.
