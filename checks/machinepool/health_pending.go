@@ -30,6 +30,7 @@ func checkHealthPending(in *Input, out *model.Sink) {
 		var harm string
 		switch {
 		case s.topic == zeroReplicas:
+			s = in.withOneGroup(s)
 			harm = "such a pool is running and healthy, and would never count as provisioned"
 		case len(s.liveMembers()) > 0 && s.Cloud.Desired > 0:
 			harm = "it flaps whenever the pool scales; the controller refreshes every 30 seconds anyway"

@@ -1,6 +1,7 @@
 package machinepool
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -38,6 +39,28 @@ func (in *Input) uncountedSink(s *situation) *flow.Node {
 		}
 	}
 	return nil
+}
+
+// withOneGroup narrows a module with several groups, or an unknown number, to a cluster of one zone in which
+// it has one group, so that members can be made up. Where that fails, the situation stays as it is.
+func (in *Input) withOneGroup(s *situation) *situation {
+	if s.Group() != "" || !slices.ContainsFunc(in.sinks(), isGroup) {
+		return s
+	}
+
+	t := in.trials()
+	zone := trial.Strings(t.zones[0])
+	narrow := &situation{topic: s.topic, with: s.with, changes: inputs{failureDomains: zone, clusterFailureDomains: zone}}
+	maps.Copy(narrow.changes, s.changes)
+	t.start(narrow)
+	if in.uncountedSink(narrow) != nil {
+		narrow.Run = narrow.WithStandIns()
+	}
+
+	if narrow.Group() == "" {
+		return s
+	}
+	return narrow
 }
 
 // has reports whether the module sees a member in a state.

@@ -83,3 +83,36 @@ func TestMachinesOfSeveralBlocksHaveTheirOwnIDs(t *testing.T) {
 		assert.NotContains(t, []string{"output/members-mismatch", "output/provider-id-mismatch"}, f.Rule, f.Message)
 	}
 }
+
+func TestFaultsOfSeveralGroups(t *testing.T) {
+	const group = `"aws_autoscaling_group" "g" {`
+	for _, forEach := range []string{"var.captf_cluster_outputs.groups", "toset(local.domains)"} {
+		several := edit(
+			group, group+"\nfor_each = "+forEach,
+			"aws_autoscaling_group.g.desired_capacity", "sum([for g in aws_autoscaling_group.g : g.desired_capacity])",
+		)
+		for _, c := range []struct {
+			name, old, new string
+			rule           Rule
+		}{
+			{"a minimum", "var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)", poolZeroReplicas()},
+			{"a need of members", "length(local.ids) == local.desired", "length(local.ids) > 0", poolZeroReplicas()},
+			{"pending at zero", "local.desired > 0 && ", "", outputHealthPending()},
+			{"bare IDs", "aws:///", "", outputProviderIDFormat()},
+		} {
+			t.Run(forEach+"/"+c.name, func(t *testing.T) {
+				assert.Empty(t, describe(runVariant(t, c.rule, several).Findings))
+				assert.Len(t, runVariant(t, c.rule, append(edit(c.old, c.new), several...)).Findings, 1)
+			})
+		}
+	}
+}
+
+func TestGroupsThatGoAtZeroMayHaveAMinimum(t *testing.T) {
+	const group = `"aws_autoscaling_group" "g" {`
+	result := runVariant(t, poolZeroReplicas(), edit(
+		group, group+"\nfor_each = { for k, v in var.captf_cluster_outputs.groups : k => v if var.replicas > 0 }",
+		"var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)",
+	))
+	assert.Empty(t, describe(result.Findings))
+}

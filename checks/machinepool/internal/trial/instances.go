@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
@@ -55,11 +56,15 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 }
 
 func (s *scope) instances(address string, r module.Repetition) (out []instance, known bool) {
-	v := s.repetition(address, r).value
+	repetition := s.repetition(address, r)
+	v := repetition.value
 	if s.run.evaluator.exhausted {
 		return nil, false
 	}
 	if r.ForEach != nil {
+		if s.run.evaluator.standsIn(repetition) {
+			return []instance{standIn()}, true
+		}
 		return eachInstance(v)
 	}
 
@@ -75,6 +80,20 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		out = append(out, instance{strconv.Itoa(n), names, n})
 	}
 	return out, true
+}
+
+// standsIn leaves out a for_each that has read the size, because it may be empty for that reason.
+func (e *Evaluator) standsIn(forEach *result) bool {
+	if !e.standIns || forEach.value.IsKnown() {
+		return false
+	}
+	size := e.bitOf(contract.Replicas) | e.bitOf(contract.Autoscaling) | cloudDesired | cloudMembers
+	return forEach.reads&size == 0
+}
+
+func standIn() instance {
+	each := iterator(cty.UnknownVal(cty.String), cty.DynamicVal)
+	return instance{key: "any", names: bind(noNames(), "each", each)}
 }
 
 func eachInstance(collection cty.Value) (out []instance, known bool) {
