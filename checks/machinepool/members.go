@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
@@ -89,6 +90,37 @@ func (in *Input) staysInFewerZones(s *situation) bool {
 	}
 	p := s.placement(sink)
 	return p != nil && mostDistinct(p.entries) < len(texts(s.Inputs[failureDomains]))
+}
+
+// ownZones are those in which a module that ignores failure_domains looks for its members, provided that its
+// group has no further ones. They are nil for any other module.
+func (in *Input) ownZones(t *trials) []string {
+	if in.used(failureDomains) || t.base.Platform() == nil {
+		return nil
+	}
+	base := &situation{Run: t.base}
+	sink := in.onlySink(base)
+	if sink == nil {
+		return nil
+	}
+	p := base.placement(sink)
+	if p == nil {
+		return nil
+	}
+
+	var listed []string
+	for _, zone := range t.zones {
+		run := t.base.With(nil, *running(usualReplicas, usualReplicas, []string{zone}))
+		if len(texts(run.Output(contract.ProviderIDList))) > 0 {
+			listed = append(listed, zone)
+		} else if slices.Contains(p.entries, zone) {
+			return nil
+		}
+	}
+	if mostDistinct(p.entries) > len(listed) {
+		return nil
+	}
+	return listed
 }
 
 // setsOwnProviderID reports user data that tells the kubelet its provider ID, which may then have any form.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // singleMachinePool is a sound module of counted machines.
@@ -115,4 +116,21 @@ func TestGroupsThatGoAtZeroMayHaveAMinimum(t *testing.T) {
 		"var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)",
 	))
 	assert.Empty(t, describe(result.Findings))
+}
+
+func TestMembersAreInTheZonesThatTheModuleChooses(t *testing.T) {
+	const (
+		query = `data "aws_instances" "members" {`
+		one   = "[var.captf_cluster_outputs.zones[0]]"
+		two   = "slice(var.captf_cluster_outputs.zones, 0, 2)"
+	)
+	zones := func(placed, listed string) []string {
+		return edit("d in local.domains", "d in "+placed, query, query+"\nfilter {\nname = \"availability-zone\"\nvalues = "+listed+"\n}")
+	}
+	testVariants(t, outputMembersMismatch(), model.Error, variants{
+		"a zone that is not listed": zones(two, one),
+	}, variants{
+		"one zone":  zones(one, one),
+		"two zones": zones(two, two),
+	})
 }

@@ -65,6 +65,8 @@ type sample struct {
 	zones        []string
 	region       string
 	minor, patch int
+	// ownZones are set for a module that keeps its group in some zones, whatever failure_domains says.
+	ownZones []string
 }
 
 var sampleZones = map[string][]string{

@@ -46,6 +46,7 @@ func (in *Input) trials() *trials {
 	t.evaluator = trial.New(in.Module, in.Contract)
 	t.base = t.evaluator.Try(t.usualInputs(in.Module), trial.Cloud{})
 	t.stores = lists.Filter(in.resources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
+	t.ownZones = in.ownZones(t)
 	t.all = t.situations()
 	t.usual = t.all[0]
 	for _, s := range t.all {
@@ -68,7 +69,22 @@ func (t *trials) start(s *situation) {
 		}
 		cloud = running(replicas, replicas, zones)
 	}
-	s.Run = t.base.With(s.changes, *cloud)
+	s.Run = t.base.With(s.changes, t.inOwnZones(*cloud))
+}
+
+// inOwnZones moves members out of the zones in which the module starts none.
+func (t *trials) inOwnZones(cloud trial.Cloud) trial.Cloud {
+	if len(t.ownZones) == 0 {
+		return cloud
+	}
+
+	cloud.Members = slices.Clone(cloud.Members)
+	for n, m := range cloud.Members {
+		if !slices.Contains(t.ownZones, m.Zone) {
+			cloud.Members[n].Zone = t.ownZones[n%len(t.ownZones)]
+		}
+	}
+	return cloud
 }
 
 func (t *trials) input(s *situation, name string) cty.Value {
