@@ -64,6 +64,9 @@ const (
 	anyVersion = "any version, "
 )
 
+// withLabel names the mode in which the pool has one of restrictedLabels.
+func withLabel(key string) string { return "label " + key }
+
 // formats are the values of bootstrap_format, each a mode without labels and, with
 // this ending, one with some.
 var formats = []string{"cloud-config", "ignition"}
@@ -96,6 +99,9 @@ var modes = sync.OnceValue(func() map[string]map[string]cty.Value {
 		idleMode:    {contract.Autoscaling: autoscaling(true, cty.Zero, cty.NumberIntVal(7))},
 		emptyMode:   {contract.Autoscaling: autoscaling(true, cty.Zero, cty.Zero)},
 		sampledMode: {contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.NumberIntVal(sampleSize)},
+	}
+	for _, key := range restrictedLabels {
+		out[withLabel(key)] = inputs{contract.NodeLabels: stringMap("team", "a", key, "a")}
 	}
 	for _, f := range formats {
 		out[f] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: cty.MapValEmpty(cty.String)}

@@ -3,7 +3,10 @@ package machinepool
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
+
+	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -47,15 +50,41 @@ func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
 	}
 }
 
-// passesLabel reports that the only label of a situation reaches the user data.
+// passesLabel reports that the only label of a situation reaches the kubelet. It is traced if unknown
+// values hide the labels from a trial.
 func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
 	t := in.trials()
 	if !t.accepts(s) || s.mayReject(contract.NodeLabels) {
 		return false
 	}
+
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
-	code := t.userData(s, sink).code
-	return strings.Contains(code, key) && strings.Contains(code, restrictedValue)
+	data := t.userData(s, sink)
+	allowed := t.userData(about(t.all, someLabels)[0], sink)
+	switch {
+	case slices.Contains(allowed.labelKeys, sampleLabels[0]):
+		// What the kubelet gets can be seen, so a copy elsewhere, as in the metadata, does not count.
+		return slices.Contains(data.labelKeys, key)
+	case strings.Contains(data.code, key) && strings.Contains(data.code, restrictedValue):
+		return true
+	case strings.Contains(allowed.code, sampleLabels[0]):
+		return false
+	}
+	return in.tracesLabel(sink, key)
+}
+
+// tracesLabel follows one label. Its key changes too, since a filter may look at keys alone.
+func (in *Input) tracesLabel(sink *flow.Node, key string) bool {
+	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
+		return false
+	}
+
+	view := in.flows().Following(withLabel(key), flow.Source{
+		Name:  contract.NodeLabels,
+		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
+		Mark:  key,
+	})
+	return labelsIn(view, sink).Certainty == flow.Yes && in.refuses(withLabel(key), sink) == flow.No
 }
 
 // labelsIn looks at the user data, and at the objects that it fetches.

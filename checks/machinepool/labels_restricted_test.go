@@ -11,12 +11,13 @@ func TestRestrictedLabels(t *testing.T) {
 	const list = `variable "list" { type = list(string) }`
 	const joined = `[for k, v in local.labels : "${k}=${v}"]`
 	testVariants(t, poolLabelsRestricted(), model.Warning, variants{
-		"a tag that names Kubernetes":    adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
-		"a script that names a registry": {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
-		"an unused filter":               {"in local.labels", "in var.node_labels"},
-		"a filter of something else":     {filter, ` if v != ""`},
-		"a filter of roles only":         {filter, ` if !startswith(k, "node-role.kubernetes.io/")`},
-		"encoded labels":                 {joined, `[base64encode(jsonencode(var.node_labels))]`},
+		"a tag that names Kubernetes":     adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
+		"a script that names a registry":  {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
+		"an unused filter":                {"in local.labels", "in var.node_labels"},
+		"a filter of something else":      {filter, ` if v != ""`},
+		"a filter of roles only":          {filter, ` if !startswith(k, "node-role.kubernetes.io/")`},
+		"labels merged with unknown ones": {"in local.labels", "in merge(var.captf_cluster_outputs.extra, var.node_labels)"},
+		"encoded labels":                  {joined, `[base64encode(jsonencode(var.node_labels))]`},
 	}, variants{
 		"a filter":                  nil,
 		"a filter by prefix":        {filter, ` if !strcontains(k, "/")`},

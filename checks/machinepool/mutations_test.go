@@ -359,7 +359,7 @@ func TestMutationsOfGoogle(t *testing.T) {
 		},
 		{name: "payload as a label of the template", old: "  metadata = {}\n", new: "  labels = { payload = substr(md5(var.bootstrap_data), 0, 8) }\n", want: nil},
 		{name: "compression as a label of the template", old: "  metadata = {}\n", new: "  labels = { gzip = startswith(var.bootstrap_data, \"H4sI\") ? \"yes\" : \"no\" }\n", want: nil},
-		{name: "labels in the template", old: "  metadata = {}\n", new: "  metadata = { labels = jsonencode(var.node_labels) }\n", want: []string{"warning pool/labels-restricted"}},
+		{name: "labels in the template", old: "  metadata = {}\n", new: "  metadata = { labels = jsonencode(var.node_labels) }\n", want: nil},
 		{name: "tags in the template", old: "  metadata = {}\n", new: "  labels = local.tags\n", want: nil},
 		{
 			name: "tags in the template, ignored", old: "  metadata = {}\n", new: "  labels = local.tags\n",
