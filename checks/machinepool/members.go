@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -54,7 +55,7 @@ func (in *Input) withOneGroup(s *situation) *situation {
 	narrow := &situation{topic: s.topic, with: s.with, changes: inputs{failureDomains: zone, clusterFailureDomains: zone}}
 	maps.Copy(narrow.changes, s.changes)
 	t.start(narrow)
-	if in.uncountedSink(narrow) != nil {
+	if in.uncountedSink(narrow) != nil && !in.countsBySize(narrow) {
 		narrow.Run = narrow.WithStandIns()
 	}
 
@@ -62,6 +63,21 @@ func (in *Input) withOneGroup(s *situation) *situation {
 		return s
 	}
 	return narrow
+}
+
+// countsBySize reports a group or scaler with unknown instances, which may have none because of the pool's size.
+func (in *Input) countsBySize(s *situation) bool {
+	view := in.flows().Free()
+	for _, n := range view.Nodes() {
+		if !isGroup(n) && n.Kind() != provider.Scaler {
+			continue
+		}
+		bySize := max(view.Of(n.Presence(), contract.Replicas), view.Of(n.Presence(), contract.Autoscaling))
+		if bySize != flow.No && s.Uncounted(n.Address()) {
+			return true
+		}
+	}
+	return false
 }
 
 // has reports whether the module sees a member in a state.

@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
@@ -56,13 +55,12 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 }
 
 func (s *scope) instances(address string, r module.Repetition) (out []instance, known bool) {
-	repetition := s.repetition(address, r)
-	v := repetition.value
+	v := s.repetition(address, r).value
 	if s.run.evaluator.exhausted {
 		return nil, false
 	}
 	if r.ForEach != nil {
-		if s.run.evaluator.standsIn(repetition) {
+		if s.run.evaluator.standIns && !v.IsKnown() {
 			return []instance{standIn()}, true
 		}
 		return eachInstance(v)
@@ -80,15 +78,6 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		out = append(out, instance{strconv.Itoa(n), names, n})
 	}
 	return out, true
-}
-
-// standsIn leaves out a for_each that has read the size, because it may be empty for that reason.
-func (e *Evaluator) standsIn(forEach *result) bool {
-	if !e.standIns || forEach.value.IsKnown() {
-		return false
-	}
-	size := e.bitOf(contract.Replicas) | e.bitOf(contract.Autoscaling) | cloudDesired | cloudMembers
-	return forEach.reads&size == 0
 }
 
 func standIn() instance {
