@@ -45,11 +45,40 @@ func plainPass(doc *report.Check) (verdict string, notes []string) {
 	important, routine := evidence.Fold(open, doc.NodePools)
 
 	holds := "pins and skew hold"
-	if slices.ContainsFunc(open, func(n model.NotEvaluated) bool { return slices.ContainsFunc(n.Rules, isSkewRule) }) {
+	if slices.ContainsFunc(open, mayHideSkew) || lacksControlPlane(doc) {
 		holds += " as far as the build shows"
 	}
 
 	parts := []string{holds, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	return strings.Join(parts, "; "), noteLines(doc, important)
+}
+
+// mayHideSkew reports whether a note may stand for versions that were not compared.
+func mayHideSkew(n model.NotEvaluated) bool {
+	return n.ID == "placeholder" || slices.ContainsFunc(n.Rules, isSkewRule)
+}
+
+// lacksControlPlane reports whether the build has workers without the control plane that their
+// skew is measured from, or no pool at all.
+func lacksControlPlane(doc *report.Check) bool {
+	if len(doc.Rollouts)+len(doc.NodePools) == 0 {
+		return true
+	}
+
+	hasPlane := map[[2]string]bool{}
+	for _, r := range doc.Rollouts {
+		if strings.HasSuffix(r.Kind, "ControlPlane") {
+			hasPlane[[2]string{r.Namespace, r.Cluster}] = true
+		}
+	}
+
+	for _, r := range doc.Rollouts {
+		isWorker := r.Kind == "MachineDeployment" || r.Kind == "MachinePool"
+		isPlain := isWorker && r.Pool == ""
+		if isPlain && !hasPlane[[2]string{r.Namespace, r.Cluster}] {
+			return true
+		}
+	}
+	return false
 }
