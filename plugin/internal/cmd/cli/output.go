@@ -210,7 +210,19 @@ func (o *OutputOptions) summarize(doc report.Document) {
 			lines := lists.Map(strings.Split(summary, "\n"), func(line string) string { return o.Style().Wrap(line, "", "  ") })
 			summary = strings.Join(lines, "\n")
 		}
+		o.warnOfAssumption(doc)
 		fmt.Fprintln(o.ErrOut, summary)
+	}
+}
+
+// warnOfAssumption is for the log of a GitHub job, whose annotations have no place for it.
+func (o *OutputOptions) warnOfAssumption(doc report.Document) {
+	check, ok := doc.(*report.Check)
+	if !ok || o.Format != "github" {
+		return
+	}
+	if assumption := check.Assumption(); assumption != "" {
+		fmt.Fprintln(o.ErrOut, o.Variables.Mask(report.Clean("the verdict assumes that "+assumption)))
 	}
 }
 
