@@ -234,9 +234,12 @@ func shortened(fingerprint string, style display.Style) string {
 }
 
 func (r *Render) transitionText(base, head string) string {
+	matchesPin := r.PinOnly && r.Verdict == rendering.OK
 	switch {
 	case base == "" || r.Pinned != "":
 		return head
+	case base == head && matchesPin:
+		return head + " (as pinned)" // also right after a bump
 	case base == head:
 		return head + " (unchanged)"
 	}
