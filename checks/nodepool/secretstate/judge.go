@@ -3,6 +3,7 @@ package secretstate
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -119,9 +120,15 @@ func decide(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, n
 		return nodepool.Unknown, "the input does not show that it is retired in every possible state", Settle(p)
 	case !j.Complete:
 		return nodepool.Unknown, "the input does not prove that nothing references it", listCommands(p)
+	case hasDuplicateKeys(p):
+		return nodepool.Unknown, "a Machine, MachineSet or MachineDeployment has a key twice, so what it references is not certain", "fix the file"
+	case isNewerThanPool(p, j.Hash):
+		return nodepool.Unknown, "it is newer than all that the pool records, so a rollout to its payload may have begun since the pool was read", readAgain
 	}
 	return nodepool.Yes, "the operator no longer needs it, and no Machine, MachineSet or MachineDeployment references its payload", ""
 }
+
+const readAgain = "read the pool's objects and Secrets again, at the same time"
 
 var retired = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, nodepool.Deleted, nodepool.Leftover}
 
@@ -133,7 +140,7 @@ func unsettled(p *nodepool.Pool) (reason, next string) {
 	case p.State == nodepool.Unsupported:
 		return "the operator is not supported", ""
 	case len(p.Unread) > 0, len(p.Contradictions) > 0:
-		return "the pool's objects contradict each other", "read all of them again at the same time"
+		return "the pool's objects contradict each other", readAgain
 	case p.Paused():
 		return "the pool is paused, and can need it when it resumes", "ask again after the pause"
 	case isBlocked(p):
@@ -158,22 +165,50 @@ func isBlocked(p *nodepool.Pool) bool {
 	return slices.ContainsFunc(r.Faults, func(f health.Fault) bool { return f.Step == health.OperatorPass })
 }
 
+// isNewerThanPool recognizes a payload that the pool's objects cannot know of, if they were saved before the Secrets.
+func isNewerThanPool(p *nodepool.Pool, hash string) bool {
+	var recorded []time.Time
+	for _, c := range p.Conditions {
+		recorded = append(recorded, c.Changed)
+	}
+	for _, s := range p.Secrets {
+		if p.Hashes.Deployed.Is(s.Hash) {
+			recorded = append(recorded, s.Created)
+		}
+	}
+
+	for _, s := range p.Secrets {
+		known := slices.ContainsFunc(recorded, func(t time.Time) bool { return !t.Before(s.Created) })
+		if s.Hash == hash && !known {
+			return true
+		}
+	}
+	return false
+}
+
+// referrers has every copy of an object that the input repeats, because any of them can be the true one.
+func referrers(p *nodepool.Pool) []*model.Object {
+	return lists.Filter(p.Snapshot.Every(referringKinds...), func(o *model.Object) bool { return o.Namespace == p.ControlPlaneNamespace })
+}
+
+func hasDuplicateKeys(p *nodepool.Pool) bool {
+	return slices.ContainsFunc(referrers(p), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
+}
+
 // references looks at the whole namespace, because a machine of another pool can be given any Secret.
 func references(p *nodepool.Pool, hash string) []string {
 	pair := []string{nodepool.SecretName(nodepool.TokenSecret, p.Name, hash), nodepool.SecretName(nodepool.UserDataSecret, p.Name, hash)}
 
 	found := []string{}
-	for _, kind := range referringKinds {
-		for _, o := range p.Snapshot.List(kind, p.ControlPlaneNamespace) {
-			spec := o.Find("spec")
-			if kind != machineKind {
-				spec = spec.Find("template", "spec")
-			}
+	for _, o := range referrers(p) {
+		spec := o.Find("spec")
+		if o.GroupKind() != machineKind {
+			spec = spec.Find("template", "spec")
+		}
 
-			// With a key twice, readers differ in what an object says.
-			if slices.Contains(pair, spec.Find("bootstrap", "dataSecretName").Text()) || len(o.Duplicates) > 0 {
-				found = append(found, o.Kind+"/"+o.Name)
-			}
+		name := o.Kind + "/" + o.Name
+		if slices.Contains(pair, spec.Find("bootstrap", "dataSecretName").Text()) && !slices.Contains(found, name) {
+			found = append(found, name)
 		}
 	}
 	return found

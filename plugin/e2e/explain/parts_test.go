@@ -22,6 +22,14 @@ const (
 
 func TestSecretIsJudged(t *testing.T) {
 	const oldest = "    name: user-data-workers-e83f09a1\n"
+	const created = oldest + "    namespace: clusters-shop\n    creationTimestamp: "
+	const secrets = "apiVersion: v1\nkind: SecretList\n"
+	const copyOfMachine = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: Machine
+metadata: {name: workers-x4vzt-m2wlp, namespace: clusters-shop}
+spec: {bootstrap: {dataSecretName: user-data-workers-e83f09a1}}
+---
+`
 	for name, c := range map[string]struct {
 		secret string
 		edits  []string
@@ -31,6 +39,9 @@ func TestSecretIsJudged(t *testing.T) {
 		"the current token":        {secret: "secret/token-workers-9c41e7a2", want: "no"},
 		"named by an empty set":    {secret: "secret/user-data-workers-5d20b6f8", want: "no"},
 		"its token is referenced":  {leftover, []string{"dataSecretName: user-data-workers-5d20b6f8", "dataSecretName: token-workers-e83f09a1"}, "no"},
+		"a second copy names it":   {leftover, []string{secrets, copyOfMachine + secrets}, "no"},
+		"a key stands twice":       {leftover, []string{"  spec: {version: 4.18.10,", "  spec: {version: 4.18.8, version: 4.18.10,"}, "unknown"},
+		"saved after the pool":     {leftover, []string{created + `"2026-07-01`, created + `"2026-09-20`}, "unknown"},
 		"some Machines":            {leftover, []string{"kind: MachineList", "kind: List"}, "unknown"},
 		"some MachineSets":         {leftover, []string{"kind: MachineSetList", "kind: List"}, "unknown"},
 		"some MachineDeployments":  {leftover, []string{"kind: MachineDeploymentList", "kind: List"}, "unknown"},
