@@ -59,7 +59,7 @@ func TestSummaryHoldsInEveryState(t *testing.T) {
 // payloadHolds reports whether the summary leads with the effective payload, or is hedged.
 func payloadHolds(s secretstate.Summary, world nodepool.Explanation) bool {
 	replaces := slices.Contains([]nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}, world.State)
-	hedged := s.Outcome == secretstate.KeptForNow && strings.Contains(s.String(), "(probably ")
+	hedged := s.Outcome == secretstate.KeptForNow && strings.Contains(s.String(), " for now")
 	switch {
 	case s.Outcome == secretstate.Unknown:
 		return true
@@ -108,7 +108,7 @@ func TestSummaryOfARollout(t *testing.T) {
 
 	const (
 		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout)"
-		selected = "kept for payload d19f3a58; 6e02b7c4 expires (probably NewRollout)"
+		selected = "kept for payload d19f3a58 for now; 6e02b7c4 expires (NewRollout, ContinuedRollout or SupersededRollout)"
 	)
 	for name, c := range map[string]struct {
 		edits      []string
@@ -132,7 +132,7 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"drift without UpdatingVersion": {
 			edits: append([]string{"Pending\n    status: 'False'", "Pending\n    status: 'True'"}, noRequest...),
-			want:  "(probably ManagementDrift)",
+			want:  "(ManagementDrift",
 			hint:  "a later reading",
 		},
 		"V2 annotations beside leftovers": {
@@ -141,14 +141,14 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"generation A, selected Secrets": {
 			edits: generationA,
-			want:  "kept for payload d19f3a58; 6e02b7c4 expires (probably Rolling)",
+			want:  "kept for payload d19f3a58 for now; 6e02b7c4 expires (Rolling or WillRoll)",
 		},
 		"generation A, the namespace": {
 			edits: slices.Concat(generationA, withSecret("etcd-client-tls")),
 			want:  "kept for payload d19f3a58; 6e02b7c4 expires (Rolling)",
 		},
 		"no MachineDeployment": {edits: []string{"kind: MachineDeployment", "kind: Other"}, want: "unknown (NewRollout", hint: "the MachineDeployment"},
-		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: "(probably ", hint: "the condition UpdatingConfig"},
+		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: " for now", hint: "the condition UpdatingConfig"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := manifests.Read(strings.NewReplacer(c.edits...).Replace(string(data)))

@@ -50,18 +50,19 @@ func Hazard(states []nodepool.State) string {
 }
 
 var briefOutcomes = map[Outcome]string{
-	Unknown:    "unknown",
-	Kept:       "kept",
-	Created:    "to be created",
-	Missing:    "missing",
-	KeptForNow: "kept",
-	Removed:    "being removed",
+	Unknown: "unknown",
+	Kept:    "kept",
+	Created: "to be created",
+	Missing: "missing",
+	Removed: "being removed",
 }
 
 func (s Summary) outcomeText() string {
 	switch s.Outcome {
-	case Kept, KeptForNow, Created, Missing:
+	case Kept, Created, Missing:
 		return briefOutcomes[s.Outcome] + " for payload " + s.Payload
+	case KeptForNow:
+		return "kept for payload " + s.Payload + " for now"
 	case Requested:
 		if s.Payload != "" {
 			return "kept or created for payload " + s.Payload
@@ -85,12 +86,9 @@ func retiredText(payloads []string, singular, plural string) []string {
 // mostNamed is how many states a summary names.
 const mostNamed = 3
 
-// stateNames has the summary's only hedge.
+// stateNames has the summary's only hedge. It calls no state likely: their order is fixed, and wrong after a revert.
 func (s Summary) stateNames() string {
-	switch n := len(s.States); {
-	case !s.Alike && s.Outcome != Unknown:
-		return "probably " + string(s.States[0])
-	case n > mostNamed:
+	if n := len(s.States); n > mostNamed {
 		return fmt.Sprintf("%s or one of %d other states", s.States[0], n-1)
 	}
 	return either(s.States)
