@@ -2,6 +2,7 @@ package explainrun
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -90,7 +91,7 @@ func secretStateText(s secretstate.Summary) string {
 	hazard := secretstate.Hazard(s.States)
 	switch {
 	case s.Alike && len(s.States) > 1:
-		return s.Brief() + " (" + secretstate.Footnote(s.States) + ")"
+		return s.Brief() + " (" + strings.TrimPrefix(secretstate.Footnote(s.States), s.Brief()+" ") + ")"
 	case hazard != "":
 		return s.Brief() + " (warning: " + hazard + ")"
 	}

@@ -116,3 +116,23 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	first.Health, first.Due = health.Healthy, tr.Now
 	assert.Equal(t, own, tr.staleClusters(nil).keys)
 }
+
+func TestAWatchMatchesAndNamesTheCandidates(t *testing.T) {
+	tr := demoTracker(t)
+	tr.Parameters.Assume = nil
+
+	matching := func(states ...string) map[string]string {
+		tr.Filter.States = states
+		texts := map[string]string{}
+		for _, p := range tr.judged(tr.listed.snapshot) {
+			if p.shown {
+				texts[p.Name] = p.Rollout.SecretState
+			}
+		}
+		return texts
+	}
+
+	assert.NotContains(t, matching("NewRollout"), "batch")
+	assert.Equal(t, "NewRollout* (may also be ContinuedRollout, with the same Secrets)", matching("NewRollout", "ContinuedRollout")["batch"])
+	assert.Equal(t, "unknown", matching("Undetermined")["mystery"])
+}
