@@ -29,7 +29,7 @@ var (
 )
 
 // Decode returns a text in UTF-8, without a byte order mark and the warnings above it. Lines keep their
-// numbers. If the text is only the error message of a command, the error is ErrErrorMessage.
+// numbers. If the text is only the error message of a command, it is returned with ErrErrorMessage.
 func Decode(content io.Reader) (io.Reader, error) {
 	in, err := asUTF8(bufio.NewReaderSize(content, headSize))
 	if err != nil {
@@ -41,15 +41,18 @@ func Decode(content io.Reader) (io.Reader, error) {
 	}
 
 	failed, err := holdsError(in)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case failed:
-		return nil, ErrErrorMessage
-	case skipped == 0:
-		return in, nil
 	}
-	return io.MultiReader(strings.NewReader(strings.Repeat("\n", skipped)), in), nil
+
+	var text io.Reader = in
+	if skipped > 0 {
+		text = io.MultiReader(strings.NewReader(strings.Repeat("\n", skipped)), in)
+	}
+	if failed {
+		return text, ErrErrorMessage
+	}
+	return text, nil
 }
 
 // Text is Decode for the content of a file in memory. Its error names the file.

@@ -29,6 +29,8 @@ var (
 		`(?:ba|z)?sh: .*not found`,
 	}, "|") + `)`)
 
+	keyLine = regexp.MustCompile(`^[\w./-]+:\s`)
+
 	// dataLine matches the start of JSON, a YAML document, a key or a variable.
 	dataLine = regexp.MustCompile(`^(?:[{\[]|---|(?:export )?[\w./-]+(?::\s|:$|=))`)
 )
@@ -50,6 +52,25 @@ func IsWarning(line []byte) bool {
 // IsError reports whether a line is the error with which a command ends.
 func IsError(line []byte) bool {
 	return hasErrorPrefix(line) && errorLine.Match(line)
+}
+
+// IsErrorKey reports whether a line that looks like an error is the first key of some data, such as the
+// values of a chart. Another key follows then, and it is not the first of kubectl's output.
+func IsErrorKey(line, following []byte) bool {
+	if !bytes.HasPrefix(line, []byte("error: ")) {
+		return false
+	}
+
+	for next := range bytes.Lines(following) {
+		switch {
+		case len(bytes.TrimSpace(next)) == 0, next[0] == '#':
+		case IsError(next), IsWarning(next), bytes.HasPrefix(next, []byte("apiVersion:")):
+			return false
+		default:
+			return keyLine.Match(next)
+		}
+	}
+	return false
 }
 
 // hasErrorPrefix spares the expression for the keys of every object, such as spec and status.

@@ -25,6 +25,10 @@ func TestWhatANamedInputHolds(t *testing.T) {
 		"joined.json":  twoWarnings + addOn + "\n" + twoWarnings + poolJSON,
 		"refused.yaml": list + forbidden,
 
+		"expired.yaml":   "error: the token has expired\n" + list,
+		"helm/pool.yaml": wrappedPool,
+		"helm/web.yaml":  "Error: no match: kind: MachineDeployment in cluster.x-k8s.io/v1beta2\n",
+
 		"dump/pool.yaml": wrappedPool, "dump/nodepools.yaml": forbidden, "logs/a.txt": "text",
 
 		"fenced.yaml":     "```yaml\nnoRollout: true\n```\n",
@@ -54,6 +58,12 @@ func TestWhatANamedInputHolds(t *testing.T) {
 		{"check -f pool.yaml -f list.yaml --base pool.yaml --no-rollout", 1, "list.yaml contains no manifests"},
 		{"check -f pool.yaml --base pool.yaml --base empty.yaml", 0, "nothing rolls in what could be read"},
 		{"check -f pool.yaml --base pool.yaml --values values.yaml", 0, "Verdict: nothing rolls\n"},
+		{"check -f pool.yaml -f values.yaml --base pool.yaml --no-rollout", 0, "values.yaml has no object"},
+		{"check -f pool.yaml -f expired.yaml --base pool.yaml", 2, "expired.yaml:1: it holds the error message"},
+		{"check -f dump --base pool.yaml --no-rollout", 1, "dump/nodepools.yaml holds the error message"},
+		{"check -f pool.yaml --base dump --require-complete", 3, "dump/nodepools.yaml holds the error message"},
+		{"check -f pool.yaml --base helm --no-rollout", 2, "helm/web.yaml:1"},
+		{"snapshot -f dump", 0, "dump/nodepools.yaml holds the error message"},
 		{"config print --config fenced.yaml", 2, "fenced.yaml:1:1: this line is a Markdown code fence"},
 		{"render-version check --pin-file pins/fence.yaml", 2, "fence.yaml:1:1: this line is a Markdown code fence"},
 		{"render-version check --pin-file pins/tab.yaml", 2, "tab.yaml:5:1: this line is indented with a tab"},

@@ -81,6 +81,17 @@ func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []m
 	return []model.Problem{noManifests(what, "name the folder of the clusters with --filename")}
 }
 
+// failedRenders lists the files of a folder that hold an error message in the place of manifests.
+func failedRenders(inputs coverage.Inputs) []model.Problem {
+	var failed []model.Problem
+	for _, in := range inputs.With(coverage.ErrorMessage) {
+		note := in.Note()
+		at := model.Position{File: in.Name, Line: 1, Column: 1}
+		failed = append(failed, model.Problem{Position: at, Evidence: note.ID, Message: note.Because, How: note.How})
+	}
+	return failed
+}
+
 func noManifests(what, how string) model.Problem {
 	return model.Problem{Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }

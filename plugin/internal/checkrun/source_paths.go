@@ -105,6 +105,7 @@ func (r reader) compared(w *workTree, change *pipeline.Change) *comparison {
 	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
 	if !rendered && !change.ComparesRevisions() {
 		c.lost = w.named.With(coverage.Foreign).Notes()
+		c.missing = append(c.missing, failedRenders(w.named)...)
 	}
 
 	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {

@@ -43,7 +43,7 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 			}
 		}
 	}
-	o.WarnOfLost(named.With(coverage.Blank, coverage.Foreign, coverage.EmptyList))
+	o.WarnOfLost(named.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
 	rendered := side.Snapshot()
 	for _, p := range rendered.Problems() {

@@ -23,9 +23,12 @@ const (
 	EmptyList
 	// Objects are those of any kind.
 	Objects
+	// ErrorMessage is all that a file in a named folder or archive holds. A named file with one is refused.
+	ErrorMessage
 )
 
-// Input is a file or pipe that the user has named. Folders and archives are none.
+// Input is a file or pipe that the user has named. Of folders and archives, only the files
+// with an error message count.
 type Input struct {
 	// Name is "-" for standard input.
 	Name    string
@@ -49,8 +52,11 @@ func (in *Input) Title() string {
 // Note says that the input gave no object.
 func (in *Input) Note() model.NotEvaluated {
 	because := in.Title() + " contains no manifests"
-	if in.Content == Foreign {
+	switch in.Content {
+	case Foreign:
 		because = in.Title() + " has no object with an apiVersion and a kind"
+	case ErrorMessage:
+		because = in.Title() + " holds the error message of a command"
 	}
 	return model.NotEvaluated{ID: "empty-input", Because: because, How: CheckTheCommand}
 }
@@ -69,7 +75,7 @@ func (all Inputs) With(contents ...Content) Inputs {
 }
 
 // Lost lists the inputs that hold neither an object nor a list.
-func (all Inputs) Lost() Inputs { return all.With(Blank, Foreign) }
+func (all Inputs) Lost() Inputs { return all.With(Blank, Foreign, ErrorMessage) }
 
 // Notes has the note of each input.
 func (all Inputs) Notes() []model.NotEvaluated { return lists.Map(all, (*Input).Note) }

@@ -94,8 +94,8 @@ func (r *Reader) text(ctx context.Context, e entry, in io.Reader) error {
 	text, err := inputfile.Decode(in)
 	switch {
 	case f.Found && errors.Is(err, inputfile.ErrErrorMessage):
-		r.Skipped++ // a repository may have any text
-		return nil
+		// A repository may have any text, so the command decides what the loss means.
+		r.Inputs = append(r.Inputs, &coverage.Input{Name: f.Name, Content: coverage.ErrorMessage})
 	case err != nil:
 		return err
 	}

@@ -33,7 +33,7 @@ func (s *splitter) isError(line []byte) bool {
 
 // followsOutput is false within a document that does not begin as kubectl's do. Values may have any key.
 func (s *splitter) followsOutput() bool {
-	if !s.content {
+	if !s.content || s.cut {
 		return true
 	}
 	return bytes.HasPrefix(s.buf, []byte("apiVersion:")) || bytes.HasPrefix(s.buf, []byte("{"))
@@ -44,6 +44,8 @@ func (s *splitter) withoutMessage(line []byte) ([]byte, error) {
 	switch {
 	case len(line) == 0 || !s.isMessage(line):
 		return line, nil
+	case !s.content && inputfile.IsErrorKey(line, s.buffered()):
+		return line, nil
 	case s.isError(line):
 		s.start = s.line + 1
 		return nil, inputfile.ErrErrorMessage
@@ -51,4 +53,10 @@ func (s *splitter) withoutMessage(line []byte) ([]byte, error) {
 		return line, nil // no warning is that long
 	}
 	return []byte("\n"), nil
+}
+
+// buffered is what follows the latest line. It reads nothing, which would overwrite that line.
+func (s *splitter) buffered() []byte {
+	data, _ := s.r.Peek(s.r.Buffered()) // as much is there
+	return data
 }

@@ -57,6 +57,8 @@ type splitter struct {
 	ask     int
 	// partly is set when the beginning of the document was taken.
 	partly bool
+	// cut stays set until that document ends.
+	cut bool
 
 	// again is the first piece of a line to be read once more.
 	again []byte
@@ -150,7 +152,7 @@ func (s *splitter) advance() {
 	if !s.content || s.again != nil {
 		return
 	}
-	data, _ := s.r.Peek(s.r.Buffered())
+	data := s.buffered()
 	data = data[:bytes.LastIndexByte(data, '\n')+1]
 	n := 0
 	for n < len(data) && !mayEndDocument(data[n:]) && !s.isMessage(data[n:]) {
@@ -247,6 +249,7 @@ func (s *splitter) begin() (c chunk) {
 	s.buf = append(make([]byte, 0, 2*portionSize), s.buf[n:]...)
 	s.start += bytes.Count(c.data, []byte{'\n'})
 	s.ask, s.partly = portionSize, true
+	s.cut = true
 	return c
 }
 
@@ -343,6 +346,7 @@ func (s *splitter) reset() {
 		s.buf = s.fresh()
 	}
 	s.buf, s.content, s.directive = s.buf[:0], false, false
+	s.cut = false
 	s.start = s.line + 1
 }
 
