@@ -97,6 +97,9 @@ func (in *wholeInput) showsPools(downloads bool) bool {
 
 func showsPools(change *pipeline.Change) bool {
 	for _, u := range change.Units.Head {
+		if u.Content == render.AnyContent {
+			continue // nothing is known of it, as of a remote chart, so only its objects count
+		}
 		if u.Selected && u.Content.Has(manifest.Clusters|manifest.Machines) {
 			return true
 		}
