@@ -15,7 +15,7 @@ func goesWithUnit(u *target.Unit, o *model.Object) bool {
 	case manifest.Kustomization:
 		return kustomizationFinalizes(u) && !fluxKeeps(o)
 	case manifest.HelmRelease:
-		return !setsSuspend(u) && !uninstallKeeps(o)
+		return !setsSuspend(u) && !uninstallKeeps(o) && !isInCRDFolder(o)
 	case manifest.FluxInstance:
 		return false // the operator stops the controllers first
 	case manifest.Application:

@@ -41,7 +41,7 @@ func pruneByKustomization(u *target.Unit, o *model.Object) fate {
 }
 
 func pruneByHelm(o *model.Object) fate {
-	if helmKeeps(o) {
+	if helmKeeps(o) || isInCRDFolder(o) {
 		return notPruned
 	}
 	return pruned

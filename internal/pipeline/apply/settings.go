@@ -33,6 +33,16 @@ func helmKeeps(o *model.Object) bool {
 	return policy == "keep"
 }
 
+// isInCRDFolder reports whether a CRD is in the folder crds of a chart. Helm installs those apart
+// from the release, and never deletes them.
+func isInCRDFolder(o *model.Object) bool {
+	folders := strings.Split(o.Origin.Template, "/")
+	if o.GroupKind() != manifest.CRD || slices.Contains(folders, "templates") {
+		return false
+	}
+	return slices.Contains(folders, "crds")
+}
+
 // uninstallKeeps is helmKeeps for an uninstall. Only there does Helm ignore case and spaces.
 func uninstallKeeps(o *model.Object) bool {
 	policy, _ := o.Annotation(helmResourcePolicy)

@@ -81,6 +81,8 @@ spec:
 		"a default of an add-on":        {workersCRD(small), workersCRD(large), ""},
 		"the kind of units is deleted":  {kustomizationsCRD(""), edits{"apis/flux.yaml": ""}, poolGoes},
 		"a default of units":            {kustomizationsCRD(""), kustomizationsCRD("targetNamespace: {default: other}"), "the default of spec.targetNamespace changes"},
+		"a default in an unset map":     {kustomizationsCRD(""), kustomizationsCRD("verify: {properties: {by: {default: a}}}"), ""},
+		"a default in a default map":    {kustomizationsCRD("verify: {default: {}}"), kustomizationsCRD("verify: {default: {}, properties: {by: {default: a}}}"), "the default of spec.verify.by changes"},
 		"a default of their schedule":   {kustomizationsCRD(""), kustomizationsCRD("timeout: {default: 1m}"), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -93,5 +95,36 @@ spec:
 			}
 			assert.Contains(t, gateBothWays(t, program.ExitFindings, "not allowed"), c.fails)
 		})
+	}
+}
+
+func TestHelmDeletesNoCRDOfItsFolderCRDs(t *testing.T) {
+	const release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: apis, namespace: flux-system}
+spec:
+  chart: {spec: {chart: ./apis, reconcileStrategy: Revision, sourceRef: {kind: GitRepository, name: flux-system}}}
+`
+	for file, want := range map[string]struct {
+		code    int
+		verdict string
+	}{
+		"apis/crds/flux.yaml":           {program.ExitOK, nothingRolls},
+		"apis/templates/crds/flux.yaml": {program.ExitFindings, poolGoes},
+	} {
+		for name, change := range map[string]edits{
+			"upgrade":   {file: ""},
+			"uninstall": {"hub/kustomization.yaml": listing("flux-system", "pools.yaml"), "hub/apis.yaml": ""},
+		} {
+			t.Run(name+" "+file, func(t *testing.T) {
+				enterHistory(t, fluxFleet.and(chartWith("apis", account)).and(edits{
+					"hub/kustomization.yaml": listing("flux-system", "pools.yaml", "apis.yaml"),
+					"hub/apis.yaml":          release,
+					file:                     kustomizationsCRD("")["apis/flux.yaml"],
+				}))
+				change.write(t)
+				gateBothWays(t, want.code, want.verdict)
+			})
+		}
 	}
 }

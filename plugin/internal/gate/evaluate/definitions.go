@@ -147,6 +147,8 @@ type schemaDefault struct {
 	version string
 	// field has "*" for the items of a list and the values of a map.
 	field string
+	// makesParents is true if the maps above the field may be filled in too.
+	makesParents bool
 }
 
 // changedDefaults compares the versions that both sides have.
@@ -162,11 +164,16 @@ func changedDefaults(before, after *model.Object) []schemaDefault {
 		fields := slices.AppendSeq(slices.Collect(maps.Keys(old[version])), maps.Keys(now[version]))
 		for _, field := range lists.Set(fields) {
 			if old[version][field] != now[version][field] {
-				changed = append(changed, schemaDefault{version: version, field: field})
+				makesParents := version == "" || hasDefaultAbove(field, fields)
+				changed = append(changed, schemaDefault{version: version, field: field, makesParents: makesParents})
 			}
 		}
 	}
 	return changed
+}
+
+func hasDefaultAbove(field string, withDefaults []string) bool {
+	return slices.ContainsFunc(withDefaults, func(above string) bool { return strings.HasPrefix(field, above+".") })
 }
 
 // compositionDefaults are the settings of a Crossplane definition, with the fields of instances that they fill.
@@ -216,22 +223,24 @@ func (s schemaDefault) reaches(o *apply.Outcome) bool {
 	if manifest.DefinesUnit(o.GroupKind) && len(keys) > 1 && slices.Contains(render.Scheduling, keys[1]) {
 		return false
 	}
-	return lacksField(instance.Value, keys)
+	return s.fills(instance.Value, keys)
 }
 
-// lacksField is also true if a map above the field is missing, since that may have a default too.
-// A list that is missing has no items to fill.
-func lacksField(v model.Value, keys []string) bool {
+// fills reports whether a value lacks the field. The API server puts a default only into a map that
+// exists or has a default itself, and a list that is missing has no items to fill.
+func (s schemaDefault) fills(v model.Value, keys []string) bool {
 	switch {
 	case len(keys) == 0:
 		return !v.Exists()
+	case !v.Exists() && !s.makesParents:
+		return false
 	case keys[0] != "*":
-		return lacksField(v.Get(keys[0]), keys[1:])
+		return s.fills(v.Get(keys[0]), keys[1:])
 	}
 
 	below := slices.Clip(v.Items())
 	for _, value := range v.Fields() {
 		below = append(below, value)
 	}
-	return slices.ContainsFunc(below, func(item model.Value) bool { return lacksField(item, keys[1:]) })
+	return slices.ContainsFunc(below, func(item model.Value) bool { return s.fills(item, keys[1:]) })
 }
