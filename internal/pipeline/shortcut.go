@@ -21,7 +21,7 @@ import (
 // neededContext lists the unchanged units to render next, once the changed ones are rendered.
 func (c *Change) neededContext(units []*target.Unit) []*render.Unit {
 	full := func(u *target.Unit) bool { return u.InScope() || u.Content != 0 }
-	if !c.readsEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) {
+	if !c.readsEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) || c.hasUnbuiltEdits() {
 		return c.withoutAddOns(pending(units, full))
 	}
 	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
@@ -106,6 +106,17 @@ func hasChangedGap(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
 		return !gap.Excluded && (u.Peer == nil || !slices.ContainsFunc(u.Peer.Gaps, gap.Equal))
 	})
+}
+
+// hasUnbuiltEdits reports whether an unbuilt unit changes an object on which the pools of any other may depend.
+func (c *Change) hasUnbuiltEdits() bool {
+	inHead := func(u *target.Unit) bool {
+		return u.Changed() && len(target.UnbuiltEdits(target.Counterpart(u), u)) > 0
+	}
+	inBase := func(u *target.Unit) bool {
+		return u.Peer == nil && len(target.UnbuiltEdits(u, target.Counterpart(u))) > 0
+	}
+	return slices.ContainsFunc(c.Units.Head, inHead) || slices.ContainsFunc(c.Units.Base, inBase)
 }
 
 // concernsNoOther lists the objects that no unchanged unit depends on: workloads, and the

@@ -5,7 +5,9 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -40,7 +42,7 @@ func IsUnbuilt(u *Unit) bool { return slices.ContainsFunc(u.Gaps, StopsBuild) }
 type lostPools struct {
 	// children are the definitions that lead to pools.
 	children []ID
-	// units are those with the pools, planned from their files as they are.
+	// units are those with the pools and those on the way to them, planned from their files as they are.
 	units []*node
 	// unreadable is true if a template or patch may define a unit that reads this repository.
 	unreadable bool
@@ -78,6 +80,25 @@ func (n *node) findLostPools() lostPools {
 
 func (n *node) isUnbuilt() bool {
 	return n.output != nil && slices.ContainsFunc(n.output.Gaps, StopsBuild)
+}
+
+// ObjectsInFiles lists the objects in the plain manifests of a unit, as they are written.
+func ObjectsInFiles(u *Unit) []*model.Object {
+	n := u.node.origin()
+	if n == nil {
+		return nil
+	}
+
+	var objects []*model.Object
+	for _, name := range n.inputs {
+		if n.carries(name) {
+			continue
+		}
+		if file := n.Graph.Manifests(name); file != nil {
+			objects = append(objects, file.Objects...)
+		}
+	}
+	return objects
 }
 
 type definitionsKey string
@@ -121,7 +142,7 @@ func (g *Graph) definitionsIn(name string) []*Object {
 	})
 }
 
-// followDefinition plans a child that is no part of the graph, and lists the units with pools at or below it.
+// followDefinition plans a child that is no part of the graph, and lists the units that lead to pools, at or below it.
 func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) []*node {
 	id := ID{def.Kind, def.Namespace, def.Name}
 	if seen[def] || depth == maxDepth || n.repeats(id, def) {
@@ -141,7 +162,8 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	}
 
 	// The build of the parent may have completed a path that does not exist.
-	hasPools := child.missingFolder != "" || child.findEvidence() != noPools
+	isIncomplete := child.missingFolder != "" || strings.Contains(def.Find("spec", "path").Text(), "${")
+	hasPools := isIncomplete || child.findEvidence() != noPools
 	below := lists.Filter(child.objects(), func(o *Object) bool { return manifest.IsUnit(o.Object) })
 	if child.output == nil || child.isUnbuilt() {
 		hasPools = hasPools || child.hasUnreadableDefinitions()
@@ -149,11 +171,12 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	}
 
 	var found []*node
-	if hasPools {
-		found = append(found, child)
-	}
 	for _, next := range below {
 		found = append(found, child.followDefinition(next, seen, depth+1)...)
+	}
+	// What a unit in between reads reaches the pools too, such as the files of an ApplicationSet.
+	if hasPools || len(found) > 0 {
+		found = append(found, child)
 	}
 	return found
 }

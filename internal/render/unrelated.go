@@ -151,6 +151,20 @@ func (g *Gap) withdrawOffer(note string) {
 	g.How = g.ownRemedy + note
 }
 
+// RefuteByEdit ends the exclusion of one gap of an unbuilt unit, whose files change what pools depend on.
+func RefuteByEdit(u *Unit, gap Gap) Gap {
+	if u.exclusion == byIgnore {
+		return gap
+	}
+
+	if errors.Is(gap.Err, errNotDownloaded) {
+		gap.Reason = "its remote parts are not at hand"
+		gap.ownRemedy = "take it out of unrelated and run with --fetch, or " + ReviewIt
+	}
+	gap.withdrawOffer("")
+	return gap
+}
+
 // RefuteByChild ends the exclusion of an unbuilt unit that has pools below it in its other revision.
 func RefuteByChild(u *Unit) {
 	if u.exclusion == byIgnore {

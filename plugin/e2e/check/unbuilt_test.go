@@ -264,6 +264,98 @@ spec:
 	}
 }
 
+// Neither side of the second commit is applied, so the gate answers when the root builds again.
+func TestARepairShowsWhatWasDroppedWhileARootWasBroken(t *testing.T) {
+	for _, tool := range []string{"argocd", "flux"} {
+		t.Run(tool, func(t *testing.T) {
+			tree := unitTree{Tool: tool, Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "invalid YAML", VersionIn: "manifest"}
+			enterHistory(t,
+				tree.files(treeState{version: "v1.32.0", pool: "listed"}),
+				tree.files(treeState{broken: true, version: "v1.32.0", pool: "listed"}),
+				tree.files(treeState{broken: true, version: "v1.32.0", pool: "unlisted"}),
+			)
+			tree.files(treeState{version: "v1.32.0", pool: "unlisted"}).write(t)
+			gateBothWays(t, program.ExitFindings, poolGoes, "--unrelated", "**")
+		})
+	}
+}
+
+func TestAnUnbuiltRootAnswersForTheFilesOfAnApplicationSet(t *testing.T) {
+	const set = `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: shops, namespace: argocd}
+spec:
+  generators: [{git: {repoURL: "https://example.com/fleet.git", revision: HEAD, files: [{path: "sites/*.json"}]}}]
+  template:
+    metadata: {name: "{{name}}"}
+    spec:
+      destination: {server: "https://kubernetes.default.svc"}
+      source: {repoURL: "https://example.com/fleet.git", path: shop, helm: {parameters: [{name: version, value: "{{version}}"}]}}
+`
+	for name, site := range map[string]string{"edited": `{"name": "a", "version": "v1.32.5"}`, "deleted": ""} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, unbuiltRoot.and(chartWith("shop", poolAt("{{ .Values.version }}"))).and(edits{
+				"root/child.yaml": set,
+				"sites/a.json":    `{"name": "a", "version": "v1.32.0"}`,
+				"sites/b.json":    `{"name": "b", "version": "v1.32.0"}`,
+			}))
+			edits{"sites/a.json": site}.write(t)
+			gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "**")
+		})
+	}
+}
+
+func TestAPathWithAVariableMayLeadToPools(t *testing.T) {
+	root := func(site string) edits {
+		return edits{"root/root.yaml": fluxUnit("root", "./root", "  postBuild: {substitute: {SITE: "+site+"}}\n")}
+	}
+	enterHistory(t, unbuiltRoot.and(root("pools")).and(edits{
+		"root/child.yaml": fluxUnit("child", "./${SITE}", ""),
+		"newer/pool.yaml": poolAt("v1.32.5"),
+	}))
+	root("newer").write(t)
+	gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "**")
+}
+
+func TestUnrelatedHidesNoEditThatPoolsDependOn(t *testing.T) {
+	values := func(name, version string) edits {
+		text := "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + ", namespace: flux-system}, data: {VERSION: " + version + "}}\n"
+		return edits{"common/" + name + ".yaml": text}
+	}
+	const namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: default%s}}\n"
+	fleet := fluxFleet.and(values("versions", "v1.32.0")).and(values("other", "v1.32.0")).and(edits{
+		"hub/kustomization.yaml":    listing("flux-system", "pools.yaml", "common.yaml"),
+		"hub/common.yaml":           fluxUnit("common", "./common", ""),
+		"hub/pools.yaml":            fluxUnit("pools", "./pools", "  postBuild: {substituteFrom: [{kind: ConfigMap, name: versions}]}\n"),
+		"pools/pool.yaml":           poolAt("${VERSION}"),
+		"common/kustomization.yaml": listing(remoteInstall, "versions.yaml", "other.yaml", "namespace.yaml") + patchOfRemote,
+		"common/namespace.yaml":     fmt.Sprintf(namespace, ""),
+	})
+
+	for name, c := range map[string]struct {
+		change edits
+		// fails is a part of the report, or empty if the change passes.
+		fails string
+	}{
+		"the values of a pool":    {values("versions", "v1.32.5"), "it changes the ConfigMap versions"},
+		"other values":            {values("other", "v1.32.5"), ""},
+		"its Namespace is pruned": {edits{"common/kustomization.yaml": listing(remoteInstall, "versions.yaml", "other.yaml") + patchOfRemote}, "it changes the Namespace default"},
+		"a label of that":         {edits{"common/namespace.yaml": fmt.Sprintf(namespace, ", labels: {a: b}")}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, fleet)
+			c.change.write(t)
+
+			if c.fails == "" {
+				gateBothWays(t, program.ExitOK, nothingRolls, "--unrelated", "common")
+				return
+			}
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "common"), c.fails)
+			assert.NotContains(t, gateBothWays(t, program.ExitFindings, notEvaluated), "--unrelated")
+		})
+	}
+}
+
 func TestTheApprovalOfARootCoversAPoolThatMayBeNew(t *testing.T) {
 	tree := unitTree{Tool: "argocd", Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "duplicate", VersionIn: "definition"}
 	enterHistory(t, tree.files(treeState{broken: true, version: "v1.32.0", pool: "listed"}))

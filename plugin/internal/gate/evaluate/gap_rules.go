@@ -174,6 +174,26 @@ func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
 	return false
 }
 
+// editInUse finds an object that pools depend on, and that changes in the files of an unbuilt unit.
+// Such a unit makes no machines, but is not unrelated to them.
+func (f *gapFinder) editInUse(g Gap) (link kinds.Link, found bool) {
+	if !f.ComparesRevisions() || !g.Changed {
+		return kinds.Link{}, false
+	}
+
+	before := target.Counterpart(g.Unit)
+	after := g.Unit
+	if g.InBase {
+		before, after = after, before
+	}
+	for _, edit := range target.UnbuiltEdits(before, after) {
+		if f.holdsInUse(g.Unit, []kinds.Link{edit}) {
+			return edit, true
+		}
+	}
+	return kinds.Link{}, false
+}
+
 // namespaceInUse names a Namespace of pools that an add-on may hold.
 func (f *gapFinder) namespaceInUse(gap render.Gap) (name string, holds bool) {
 	if gap.Extent != render.OnlyListed {

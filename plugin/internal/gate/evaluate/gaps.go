@@ -194,6 +194,11 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 }
 
 func (f *gapFinder) add(g Gap) {
+	if link, found := f.editInUse(g); found {
+		g.Gap = render.RefuteByEdit(g.Unit.Unit, g.Gap)
+		g.Message += "; it changes the " + link.Kind + " " + link.Name + ", on which pools may depend"
+	}
+
 	facts := f.facts(g)
 	g.Disposition, g.Why = facts.disposition()
 	g.passesByOutput = facts.passesByOutput()
