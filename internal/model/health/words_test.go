@@ -212,7 +212,7 @@ func TestWordsDoNotMatter(t *testing.T) {
 		}
 	}
 	assert.Greater(t, neutralized, 15)
-	assert.ElementsMatch(t, []string{"form-archive", "dump-json-lines", "cluster-without-pools-a"}, withoutPools, "only these are no YAML or have no pool")
+	assert.ElementsMatch(t, []string{"form-archive", "dump-json-lines", "cluster-without-pools-a", "explain-no-dump-a"}, lists.Distinct(withoutPools), "only these are no YAML or have no pool")
 }
 
 // Programs call Pool.Explain, and the command hazards.Explain.

@@ -116,7 +116,10 @@ type report struct {
 	Items    []struct {
 		Candidates []string
 		Secrets    []secret
-		Why        []struct{ Path string }
+		Why        []struct {
+			Path string
+			By   any
+		}
 	}
 	NodePools []struct {
 		Rolls   string
