@@ -19,7 +19,7 @@ requireComplete: true
 Error: no such chart
 `)
 
-	for name, code := range map[string]int{"kustomization.yaml": 0, ".rollout-pin.yaml": 0, "failed.yaml": 3} {
+	for name, code := range map[string]int{"kustomization.yaml": 0, ".rollout-pin.yaml": 0, "failed.yaml": 2} {
 		got := program.RunPiped(t, "", "check --base pool.yaml -f pool.yaml -f "+name)
 		assert.Equal(t, code, got.Code, name+got.Stdout+got.Stderr)
 	}

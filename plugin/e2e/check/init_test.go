@@ -73,7 +73,13 @@ func TestInitAgreesWithCheck(t *testing.T) {
 				reasons = append(reasons, reason)
 			}
 		}
-		assert.ElementsMatch(t, reasons, c.Reasons, c.Subject)
+
+		// init adds the cause to the reason of an unknown pool.
+		require.Len(t, c.Reasons, len(reasons), c.Subject)
+		for _, reason := range reasons {
+			begins := func(given string) bool { return strings.HasPrefix(given, reason) }
+			assert.True(t, slices.ContainsFunc(c.Reasons, begins), "%s: %q lacks %q", c.Subject, c.Reasons, reason)
+		}
 	}
 	assert.True(t, results["passes"] && results["rolls"], "the history has both: %v", results)
 }

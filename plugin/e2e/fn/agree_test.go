@@ -23,6 +23,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -151,6 +152,9 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 	text, err := os.ReadFile(name)
 	if err != nil {
 		return err
+	}
+	if inputfile.IsWarning(text) {
+		return fmt.Errorf("%s begins with kubectl's warnings, which items do not have", name)
 	}
 	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
 		var document yaml.Node
