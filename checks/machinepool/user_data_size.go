@@ -53,15 +53,19 @@ func checkUserDataSize(in *Input, out *model.Sink) {
 
 // ec2UserData lists the arguments that EC2 takes as user data.
 func (in *Input) ec2UserData() []*trial.Site {
-	var sites []*trial.Site
+	type argument struct{ address, name string }
+
+	wanted := map[argument]bool{}
 	for _, n := range in.resources() {
 		if !n.Known() || n.File().Provider != "aws" {
 			continue
 		}
 		for _, p := range n.Row().Payloads {
-			holds := func(site *trial.Site) bool { return site.Address == n.Address() && site.Name == p.Argument }
-			sites = append(sites, lists.Filter(in.trials().sites(), holds)...)
+			wanted[argument{n.Address(), p.Argument}] = true
 		}
 	}
-	return sites
+	if len(wanted) == 0 {
+		return nil
+	}
+	return lists.Filter(in.trials().sites(), func(site *trial.Site) bool { return wanted[argument{site.Address, site.Name}] })
 }

@@ -12,6 +12,8 @@ type View struct {
 	nodes []*Node
 	// made are those of the nodes that Nodes lists.
 	made []*Node
+	// byAddress is made by the first call of Node.
+	byAddress map[string]*Node
 	// refused remembers Refuses.
 	refused map[*Node]Certainty
 }
@@ -27,12 +29,13 @@ func (v *View) Nodes() []*Node {
 
 // Node finds a resource by its address.
 func (v *View) Node(address string) *Node {
-	for _, n := range v.nodes {
-		if n.address == address {
-			return n
+	if v.byAddress == nil {
+		v.byAddress = make(map[string]*Node, len(v.nodes))
+		for _, n := range slices.Backward(v.nodes) { // the first of an address counts
+			v.byAddress[n.address] = n
 		}
 	}
-	return nil
+	return v.byAddress[address]
 }
 
 // Of returns how certain a taint follows a source of the view.

@@ -66,7 +66,7 @@ func readDump(t *testing.T, dir string, args []string) (d dump, ok bool) {
 // caseDumps has the first run of explain of each case.
 func caseDumps(t *testing.T) (out []dump) {
 	t.Helper()
-	paths, err := filepath.Glob("../../../../testdata/cases/*/*/case.json")
+	paths, err := filepath.Glob("../../../testdata/cases/*/*/case.json")
 	require.NoError(t, err)
 	for _, path := range paths {
 		var c struct{ Runs []struct{ Args []string } }

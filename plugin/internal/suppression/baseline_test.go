@@ -28,7 +28,7 @@ func TestBaselineRoundTrip(t *testing.T) {
 
 func TestParseBaselineErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"":               "baseline b.yaml: EOF",
+		"":               "baseline b.yaml is empty",
 		"[":              "baseline b.yaml: ",
 		"kind: Baseline": "--write-baseline",
 		"entires: []":    `did you mean "entries"?`,
