@@ -58,7 +58,8 @@ func run(s suite, runs int, only, out string) (err error) {
 	if err != nil {
 		return err
 	}
-	table := header
+	leading := header
+	others := header
 	fmt.Print(goalsHeader)
 	for _, w := range works {
 		r, err := compare(w, runs, idle)
@@ -67,10 +68,14 @@ func run(s suite, runs int, only, out string) (err error) {
 		}
 		goal, met := r.judge()
 		fmt.Printf("%s %s | %s |\n", r, goal, met)
-		table += r.String() + "\n"
+		if slices.Contains(leadingRows, w.id) {
+			leading += r.String() + "\n"
+		} else {
+			others += r.String() + "\n"
+		}
 	}
 	if out == "" || only != "" {
 		return nil
 	}
-	return writeFile(out, fmt.Sprintf(page, table, s.clusters, runs, hardware(), float64(info.Size())/1e6))
+	return writeFile(out, fmt.Sprintf(page, leading, others, s.clusters, runs, hardware(), float64(info.Size())/1e6))
 }

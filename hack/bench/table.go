@@ -20,6 +20,9 @@ const (
 	goalsHeader = "| Row | Work; peer | Wall | CPU | Peer CPU | Ratio | Memory | Goal | Met |\n|---|---|---|---|---|---|---|---|---|\n"
 )
 
+// leadingRows are those that a user would ask about.
+var leadingRows = []string{"flux/one", "flux/class", "helm/one", "explain/folder", "lint", "workload"}
+
 // String is a line of the table.
 func (r row) String() string {
 	peer, ratio := "-", "-"
