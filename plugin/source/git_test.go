@@ -118,7 +118,7 @@ func TestRevisionOfAKustomization(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, s.All())
 	_, err = Load(context.Background(), Options{Kustomize: "overlays/bad", Revision: "old"})
-	require.EqualError(t, err, "old:overlays/bad/cm.yaml:2: not valid YAML: unexpected colon: check the indentation, or quote the value")
+	require.EqualError(t, err, "old:overlays/bad/cm.yaml:2: not valid YAML: unexpected colon: check the indentation, or quote the value (in Kustomize overlays/bad)")
 }
 
 func TestRevisionErrors(t *testing.T) {
