@@ -94,15 +94,6 @@ func isScalarLiteral(expr hclsyntax.Expression) bool {
 	return v.Type().IsPrimitiveType()
 }
 
-// literalText returns a literal string.
-func literalText(expr hclsyntax.Expression) (text string, ok bool) {
-	v, ok := literal(expr)
-	if !ok || v.IsNull() || v.Type() != cty.String {
-		return "", false
-	}
-	return v.AsString(), true
-}
-
 // missingOutput tells that a contract output is not declared, at the place
 // where the others are.
 func missingOutput(in *Input, want contract.Output, format string, args ...any) model.Finding {
