@@ -36,7 +36,8 @@ test_integration() {
   go test -timeout 30m -run '^TestIntegration' "$@" $mixed || status=$?
 
   echo "==> Tests on an API server"
-  go test -timeout 30m "$@" "${server_packages[@]}" || status=$?
+  # One at a time: the tests of wait have steps that must end within its holds.
+  go test -p 1 -timeout 30m "$@" "${server_packages[@]}" || status=$?
 
   for module in hack/*/go.mod; do
     module=${module%/go.mod}

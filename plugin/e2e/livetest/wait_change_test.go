@@ -49,8 +49,8 @@ func testChange(t *testing.T, h *hosted) {
 	require.Contains(t, run.Output(), "no pool in namespace change changes, so there is nothing to wait for")
 
 	run = h.wait(append(h.repository(cluster+old, cluster+other), "-l", "team=none")...)
-	run.Exits(0)
-	require.Contains(t, run.Output(), "no pool in namespace change with the labels team=none")
+	run.Exits(2)
+	require.Contains(t, run.Output(), `--selector "team=none" matches no object, and hides the change of MachineDeployment change/other`)
 
 	run = h.wait(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
 	run.Exits(3)

@@ -65,7 +65,7 @@ func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
 			Infra:   m.before.data(m.before.resolve(o, "spec", "infrastructureRef")),
 		}, m.Now)
 		known = known && complete
-		outdated = outdated + min(1, len(changes))
+		outdated += min(1, len(changes))
 		if slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace }) {
 			how = howOf(provider.Verdict{OnDelete: c.OnDelete(c.new.Object)})
 		}

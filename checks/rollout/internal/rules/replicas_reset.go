@@ -40,7 +40,7 @@ var replicasReset = Rule{Meta: model.Meta{
 	f := p.Finding(why, fmt.Sprintf("replicas is removed and defaults to %s: %d of %d machines of %s are deleted", by, had-left, had, p.Title()))
 	if p.InTopology() && p.Class() == nil {
 		unless := map[bool]string{true: ", if it is a KubeadmControlPlane", false: ", unless its class has the autoscaler annotations"}
-		f.Message = f.Message + unless[p.Pool == ""]
+		f.Message += unless[p.Pool == ""]
 		f.Assumed = true
 	}
 	out.Report(f)
