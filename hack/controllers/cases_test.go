@@ -58,7 +58,7 @@ func (p *plane) testCases(t *testing.T) {
 			if why := excluded[c.Name]; why != "" {
 				t.Skip(why)
 			}
-			p.testCase(t, c.Dir)
+			p.testCase(t, casetest.Copy(t, c.Name))
 		})
 	}
 }

@@ -2,9 +2,12 @@ package controllers
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
 // shop is a cluster without a topology: one control plane machine, two workers.
@@ -19,11 +22,12 @@ func managed(t *testing.T) string {
 
 func manifests(t *testing.T, name string) string {
 	t.Helper()
-	files, err := os.ReadDir(cases + "/" + name + "/base")
+	base := filepath.Join(casetest.Dir(t, name), "base")
+	files, err := os.ReadDir(base)
 	require.NoError(t, err)
 	text := ""
 	for _, file := range files {
-		one, err := os.ReadFile(cases + "/" + name + "/base/" + file.Name())
+		one, err := os.ReadFile(filepath.Join(base, file.Name()))
 		require.NoError(t, err)
 		text += "---\n" + string(one)
 	}
