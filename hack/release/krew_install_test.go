@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,14 +15,15 @@ func TestKrewInstallFromAClone(t *testing.T) {
 	krew := tool(t, "krew", "ROLLOUT_PIN_KREW", "krew")
 	kubectl := tool(t, "kube", "KUBEBUILDER_ASSETS", "kubectl")
 
-	// A user's Krew is in its own folder, beside a clone of its index.
+	// Krew takes a program in its own folder without a receipt for an outdated installation.
+	tools := t.TempDir()
+	require.NoError(t, os.Symlink(krew, filepath.Join(tools, "kubectl-krew")))
+
 	root := t.TempDir()
 	bin := filepath.Join(root, "bin")
-	require.NoError(t, os.Mkdir(bin, 0o755))
-	require.NoError(t, os.Symlink(krew, filepath.Join(bin, "kubectl-krew")))
 	t.Setenv("KREW_ROOT", root)
 	t.Setenv("KREW_NO_UPGRADE_CHECK", "1")
-	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	t.Setenv("PATH", strings.Join([]string{bin, tools, os.Getenv("PATH")}, string(os.PathListSeparator)))
 
 	run := func(program string, args ...string) string {
 		out, err := exec.CommandContext(t.Context(), program, args...).CombinedOutput()
