@@ -50,7 +50,7 @@ test-integration:
 
 # The race detector needs a second build of every dependency, so it covers only the
 # concurrent reader and its data. Unoptimised, the generated Kubernetes code compiles faster.
-RACE ?= ./plugin/source/... ./checks
+RACE ?= ./plugin/source/... ./internal/model
 test-race:
 	CGO_ENABLED=1 go test -race -short -gcflags='k8s.io/...=-N -l -dwarf=false' $(RACE)
 
