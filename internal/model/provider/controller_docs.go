@@ -19,13 +19,10 @@ func ControllersMarkdown() []byte {
 			fmt.Fprintf(b, "| [%s](%s) | `%s` | %s | %s | %s | %s | %s |\n", a.ID, a.Source, c.Name, a.trigger(), a.Summary, a.pools(), a.verdict(), a.advice())
 		}
 	}
-	b.WriteString("\n## Components\n\nAn alias selects every component that has it.\n\n| Component | Aliases | Manages | Advisories cover |\n|---|---|---|---|\n")
+	b.WriteString("\n## Components\n\nAn alias selects every component that has it. Advisories cover the releases up to the last column, and none if it is empty.\n\n")
+	b.WriteString("| Component | Aliases | Manages | Covered up to |\n|---|---|---|---|\n")
 	for _, c := range Controllers() {
-		covered := "no release"
-		if c.Reviewed != "" {
-			covered = "up to " + c.Reviewed
-		}
-		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, code(c.Aliases...), code(c.Manages...), covered)
+		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, code(c.Aliases...), code(c.Manages...), c.Reviewed)
 	}
 	return b.Bytes()
 }

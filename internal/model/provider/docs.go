@@ -10,10 +10,8 @@ import (
 
 const introduction = `# Providers
 
-What ~check~ and ~explain~ know about Cluster API providers. ~make generate~ writes this page
-from [internal/model/provider/data](../internal/model/provider/data); [CONTRIBUTING.md](../CONTRIBUTING.md)
-shows how to add a provider. For what rolls with kubeadm and MachineDeployments see [rollouts.md](rollouts.md),
-and for upgrades of the providers themselves [controller-upgrades.md](controller-upgrades.md).
+What ~check~ and ~explain~ know about Cluster API providers; [What rolls](rollouts.md) covers kubeadm and MachineDeployments.
+~make generate~ writes this page; see [how to add a provider](../CONTRIBUTING.md#add-a-provider).
 
 The descriptions were read from source at the revisions below. No provider's controller was run,
 and what a cloud service does to nodes is inferred from the API calls. Refusals cover the main
@@ -27,7 +25,16 @@ update rules, not all validation: ~--server-dry-run~ asks the real webhooks.
 * The same rows apply to objects that a ClusterClass generates.
 * Editing a template while changing its API version is never reported as refused. Dropping empty values in that edit
   replaces nothing.
+* API versions that are older than a description are evaluated by the contract alone, and never refused.
 * The tables of arguments say where ~check~ looks for flags that keep [new machines from starting](rollouts.md#new-machines-that-never-start).
+
+| Effect | Means |
+|---|---|
+| Depends on the default | Setting or removing the field may be refused, unless the value is its default. |
+| Reaches MachinePools | The rows of the pool decide. |
+| Inherited | The pool takes the field from its managed control plane or the Cluster's infrastructure. Its own value wins. |
+| New machines only | MachineDeployments do not roll. |
+| OnDelete | If the field is ~OnDelete~, machines stay until you delete them. |
 `
 
 var effectTitles = map[Effect]string{
@@ -41,28 +48,64 @@ func Markdown() []byte {
 	documentIncompatibilities(&b)
 	documentSupport(&b)
 	documentObstacles(&b)
-	for _, p := range append([]Provider{builtin().contract}, builtin().providers...) {
-		fmt.Fprintf(&b, "\n## %s\n", p.Name)
-		for _, s := range p.Sources {
-			fmt.Fprintf(&b, "\nSource: [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s), %[3]s.\n", s.Repository, s.Revision, code(s.Files...))
-		}
-		if p.Since != "" {
-			fmt.Fprintf(&b, "\nAPI versions before %s are evaluated by the contract alone, and never refused.\n", p.Since)
-		}
-		for _, kind := range slices.Sorted(maps.Keys(p.ImageNames)) {
-			fmt.Fprintf(&b, "\nThe [image name](rules/rollout/image-version.md) of %s is in %s.\n", kind, code(p.ImageNames[kind]...))
-		}
-		for _, kind := range slices.Sorted(maps.Keys(p.FixedImages)) {
-			fmt.Fprintf(&b, "\n%s [keeps its image](rules/rollout/image-version.md) at any version with %s.\n", kind, code(p.FixedImages[kind]...))
-		}
-		for _, k := range p.Kinds {
-			k.document(&b)
-		}
-		for _, config := range p.Arguments {
-			config.document(&b)
-		}
+	documentImages(&b)
+
+	builtin().contract.document(&b)
+	for _, p := range builtin().providers {
+		p.document(&b)
 	}
 	return b.Bytes()
+}
+
+func documentImages(b *bytes.Buffer) {
+	b.WriteString("\n## Images\n\n[rollout/image-version](rules/rollout/image-version.md) reads these fields.\n\n")
+	b.WriteString("| Kind | The image's name is in | These keep the image at any version |\n|---|---|---|\n")
+
+	for _, p := range builtin().providers {
+		kinds := slices.AppendSeq(slices.Collect(maps.Keys(p.ImageNames)), maps.Keys(p.FixedImages))
+		slices.Sort(kinds)
+		for _, kind := range slices.Compact(kinds) {
+			fmt.Fprintf(b, "| %s | %s | %s |\n", kind, code(p.ImageNames[kind]...), code(p.FixedImages[kind]...))
+		}
+	}
+}
+
+func (p *Provider) document(b *bytes.Buffer) {
+	fmt.Fprintf(b, "\n## %s\n", p.Name)
+	for _, s := range p.Sources {
+		fmt.Fprintf(b, "\nSource: [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s), %[3]s.\n", s.Repository, s.Revision, code(s.Files...))
+	}
+	if p.Since != "" {
+		fmt.Fprintf(b, "\nDescribed from %s.\n", p.Since)
+	}
+
+	var immutable []string
+	var others []*Kind
+	for _, k := range p.Kinds {
+		if k.isOnlyImmutable() {
+			immutable = append(immutable, k.Name)
+		} else {
+			others = append(others, k)
+		}
+	}
+	if len(immutable) > 0 {
+		fmt.Fprintf(b, "\nAny edit is refused: %s.\n", strings.Join(immutable, ", "))
+	}
+
+	for _, k := range others {
+		k.document(b)
+	}
+	for _, config := range p.Arguments {
+		config.document(b)
+	}
+}
+
+// isOnlyImmutable reports whether there is nothing to say of a kind but that it refuses every edit.
+func (k *Kind) isOnlyImmutable() bool {
+	if k.Note != "" || len(k.Versions) > 0 {
+		return false
+	}
+	return len(k.rows()) == 1 && slices.Equal(k.Immutable.Always, []string{"*"})
 }
 
 func (k *Kind) document(b *bytes.Buffer) {
@@ -87,7 +130,7 @@ func (k *Kind) rows() []string {
 		}
 	}
 	row("May be refused", "depends on the release", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
-	row("May be refused", "when set or removed: the value may be the default", k.Immutable.Defaulted...)
+	row("Depends on the default", "", k.Immutable.Defaulted...)
 	row("Refused", "any edit", k.Immutable.Always...)
 	row("Refused", "changing or removing a value", k.Immutable.OnceSet...)
 	row("Refused", "changing a value", k.Immutable.WhileSet...)
@@ -97,14 +140,14 @@ func (k *Kind) rows() []string {
 	for _, r := range k.Effects {
 		row(effectTitles[r.Effect], r.Note, r.Fields...)
 	}
-	row("Reaches MachinePools", "see the rows of the pool", k.ReachesPools...)
+	row("Reaches MachinePools", "", k.ReachesPools...)
 	row("No rollout", "", k.Harmless...)
-	row("New machines only", "MachineDeployments do not roll", k.NewMachinesOnly...)
-	row("Strategy", "with `OnDelete`, machines stay until you delete them", k.Strategy)
+	row("New machines only", "", k.NewMachinesOnly...)
+	row("OnDelete", "", k.Strategy)
 	for _, c := range k.Manual {
 		row("Strategy", "a rollout is `unknown` because "+c.Message, c.Field)
 	}
-	row("Inherited", "from the managed control plane or the Cluster's infrastructure; the pool's value wins", slices.Sorted(maps.Keys(k.Inherits))...)
+	row("Inherited", "", slices.Sorted(maps.Keys(k.Inherits))...)
 	var defaults []string
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
 		defaults = append(defaults, fmt.Sprintf("%s: %v", field, k.Defaults[field]))
@@ -119,5 +162,8 @@ func (k *Kind) rows() []string {
 }
 
 func code(items ...string) string {
+	if len(items) == 0 {
+		return ""
+	}
 	return "`" + strings.ReplaceAll(strings.Join(items, "`, `"), "?", "") + "`"
 }

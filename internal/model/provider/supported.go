@@ -146,12 +146,12 @@ func (m *NewMachine) imageNames() []string {
 
 // documentSupport writes the section of docs/providers.md.
 func documentSupport(b *bytes.Buffer) {
-	b.WriteString("\n## Supported versions of Kubernetes\n\nA version outside of these is [a warning](rules/rollout/unsupported-version.md).\n\n")
-	b.WriteString("| Product | From | Kubernetes |\n|---|---|---|\n")
+	b.WriteString("\n## Supported versions of Kubernetes\n\nA version outside of these is [a warning](rules/rollout/unsupported-version.md).\n")
 	for _, product := range slices.Sorted(maps.Keys(supportTables())) {
 		table := supportTables()[product]
+		fmt.Fprintf(b, "\n| [%s](%s) from | Kubernetes |\n|---|---|\n", product, table.Source)
 		for _, row := range table.Releases {
-			fmt.Fprintf(b, "| [%s](%s) | %s | %s |\n", product, table.Source, row.From, row)
+			fmt.Fprintf(b, "| %s | %s |\n", row.From, row)
 		}
 	}
 }
