@@ -75,7 +75,7 @@ func operatorsPage() tablePage {
 	page := tablePage{
 		file:    "docs/operators.md",
 		title:   "Operators that hold a drain",
-		topic:   "[Obstacles](workload-clusters.md#obstacles)",
+		topic:   "[Obstacles](guides/drain.md#obstacles)",
 		columns: []string{"Operator", "Allows no eviction until it", "What to do", "The drain is blocked if"},
 	}
 	for _, op := range drain.OperatorSummaries() {

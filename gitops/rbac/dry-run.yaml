@@ -1,6 +1,12 @@
 # Permissions for `check --server-dry-run`, in addition to check.yaml.
 # RBAC cannot grant a dry run alone: this role also permits real writes. Bind it to a
-# service account named rollout-pin-dry-run, which the policy below limits to dry runs.
+# service account named rollout-pin-dry-run, which the policy below limits to dry runs:
+#
+#   kubectl apply -f gitops/rbac/check.yaml -f gitops/rbac/dry-run.yaml
+#   kubectl create serviceaccount rollout-pin-dry-run -n ci
+#   for role in rollout-pin-check rollout-pin-dry-run; do
+#     kubectl create clusterrolebinding ci-$role --clusterrole $role --serviceaccount ci:rollout-pin-dry-run
+#   done
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

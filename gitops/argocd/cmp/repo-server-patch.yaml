@@ -1,5 +1,8 @@
 # The sidecar of argocd-repo-server. Its image needs kustomize, kubectl-rollout_pin and
-# a shell; the entrypoint comes from Argo CD's own volume.
+# a shell; the entrypoint comes from Argo CD's own volume. Set the image, then install it from this folder:
+#
+#   kubectl create configmap rollout-pin-plugin -n argocd --from-file plugin.yaml
+#   kubectl patch deployment argocd-repo-server -n argocd --patch-file repo-server-patch.yaml
 apiVersion: apps/v1
 kind: Deployment
 metadata:

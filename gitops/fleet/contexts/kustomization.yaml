@@ -3,7 +3,10 @@
 #
 #   kubectl create secret generic rollout-pin-clusters -n clusters --from-file=kubeconfig
 #
-# Each context's user needs the role in gitops/rbac/explain.yaml.
+# The kubeconfig must work inside a pod, and each context's user needs the role in
+# gitops/rbac/explain.yaml. List the contexts below, and give the number of shards in both
+# completions and --shard. One shard per cluster works well. Then apply this folder in the
+# place of ../cluster.
 resources:
 - ../cluster
 patches:
