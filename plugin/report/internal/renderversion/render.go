@@ -122,12 +122,16 @@ func (r *Render) machines() string {
 	if r.Chart {
 		describe = chartEffect
 	}
+
+	base, head := r.versions()
+	sameVersion := head != "" && base == head
+	if r.Verdict == rendering.StalePin && sameVersion {
+		return "None that is known: the version stays, and only the pin is out of date."
+	}
 	if r.Verdict != rendering.OK {
 		return describe(r.Verdict)
 	}
 
-	base, head := r.versions()
-	sameVersion := head != "" && base == head
 	newOutput := r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint
 	switch {
 	case newOutput && r.changesNoOutput(sameVersion):
@@ -136,17 +140,25 @@ func (r *Render) machines() string {
 		return "Unknown where the base has no output to compare with. The version stays."
 	case newOutput && sameVersion:
 		return "The change was accepted without a new version. " + describe(rendering.MissingBump)
-	case r.Chart:
-		return describe(r.Verdict)
+	case newOutput && r.Chart:
+		return describe(rendering.StalePin)
 	case newOutput:
 		return "Machines get the new output in the way that your renderer applies a new version, which may restart or replace them."
 	case r.PinOnly && sameVersion:
 		// The pin moves with each bump, so it cannot tell that nothing changed.
-		return "Machines get this output with version " + head + ". To see what changed since a revision, run `render-version check --base-ref REVISION`."
+		return r.recipients() + " get this output with version " + head + ". To see what changed since a revision, run `render-version check --base-ref REVISION`."
 	case r.BaseFingerprint != "" && (sameVersion || head == ""):
 		return "None: version and output stay the same."
 	}
 	return describe(r.Verdict)
+}
+
+// recipients are who gets the output: that of a chart reaches machines through its releases.
+func (r *Render) recipients() string {
+	if r.Chart {
+		return "Releases"
+	}
+	return "Machines"
 }
 
 // changesNoOutput reports, for the verdict ok, whether only fields such as the label of a chart differ.
@@ -187,10 +199,12 @@ func chartEffect(v rendering.Verdict) string {
 		return "Releases that already have this chart version may keep the old output, and get the new one with some later upgrade."
 	case rendering.NeedlessBump:
 		return "Releases are upgraded to the same output."
-	case rendering.VersionUnreadable, rendering.UnequalBundles:
-		return rendering.Machines(v)
+	case rendering.StalePin:
+		return "Releases get new output when they upgrade to a new chart version. `kubectl rollout-pin check` says which machines that replaces."
+	case rendering.OK:
+		return "Releases get this output when they install or upgrade to this chart version."
 	}
-	return "Releases get new output when they upgrade to a new chart version. `kubectl rollout-pin check` says which machines that replaces."
+	return rendering.Machines(v)
 }
 
 func (r *Render) verdict(s display.Style) string {
