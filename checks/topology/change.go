@@ -40,6 +40,8 @@ type Change struct {
 	bystander bool
 	// git is true when the base is a manifest that no API server has seen.
 	git, live bool
+	// baseUnknown is true when the Cluster looks new only because there is no base.
+	baseUnknown bool
 
 	controlPlane ControlPlane
 	class        *Class // of the new side, nil when not known

@@ -17,6 +17,8 @@ type Input struct {
 	Base *model.Snapshot
 	// Live is true when Base was read from a cluster: what it lacks is not there.
 	Live bool
+	// BaseUnknown is true when Base is nil because nobody said what exists, not because nothing does.
+	BaseUnknown bool
 }
 
 // Changes joins every Cluster of the input with its base. Clusters without a
@@ -72,6 +74,7 @@ func (m *matcher) newChange(o, old *model.Object) *Change {
 		return nil
 	}
 	c := &Change{Settings: m.Settings, Kind: Create, New: newCluster(o), live: m.Live, inventory: m.inventory, release: m.release, newestRelease: m.newestRelease}
+	c.baseUnknown = m.BaseUnknown
 	if old != nil && !c.compareWith(c.New.before(old)) {
 		return nil
 	}

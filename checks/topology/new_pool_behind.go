@@ -14,6 +14,10 @@ var newPoolBehind = Rule{Meta: model.Meta{
 	Fails:  update(cluster("v1.34.0", "md-0", "md-1@v1.33.0"), cluster("v1.34.0", "md-0")),
 	Passes: update(cluster("v1.34.0", "md-0", "md-1@v1.34.0"), cluster("v1.34.0", "md-0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
+	if c.baseUnknown {
+		return // every pool looks new, and the advice for a new pool would roll an old one
+	}
+
 	if p.pinEdit() == addedWithPin && version.Older(p.pin, c.To(), version.BuildTags) {
 		f := c.findPin(p, "the new %s starts at %s, behind the topology at %s", p, p.pin, c.To())
 		out.Report(fix(f, "start the pool at %s, unless it must be older", c.To()))

@@ -73,13 +73,7 @@ func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*repo
 	if err != nil {
 		return nil, err
 	}
-
-	doc := result.Report
-	if !call.hasBase() {
-		// Every pool looks new then, and the advice for a new pool would roll an old one.
-		doc.Result.Findings = slices.DeleteFunc(doc.Result.Findings, func(f model.Finding) bool { return f.Rule == "pin/new-pool-behind" })
-	}
-	return doc, nil
+	return result.Report, nil
 }
 
 // poolsOptional reports whether the function is there for something else than pools.

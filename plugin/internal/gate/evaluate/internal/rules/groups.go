@@ -33,7 +33,7 @@ func askGroups(in Input) groupAnswers {
 	var found model.Result
 
 	if in.Groups.Has("topology") {
-		out.clusters, found = judgeTopologies(sides, in.Settings, in.Admission.CRDs)
+		out.clusters, found = judgeTopologies(sides, in.Config, in.Admission.CRDs)
 		out.Merge(found)
 		out.rollouts, found = judgeRollouts(in, out.clusters)
 		out.Merge(found)
@@ -52,8 +52,8 @@ func askGroups(in Input) groupAnswers {
 	return out
 }
 
-func judgeTopologies(sides scope.Sides, settings topology.Settings, crds []*model.Object) ([]upgrade.Judged, model.Result) {
-	in := topology.Input{Settings: settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live}
+func judgeTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
+	in := topology.Input{Settings: config.Settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live, BaseUnknown: config.BaseUnknown}
 	if in.Base != nil {
 		in.Base = withCRDs(in.Base, crds)
 	} else {
