@@ -45,3 +45,12 @@ func TestFnSaysThatSkewHoldsOnlyOfComparedVersions(t *testing.T) {
 		})
 	}
 }
+
+func TestFnNamesItsSettingsForAnUnsetVariable(t *testing.T) {
+	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: shop, namespace: a}, " +
+		"spec: {topology: {classRef: {name: c}, version: '${VERSION}'}}}"
+
+	_, _, errOut := callFn(t, listOf("", cluster))
+	assert.Contains(t, errOut, "fix: give the values under set or setFrom in the functionConfig")
+	assert.NotContains(t, errOut, "--set")
+}

@@ -14,10 +14,7 @@ import (
 // first. It is all that kustomize shows of a function.
 func (c *fnCall) lines(doc *report.Check) string {
 	var lines []string
-	verdict, notes := c.verdict(doc), noteLines(doc, doc.NotEvaluated())
-	if c.holdsWithoutBase(doc) {
-		verdict, notes = plainPass(doc)
-	}
+	verdict, notes := c.verdict(doc)
 	if verdict != "" {
 		lines = append(lines, report.Clean("Verdict: "+verdict))
 	}
@@ -37,7 +34,7 @@ func (c *fnCall) lines(doc *report.Check) string {
 	if assumption := doc.Assumption(); assumption != "" {
 		lines = append(lines, "assumes: "+report.Clean(assumption))
 	}
-	lines = append(lines, notes...)
+	lines = append(lines, noteLines(doc, notes)...)
 	if c.assumedReferences {
 		lines = append(lines, "note: not every kustomization of the build can be read, so references between "+
 			"Cluster API and HyperShift objects are assumed to follow renamed objects")
@@ -49,15 +46,18 @@ func (c *fnCall) lines(doc *report.Check) string {
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
 }
 
-// verdict says nothing of machines without a base, where everything looks new.
-func (c *fnCall) verdict(doc *report.Check) string {
+// verdict also returns the notes that need lines of their own. It says nothing of machines without
+// a base, where everything looks new.
+func (c *fnCall) verdict(doc *report.Check) (string, []model.NotEvaluated) {
 	switch {
 	case c.hasBase():
-		return doc.Verdict()
+		return doc.Verdict(), doc.NotEvaluated()
+	case c.holdsWithoutBase(doc):
+		return plainPass(doc)
 	case doc.Summary.Errors > 0: // the missing base must not read as the reason for the failure
-		return coverage.Of(doc).Without(coverage.Rollouts).Caveat()
+		return coverage.Of(doc).Without(coverage.Rollouts).Caveat(), doc.NotEvaluated()
 	}
-	return coverage.Of(doc).Caveat()
+	return coverage.Of(doc).Caveat(), doc.NotEvaluated()
 }
 
 func (c *fnCall) findingLine(f *model.Finding) string {
@@ -78,12 +78,17 @@ func (c *fnCall) findingLine(f *model.Finding) string {
 
 // fixOf is the finding's own fix. An error or warning without one gets that of its rule.
 func fixOf(f *model.Finding) string {
-	if f.Fix != nil && f.Fix.Description != "" {
-		return f.Fix.Description
-	}
-	if f.Severity == model.Info {
-		return ""
-	}
 	rule, _ := catalog.Named(f.Rule)
-	return rule.Fix
+	var fix string
+	switch {
+	case f.Fix != nil && f.Fix.Description != "":
+		fix = f.Fix.Description
+	case f.Severity != model.Info:
+		fix = rule.Fix
+	}
+
+	if f.Rule == "config/placeholder" && fix == rule.Fix { // which names flags that a function lacks
+		return "give the values under set or setFrom in the functionConfig"
+	}
+	return fix
 }

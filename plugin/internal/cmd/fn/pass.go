@@ -21,7 +21,7 @@ func isSkewRule(id string) bool { return slices.Contains(skewRules, id) }
 
 // holdsWithoutBase reports whether pins and skew were checked and hold, so that only the rollouts are open.
 func (c *fnCall) holdsWithoutBase(doc *report.Check) bool {
-	if c.hasBase() || doc.RequireComplete {
+	if doc.RequireComplete {
 		return false
 	}
 	if !c.settings.Evaluates("topology") || !c.settings.Evaluates("nodepool") {
@@ -39,8 +39,8 @@ func (c *fnCall) holdsWithoutBase(doc *report.Check) bool {
 	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
 }
 
-// plainPass puts the missing base and the routine notes into the verdict, and returns the lines of the other notes.
-func plainPass(doc *report.Check) (verdict string, notes []string) {
+// plainPass puts the missing base and the routine notes into the verdict, and returns the other notes.
+func plainPass(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
 	open := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
 	important, routine := evidence.Fold(open, doc.NodePools)
 
@@ -51,7 +51,7 @@ func plainPass(doc *report.Check) (verdict string, notes []string) {
 
 	parts := []string{holds, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-	return strings.Join(parts, "; "), noteLines(doc, important)
+	return strings.Join(parts, "; "), important
 }
 
 // mayHideSkew reports whether a note may stand for versions that were not compared.
