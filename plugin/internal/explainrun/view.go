@@ -1,6 +1,7 @@
 package explainrun
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -358,17 +359,34 @@ func (v *view) nothing() string {
 	return "No pools found." + sentence(v.whereElse())
 }
 
-// ownerless names a NodePool of which the input holds the workload alone, as a dump
-// of the control plane's namespace does.
+// ownerless says what to do with a dump that has parts of pools, or a Cluster, but no pool. That of
+// a hosted control plane's namespace has the workloads of NodePools alone.
 func (v *view) ownerless() string {
-	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind} {
+	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind} {
 		for _, o := range v.snapshot.List(gk, "") {
 			if _, ok := nodepool.Owner(o); ok {
 				return " " + ownerMissing(o)
 			}
 		}
 	}
+
+	for _, gk := range []model.GroupKind{machineKind, nodepool.MachineSetKind} {
+		if parts := v.snapshot.List(gk, ""); len(parts) > 0 {
+			return fmt.Sprintf(" %ss are explained with their pools. To add those: %s", gk.Kind, dumpCommand(parts[0]))
+		}
+	}
+
+	for _, cluster := range v.snapshot.List(pools.ClusterKind, "") {
+		if !cluster.Rendered() {
+			return fmt.Sprintf(" For the health of the Cluster itself, name cluster/%s. To add its pools: %s", cluster.Name, dumpCommand(cluster))
+		}
+	}
 	return ""
+}
+
+// dumpCommand saves the objects of Cluster API in the namespace of an object.
+func dumpCommand(o *model.Object) string {
+	return "kubectl get cluster-api -n " + cmp.Or(o.Namespace, "default") + " -o yaml --show-managed-fields"
 }
 
 // liveNamespace is the namespace to read, "" for all: -A, -n, the one that the
