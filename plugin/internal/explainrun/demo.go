@@ -28,6 +28,19 @@ func LoadDemo(ctx context.Context, opts source.Options) (*model.Snapshot, error)
 	return s, nil
 }
 
+// demoAssumptions are the hashes of the sample that no object records.
+func demoAssumptions() []nodepool.Assumption {
+	var assumptions []nodepool.Assumption
+	for _, text := range demo.Assumptions() {
+		assumption, err := nodepool.ParseAssumption(text)
+		if err != nil {
+			panic(err) // the texts are constants, and the tests parse them
+		}
+		assumptions = append(assumptions, assumption)
+	}
+	return assumptions
+}
+
 // Demo explains the sample, or the named pools of it. The tests of report formats draw it.
 func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 	now, err := time.Parse(time.RFC3339, demo.Time)
@@ -35,16 +48,7 @@ func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 		return nil, err
 	}
 
-	req := Request{Demo: true, Now: now, Selection: Selection{Args: names}}
-	for _, text := range demo.Assumptions() {
-		assumption, err := nodepool.ParseAssumption(text)
-		if err != nil {
-			return nil, err
-		}
-		req.Parameters.Assume = append(req.Parameters.Assume, assumption)
-	}
-
-	o := newRun(req)
+	o := newRun(Request{Demo: true, Now: now, Selection: Selection{Args: names}})
 	o.once = true
 	v, err := o.look(ctx, nil)
 	if err != nil {

@@ -34,6 +34,7 @@ type Observer struct {
 
 // NewObserver reads nothing yet.
 func NewObserver(req Request, pause Pause) *Observer {
+	live.LimitRequests(req.Config, silence) // a server that never answers must not hold later polls
 	return &Observer{run: newRun(req), pause: pause}
 }
 

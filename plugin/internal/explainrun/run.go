@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
@@ -106,6 +107,9 @@ type run struct {
 func newRun(req Request) *run {
 	o := &run{Request: req}
 	o.Parameters.Now = req.Now
+	if req.Demo {
+		o.Parameters.Assume = slices.Concat(demoAssumptions(), req.Parameters.Assume)
+	}
 
 	chosen := req.Selection
 	o.selection = selection{

@@ -24,11 +24,6 @@ func demoTracker(t *testing.T) *tracker {
 	now, err := time.Parse(time.RFC3339, demo.Time)
 	require.NoError(t, err)
 	o := newRun(Request{Demo: true, Now: now})
-	for _, text := range demo.Assumptions() {
-		assumption, err := nodepool.ParseAssumption(text)
-		require.NoError(t, err)
-		o.Parameters.Assume = append(o.Parameters.Assume, assumption)
-	}
 
 	v, err := o.look(t.Context(), nil)
 	require.NoError(t, err)

@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/cli-runtime/pkg/genericclioptions"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
@@ -45,7 +43,7 @@ type WatchedPool struct {
 // NewWatch finds the namespace to follow, and reads no pool yet.
 func NewWatch(ctx context.Context, req Request, options WatchOptions) (*Watch, error) {
 	o := newRun(req)
-	LimitRequests(req.Config)
+	live.LimitRequests(req.Config, silence) // a server that never answers must not hold later polls
 	t, err := newTracker(ctx, o, options.Pause)
 	if err != nil {
 		return nil, o.meant(err)
@@ -55,9 +53,6 @@ func NewWatch(ctx context.Context, req Request, options WatchOptions) (*Watch, e
 	t.recounts = options.Metrics
 	return &Watch{tracker: t}, nil
 }
-
-// LimitRequests keeps a server that never answers from holding later polls.
-func LimitRequests(flags *genericclioptions.ConfigFlags) { live.LimitRequests(flags, silence) }
 
 // Start is the first Update, which shows its progress.
 func (w *Watch) Start(ctx context.Context) error {

@@ -5,13 +5,11 @@ import (
 	"context"
 	"fmt"
 	"path"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -80,11 +78,7 @@ func (o *Options) CompleteParameters() error {
 		return fmt.Errorf("--operator-generation %q: use auto, A, B or C", o.Generation)
 	}
 
-	texts := o.Assume
-	if o.Demo {
-		texts = slices.Concat(demo.Assumptions(), texts)
-	}
-	for _, text := range texts {
+	for _, text := range o.Assume {
 		a, err := nodepool.ParseAssumption(text)
 		if err != nil {
 			return fmt.Errorf("--assume: %w", err)

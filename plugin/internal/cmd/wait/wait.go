@@ -96,7 +96,6 @@ func (o *Options) Complete(cmd *cobra.Command, args []string) error {
 		}
 	}
 
-	explainrun.LimitRequests(o.Config)
 	if err := o.pools.CompleteSelection(args); err != nil {
 		return err
 	}
