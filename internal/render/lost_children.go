@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -80,25 +79,6 @@ func (n *node) findLostPools() lostPools {
 
 func (n *node) isUnbuilt() bool {
 	return n.output != nil && slices.ContainsFunc(n.output.Gaps, StopsBuild)
-}
-
-// ObjectsInFiles lists the objects in the plain manifests of a unit, as they are written.
-func ObjectsInFiles(u *Unit) []*model.Object {
-	n := u.node.origin()
-	if n == nil {
-		return nil
-	}
-
-	var objects []*model.Object
-	for _, name := range n.inputs {
-		if n.carries(name) {
-			continue
-		}
-		if file := n.Graph.Manifests(name); file != nil {
-			objects = append(objects, file.Objects...)
-		}
-	}
-	return objects
 }
 
 type definitionsKey string

@@ -42,6 +42,8 @@ type Recipe struct {
 	partCharts []partChart
 	// targetsPools is true for a kustomization that edits pools, and has parts that may not be at hand.
 	targetsPools bool
+	// outlines are those of the kustomizations with parts that may not be at hand.
+	outlines []outline
 	// namesKind, if set, answers MayGive.
 	namesKind func(kind string) bool
 	// wouldTake, if set, answers WouldTake.

@@ -121,8 +121,8 @@ func UnbuiltEdits(before, after *Unit) []kinds.Link {
 		}
 	}
 
-	old := contentInFiles(before)
-	now := contentInFiles(after)
+	old := outlineOf(before)
+	now := outlineOf(after)
 	var edits []kinds.Link
 	for link, content := range old {
 		if now[link] != content {
@@ -139,21 +139,9 @@ func UnbuiltEdits(before, after *Unit) []kinds.Link {
 	return edits
 }
 
-// contentInFiles has a text for each ConfigMap, Secret and Namespace. Patches share that of their object.
-func contentInFiles(u *Unit) map[kinds.Link]string {
+func outlineOf(u *Unit) map[kinds.Link]string {
 	if u == nil {
 		return nil
 	}
-
-	content := map[kinds.Link]string{}
-	for _, o := range render.ObjectsInFiles(u.Unit) {
-		link := kinds.Link{Kind: o.Kind, Name: o.Name}
-		switch o.GroupKind() {
-		case manifest.Namespace:
-			content[link] = o.Name
-		case manifest.ConfigMap, manifest.Secret:
-			content[link] += manifest.Hash(manifest.Canonical(o.Value, "metadata"))
-		}
-	}
-	return content
+	return render.OutlineOf(u.Unit)
 }

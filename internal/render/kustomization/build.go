@@ -52,6 +52,9 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	if len(plan.Omitted) > 0 && plan.TargetsPools() {
 		render.NoteTargetedPools(r)
 	}
+	if len(plan.Omitted) > 0 || plan.Remote {
+		render.UseOutline(r, plan.Outline, b.settings)
+	}
 	for _, o := range plan.Omitted {
 		r.Record(render.InDigest, o.Digest)
 		if o.Wrapped != nil {

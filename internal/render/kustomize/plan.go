@@ -104,6 +104,8 @@ type layer struct {
 	downloaded map[model.Value]string
 	// literals stand in for generator files that are missing or remote.
 	literals map[model.Value][]string
+	// resources are the files of objects that it lists itself.
+	resources []string
 	// patches are the inputs that change resources.
 	patches []string
 }
@@ -203,8 +205,13 @@ func (p *Plan) enter(dir string, parent *layer, replacement model.Value) *layer 
 // digest covers an omitted part and the transformations above it, but not the resources
 // beside it: scaling a pool does not change the remote base next to it.
 func (p *Plan) digest(o Omission) string {
-	parts := []string{o.Reason, o.Name, o.Digest}
-	for l := o.in; l != nil; l = l.parent {
+	return manifest.Hash(append([]string{o.Reason, o.Name, o.Digest}, p.transformationsFrom(o.in)...)...)
+}
+
+// transformationsFrom describes what a kustomization, and those above it, do to its resources.
+func (p *Plan) transformationsFrom(l *layer) []string {
+	var parts []string
+	for ; l != nil; l = l.parent {
 		files := l.patches
 		if l.field("replacements").Exists() || l.field("vars").Exists() {
 			files = p.Inputs
@@ -212,7 +219,7 @@ func (p *Plan) digest(o Omission) string {
 		parts = append(parts, manifest.Canonical(l.value, "apiVersion", "kind", "resources", "bases", "configMapGenerator", "secretGenerator", "generators", "helmCharts"))
 		parts = append(parts, lists.Map(files, p.tree.ID)...)
 	}
-	return manifest.Hash(parts...)
+	return parts
 }
 
 // field finds a key in any case, as kustomize's JSON decoder does.

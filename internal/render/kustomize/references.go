@@ -141,6 +141,7 @@ func (p *Plan) resource(l *layer, item model.Value) {
 		p.omit(l, item, Omission{Reason: "SOPS encrypted all of " + path.Base(name) + ", including its kind", Name: name, Digest: p.tree.ID(name)})
 	default:
 		p.resources = append(p.resources, name)
+		l.resources = append(l.resources, name)
 	}
 }
 

@@ -196,7 +196,7 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 func (f *gapFinder) add(g Gap) {
 	if link, found := f.editInUse(g); found {
 		g.Gap = render.RefuteByEdit(g.Unit.Unit, g.Gap)
-		g.Message += "; it changes the " + link.Kind + " " + link.Name + ", on which pools may depend"
+		g.Message += "; it changes " + describeLink(link) + ", on which pools may depend"
 	}
 
 	facts := f.facts(g)
@@ -207,6 +207,13 @@ func (f *gapFinder) add(g Gap) {
 		g.Message += "; it may deliver the Namespace " + name + ", and deleting that deletes its pools"
 	}
 	f.found = append(f.found, g)
+}
+
+func describeLink(link kinds.Link) string {
+	if link.Name == "" {
+		return "a " + link.Kind
+	}
+	return "the " + link.Kind + " " + link.Name
 }
 
 func hasGap(u *target.Unit, gap render.Gap) bool {

@@ -1,0 +1,60 @@
+package render
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// outline is what a kustomization shows of its ConfigMaps and Secrets without a build.
+type outline struct {
+	digests func() map[kinds.Link]string
+	// settings are those of the definition, which may substitute variables in any object.
+	settings []string
+}
+
+// UseOutline records what stands for the output of a kustomization if its build fails.
+func UseOutline(r *Recipe, digests func() map[kinds.Link]string, settings []string) {
+	r.outlines = append(r.outlines, outline{digests, settings})
+}
+
+// OutlineOf has a text for each ConfigMap, Secret and Namespace in the files of an unbuilt unit.
+// It differs between revisions if the content of the object may.
+func OutlineOf(u *Unit) map[kinds.Link]string {
+	n := u.node.origin()
+	if n == nil {
+		return nil
+	}
+
+	content := n.outlineOfFiles()
+	for _, o := range n.outlines {
+		for link, digest := range o.digests() {
+			content[link] += manifest.Hash(digest, manifest.Hash(o.settings...))
+		}
+	}
+	return content
+}
+
+// outlineOfFiles reads plain manifests as they are written. Patches share the text of their object.
+func (n *node) outlineOfFiles() map[kinds.Link]string {
+	content := map[kinds.Link]string{}
+	for _, name := range n.inputs {
+		if n.carries(name) {
+			continue
+		}
+		file := n.Graph.Manifests(name)
+		if file == nil {
+			continue
+		}
+
+		for _, o := range file.Objects {
+			link := (&Object{Object: o}).Link()
+			switch gk := o.GroupKind(); {
+			case gk == manifest.Namespace:
+				content[link] = o.Name
+			case gk == manifest.ConfigMap, gk == manifest.Secret, manifest.MakesSecret(gk):
+				content[link] += manifest.Hash(manifest.Canonical(o.Value, "metadata"))
+			}
+		}
+	}
+	return content
+}
