@@ -1,6 +1,8 @@
 package apply
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -52,6 +54,8 @@ func (options Options) fateOf(was *target.Unit, o *model.Object) fate {
 func (options Options) fateOnceSynced(was *target.Unit, o *model.Object) fate {
 	now := was.Peer
 	switch {
+	case stopsRendering(was) && isUntrackedCRD(was, o):
+		return fate{Keep, now.String() + " no longer renders, and Argo CD does not track a CRD"}
 	case !was.Observed && stopsRendering(was):
 		return fate{MayDelete, now.String() + " no longer renders, and may no longer deliver it"}
 	case !hasController(was):
@@ -64,6 +68,16 @@ func (options Options) fateOnceSynced(was *target.Unit, o *model.Object) fate {
 		return fate{MayDelete, now.String() + " has another destination"}
 	}
 	return prune(now, o)
+}
+
+// isUntrackedCRD is false for a CRD that brings a label or annotation by which Argo CD may track it.
+// Argo CD adds none itself (reposerver/repository/repository.go). Its label can be configured, so a CRD
+// that is seen to leave the output still counts as pruned.
+func isUntrackedCRD(was *target.Unit, o *model.Object) bool {
+	if o.GroupKind() != manifest.CRD || !definedBy(was, manifest.Application) {
+		return false
+	}
+	return !inventory.MayBeTracked(o)
 }
 
 func (options Options) fateWithoutController() fate {

@@ -76,6 +76,9 @@ func trackedBy(o *model.Object) string {
 // trackingLabels are Argo CD's default before version 3, and that of its Helm chart.
 var trackingLabels = []string{"app.kubernetes.io/instance", "argocd.argoproj.io/instance"}
 
+// MayBeTracked reports whether an object has a mark by which Argo CD usually knows its own.
+func MayBeTracked(o *model.Object) bool { return trackedBy(o) != "" || hasLabel(o, trackingLabels) }
+
 // generatingSet is the ApplicationSet that owns an Application.
 func generatingSet(o *model.Object) (model.Reference, bool) {
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {

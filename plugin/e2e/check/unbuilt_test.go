@@ -356,6 +356,74 @@ func TestUnrelatedHidesNoEditThatPoolsDependOn(t *testing.T) {
 	}
 }
 
+func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
+	const configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: NAME, namespace: flux-system}, data: {VERSION: VALUE}}"
+	unbuilt := func(more string, resources ...string) edits {
+		return edits{"common/kustomization.yaml": listing(append(resources, remoteInstall)...) + patchOfRemote + more}
+	}
+	generator := "namespace: flux-system\ngeneratorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: [{name: NAME, %s}]\n"
+	fleet := fluxFleet.and(edits{
+		"hub/kustomization.yaml": listing("flux-system", "pools.yaml", "common.yaml"),
+		"hub/common.yaml":        fluxUnit("common", "./common", ""),
+		"hub/pools.yaml":         fluxUnit("pools", "./pools", "  postBuild: {substituteFrom: [{kind: ConfigMap, name: versions-a}]}\n"),
+		"pools/pool.yaml":        poolAt("${VERSION}"),
+	})
+
+	for name, files := range map[string]edits{
+		"a literal":       unbuilt(fmt.Sprintf(generator, "literals: [VERSION=VALUE]")),
+		"an env file":     unbuilt(fmt.Sprintf(generator, "envs: [a.env]")).and(edits{"common/a.env": "VERSION=VALUE\n"}),
+		"an inline patch": unbuilt("- patch: '" + configMap + "'\n"),
+		"a patch file":    unbuilt("- path: patch.yaml\n").and(edits{"common/patch.yaml": configMap}),
+		"a JSON patch":    unbuilt("- {target: {kind: ConfigMap, name: NAME}, patch: '[{op: add, path: /data/VERSION, value: VALUE}]'}\n"),
+		"a suffix":        unbuilt("nameSuffix: -a\n", "values.yaml").and(edits{"common/values.yaml": strings.Replace(configMap, "NAME", "STEM", 1)}),
+		"a patch of the definition": unbuilt("").and(edits{
+			"hub/common.yaml": fluxUnit("common", "./common", "  patches: [{patch: '"+configMap+"'}]\n"),
+		}),
+		"a variable of the definition": unbuilt("", "values.yaml").and(edits{
+			"common/values.yaml": strings.Replace(configMap, "VALUE", "'${V}'", 1),
+			"hub/common.yaml":    fluxUnit("common", "./common", "  postBuild: {substitute: {V: VALUE}}\n"),
+		}),
+	} {
+		with := func(stem, value string) edits {
+			filled := edits{}
+			for file, text := range files {
+				filled[file] = strings.NewReplacer("NAME", stem+"-a", "STEM", stem, "VALUE", value).Replace(text)
+			}
+			return filled
+		}
+
+		t.Run(name+" for a pool", func(t *testing.T) {
+			enterHistory(t, fleet.and(with("versions", "v1.32.0")))
+			with("versions", "v1.32.5").write(t)
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "common"), "it changes the ConfigMap versions-a")
+		})
+		t.Run(name+" for something else", func(t *testing.T) {
+			enterHistory(t, fleet.and(with("other", "v1.32.0")))
+			with("other", "v1.32.5").write(t)
+			gateBothWays(t, program.ExitOK, nothingRolls, "--unrelated", "common")
+		})
+	}
+}
+
+func TestTheCRDOfArgoCDMayMoveToARemotePart(t *testing.T) {
+	const crd = "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: applications.argoproj.io%s}, spec: {group: argoproj.io, names: {kind: Application}}}\n"
+	for labels, code := range map[string]int{"": program.ExitOK, ", labels: {app.kubernetes.io/instance: argo}": program.ExitFindings} {
+		t.Run(labels, func(t *testing.T) {
+			enterHistory(t, edits{
+				"root/root.yaml":          application("root", "root", ""),
+				"root/shop.yaml":          application("shop", "shop", ""),
+				"root/argo.yaml":          application("argo", "argo", ""),
+				"shop/pool.yaml":          poolAt("v1.32.0"),
+				"argo/crd.yaml":           fmt.Sprintf(crd, labels),
+				"argo/account.yaml":       account,
+				"argo/kustomization.yaml": listing("crd.yaml", "account.yaml"),
+			})
+			edits{"argo/crd.yaml": "", "argo/kustomization.yaml": listing(remoteInstall, "account.yaml")}.write(t)
+			gateBothWays(t, code, "Verdict", "--unrelated", "argo")
+		})
+	}
+}
+
 func TestTheApprovalOfARootCoversAPoolThatMayBeNew(t *testing.T) {
 	tree := unitTree{Tool: "argocd", Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "duplicate", VersionIn: "definition"}
 	enterHistory(t, tree.files(treeState{broken: true, version: "v1.32.0", pool: "listed"}))
