@@ -57,6 +57,8 @@ type Outcome struct {
 	Doubt string
 	// Remedy, if set, says how the user can remove the doubt.
 	Remedy string
+	// Condition, if set, says why the change that can be seen may not happen.
+	Condition *Condition
 	// HiddenSizes are the replicas fields that may change to a number that cannot be seen.
 	HiddenSizes []string
 	// Forced, if set, says why a refused update deletes the object.
@@ -66,6 +68,9 @@ type Outcome struct {
 	// Unstable, if set, is a field that changes on every sync.
 	Unstable *render.Opaque
 }
+
+// Condition is an unknown fact on which a change depends, and the step that makes it known.
+type Condition struct{ Reason, Remedy string }
 
 // Changes reports whether the object may be different afterwards.
 func (o *Outcome) Changes() bool {
@@ -122,6 +127,9 @@ func All(c *target.Comparison, options Options) []*Outcome {
 	remediate(outcomes)
 	cascade(outcomes, c.Base)
 	options.findStaying(outcomes, c.Base)
+	if !options.Live {
+		markHelm4Only(outcomes, c.Head)
+	}
 	return outcomes
 }
 

@@ -51,18 +51,39 @@ func HelmGaps(u *target.Unit) []render.Gap {
 	return []render.Gap{{
 		Position: u.Position(), Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(unseen...),
 		Reason: "Helm 3 would change " + lists.Few(unseen, 2) + ", and Helm 4 would not",
-		How:    remedyForHelm(u), Excluded: target.IsExcludedWhole(u),
+		How:    stepForHelm(u) + ", or " + render.ReviewIt, Excluded: target.IsExcludedWhole(u),
 	}}
 }
 
-func remedyForHelm(u *target.Unit) string {
+// markHelm4Only marks the changes of a unit whose pools Helm 3 would leave alone, unless Helm 4 is
+// known to deliver it. They need no gap, since the rules see all that either version would do.
+func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
+	conditions := map[*target.Unit]*Condition{}
+	for _, u := range target.Awake(head) {
+		helm3, helm4 := editsByHelm(u)
+		if len(helm3) > 0 || len(helm4) == 0 || helmOf(u) == render.Helm4 {
+			continue
+		}
+
+		edits := lists.Set(lists.Map(slices.Collect(maps.Keys(helm4)), edit.String))
+		conditions[u] = &Condition{Reason: "Helm 4 would change " + lists.Few(edits, 2) + ", and Helm 3 would not", Remedy: stepForHelm(u)}
+	}
+
+	for _, o := range outcomes {
+		if len(o.Head) == 1 {
+			o.Condition = conditions[o.Head[0].Unit]
+		}
+	}
+}
+
+func stepForHelm(u *target.Unit) string {
 	switch {
 	case definedBy(u, manifest.Application):
-		return "commit the manifests of Argo CD to show its version (before 3.5 it has Helm 3), or " + render.ReviewIt
+		return "commit the manifests of Argo CD to show its version (before 3.5 it has Helm 3)"
 	case definedBy(u, manifest.HelmRelease):
-		return "commit the manifests of Flux to show its version (before 2.8 it has Helm 3), or " + render.ReviewIt
+		return "commit the manifests of Flux to show its version (before 2.8 it has Helm 3)"
 	}
-	return "take null values and second documents out of the values files, or " + render.ReviewIt
+	return "take null values and second documents out of the values files"
 }
 
 // helmOf asks both sides: if the change upgrades the tool, either version may deliver it.

@@ -32,7 +32,7 @@ func TestAChangeThatDependsOnTheVersionOfHelm(t *testing.T) {
 		plain    = "machine: {size: large}\ndeletion: {}\n"
 		withNull = "machine: {size: large, disk: null}\ndeletion: {}\n"
 		split    = "deletion: {}\n---\nmachine: {size: large}\n"
-		onHelm3  = "Helm 3 would change spec.template.spec.bootstrap.dataSecretName of MachineDeployment web"
+		differs  = "would change spec.template.spec.bootstrap.dataSecretName of MachineDeployment web"
 	)
 	argoCD := edits{"shop.yaml": application("shop", "shop", "")}
 	flux := edits{"shop.yaml": `apiVersion: helm.toolkit.fluxcd.io/v2
@@ -68,6 +68,8 @@ spec:
 		"a null that the server drops":  {argoCD, plain, "machine: {size: large}\ndeletion: {nodeDrainTimeoutSeconds: null}\n", nothingRolls},
 		"a rollout under both":          {argoCD, withNull, withNull + "version: v1.33.2\n", poolRolls},
 		"a value in a second document":  {argoCD, plain, split, notEvaluated},
+		"a rollout under Helm 4 alone":  {argoCD, plain, plain + "---\nmachine: {size: small}\n", notEvaluated},
+		"that with Argo CD 3.5":         {argoCDAt("v3.5.0"), plain, plain + "---\nmachine: {size: small}\n", poolRolls},
 		"a document that Helm 3 leaves": {argoCDAt("v3.4.7"), plain, plain + "---\nversion: v1.33.2\n", nothingRolls},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,7 +82,7 @@ spec:
 			}
 			report := gateBothWays(t, code, c.verdict)
 			if c.verdict == notEvaluated {
-				assert.Contains(t, report, onHelm3)
+				assert.Contains(t, report, differs)
 			} else {
 				assert.NotContains(t, report, "Helm 3")
 			}

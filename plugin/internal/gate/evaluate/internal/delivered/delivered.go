@@ -80,6 +80,7 @@ func revise(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference
 		own := sides.Delivery.Outcome(ref)
 		owner := deletions.deletedOwner(p.Rollout)
 		doubt := doubts[ref]
+		conditional := conditionalCause(sides, p.Rollout, ref)
 
 		switch {
 		case owner.action >= apply.Delete:
@@ -92,6 +93,10 @@ func revise(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: doubt.Doubt})
 			remarks.Remedies[ref] = doubt.Remedy
 			open = append(open, hiddenValue(doubt))
+		case conditional != nil:
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
+			remarks.Remedies[ref] = conditional.Condition.Remedy
+			open = append(open, unknownCondition(conditional))
 		case p.Rolls == rollout.Unknown && cannotRoll(sides, p.Rollout, own):
 			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: "it is new, or none of its inputs changed"})
 		}

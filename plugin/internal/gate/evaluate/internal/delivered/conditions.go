@@ -1,0 +1,35 @@
+package delivered
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// conditionalCause returns a change that makes a pool roll, if every such change has a condition.
+func conditionalCause(sides scope.Sides, r *rollout.Rollout, definition model.Reference) *apply.Outcome {
+	if r.Rolls != rollout.Yes {
+		return nil
+	}
+
+	var first *apply.Outcome
+	for _, input := range slices.Concat([]model.Reference{definition}, r.Inputs) {
+		o := sides.Delivery.Outcome(input)
+		if o == nil || !o.Changes() {
+			continue
+		}
+		if o.Condition == nil {
+			return nil
+		}
+		first = cmp.Or(first, o)
+	}
+	return first
+}
+
+func unknownCondition(o *apply.Outcome) model.NotEvaluated {
+	return model.NotEvaluated{ID: "opaque-value", Object: o.Head[0].Ref(), Because: o.Condition.Reason, How: o.Condition.Remedy + ", or " + ReviewIt}
+}
