@@ -205,6 +205,9 @@ func TestDoctorOnSelfHeal(t *testing.T) {
 		"s/name == 'healing'/name == 'x'/":                              "no validating admission policy matches it",
 		"s/CREATE, UPDATE/CREATE/":                                      "no validating admission policy matches it",
 		"s/variables.repeatsLastSync$/true/":                            "no validating admission policy matches it",
+		"s/!variables.mayPrune$/true/":                                  "no validating admission policy matches it",
+		"s/!variables.statusIsCurrent/false/":                           "no validating admission policy matches it",
+		"s/!object.operation..retry.*/true/":                            "no validating admission policy matches it",
 		"s/^  policyName: .*/&-other/":                                  "no binding of ValidatingAdmissionPolicy",
 		`$ a\  matchResources: {objectSelector: {matchLabels: {a: b}}}`: "no binding of ValidatingAdmissionPolicy",
 	} {

@@ -57,28 +57,86 @@ func newProbe(app *model.Object, namespace labels.Set) (probe, error) {
 	return p, nil
 }
 
-// The operations of a probe. No history has their revision.
-var (
-	someResources = []fields{{"kind": "MachineDeployment", "name": "probe"}}
-	wholeSync     = fields{"sync": fields{"revision": "probe"}}
-	selectiveSync = fields{"sync": fields{"revision": "probe", "resources": someResources}}
-	applySync     = fields{"sync": fields{"revision": "probe", "syncStrategy": fields{"apply": fields{}}}}
-	selfHealSync  = fields{"sync": fields{"revision": "probe", "resources": someResources}, "initiatedBy": fields{"automated": true}}
+// The revisions of a probe.
+const (
+	lastSynced = "synced"
+	unchecked  = "unchecked"
 )
 
-// holdsSyncs reports whether a validating policy fails the syncs that run no hook, and no other.
+// attempt is an operation, and the status of the Application when it starts.
+type attempt struct{ operation, status fields }
+
+var someResources = []fields{{"kind": "MachineDeployment", "name": "probe"}}
+
+// syncOf is the operation that syncs every source to a revision.
+func (p probe) syncOf(revision string, options fields) fields {
+	sync := p.at(revision)
+	maps.Copy(sync, options)
+	return fields{"sync": sync}
+}
+
+func (p probe) selfHealOf(revision string, options fields) fields {
+	selective := fields{"resources": someResources}
+	maps.Copy(selective, options)
+
+	operation := p.syncOf(revision, selective)
+	operation["initiatedBy"] = fields{"automated": true}
+	return operation
+}
+
+func (p probe) at(revision string) fields {
+	if count := len(p.app.Get("spec", "sources").Items()); count > 0 {
+		return fields{"revisions": slices.Repeat([]string{revision}, count)}
+	}
+	return fields{"revision": revision}
+}
+
+// statusAfterSync is that of an Application whose last whole sync succeeded, and is still current.
+func (p probe) statusAfterSync() fields {
+	spec, _ := p.idle["spec"].(fields)
+	history := p.at(lastSynced)
+	maps.Copy(history, spec)
+	sync := p.at(lastSynced)
+	sync["comparedTo"] = spec
+	return fields{"history": []fields{history}, "sync": sync}
+}
+
+// withoutPreflight has one attempt for each way around the hook, so that each needs a validation of its own.
+func (p probe) withoutPreflight() []attempt {
+	synced := p.statusAfterSync()
+	awaitsPruning := maps.Clone(synced)
+	awaitsPruning["resources"] = []fields{{"requiresPruning": true}}
+	outdated := fields{"history": synced["history"]}
+
+	retried := p.selfHealOf(lastSynced, nil)
+	retried["retry"] = fields{"refresh": true}
+	pruning := p.selfHealOf(lastSynced, fields{"prune": true})
+
+	return []attempt{
+		{p.syncOf(unchecked, fields{"resources": someResources}), synced},
+		{p.syncOf(unchecked, fields{"syncStrategy": fields{"apply": fields{}}}), synced},
+		{p.syncOf(unchecked, fields{"syncStrategy": fields{"hook": fields{"force": true}}}), synced},
+		{p.syncOf(unchecked, fields{"manifests": []string{"{}"}}), synced},
+		{p.selfHealOf(unchecked, nil), synced},
+		{retried, synced},
+		{pruning, awaitsPruning},
+		{pruning, outdated},
+	}
+}
+
+// holdsSyncs reports whether a validating policy fails the syncs that skip the preflight, and admits a whole one.
 func (p probe) holdsSyncs(policy inspect.Policy) bool {
-	for _, operation := range []fields{selectiveSync, applySync, selfHealSync} {
-		if !p.fails(policy, operation) {
+	for _, a := range p.withoutPreflight() {
+		if !p.fails(policy, a) {
 			return false
 		}
 	}
-	return !p.fails(policy, wholeSync)
+	return !p.fails(policy, attempt{p.syncOf(unchecked, nil), p.statusAfterSync()})
 }
 
 // widensSelfHeal reports whether a mutating policy takes the list of resources from self-heal.
 func (p probe) widensSelfHeal(policy inspect.Policy) bool {
-	if !p.matches(policy, p.request(selfHealSync)) {
+	if !p.matches(policy, p.request(attempt{p.selfHealOf(lastSynced, nil), p.statusAfterSync()})) {
 		return false
 	}
 	for _, mutation := range policy.Spec.Mutations {
@@ -96,15 +154,18 @@ func (p probe) bindings(policy inspect.Policy) []admissionv1.ValidatingAdmission
 	})
 }
 
-func (p probe) request(operation fields) fields {
-	object := maps.Clone(p.idle)
-	object["operation"] = operation
+func (p probe) request(a attempt) fields {
+	old := maps.Clone(p.idle)
+	old["status"] = a.status
+	object := maps.Clone(old)
+	object["operation"] = a.operation
+
 	request := fields{"namespace": p.app.Namespace, "name": p.app.Name, "operation": string(admissionv1.Update)}
-	return fields{"object": object, "oldObject": p.idle, "request": request}
+	return fields{"object": object, "oldObject": old, "request": request}
 }
 
-func (p probe) fails(policy inspect.Policy, operation fields) bool {
-	request := p.request(operation)
+func (p probe) fails(policy inspect.Policy, a attempt) bool {
+	request := p.request(a)
 	if !p.matches(policy, request) {
 		return false
 	}
