@@ -83,7 +83,7 @@ func (c *completion) completeApplication(app, namesake *model.Object) {
 	c.adopt(app)
 	c.ArgoCD.Project = cmp.Or(c.ArgoCD.Project, projectOf(app))
 
-	if set := inspect.SetOf(app); set != "" && set != app.Name {
+	if set := cmp.Or(inspect.SetOf(app), declaredSetOf(app)); set != "" && set != app.Name {
 		c.note("Warning: ApplicationSet %s generates Application %s, and undoes edits of it. To gate the whole set, pass --application %s/%[1]s.", set, app.Name, app.Namespace)
 	}
 	if namesake != nil {

@@ -3,6 +3,7 @@ package install
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -93,6 +94,7 @@ func (c *completion) declaredTarget() (app, set *model.Object, err error) {
 	sets := c.candidates(manifest.ApplicationSet, flags)
 	if len(sets) == 0 {
 		c.note("Found no Application or ApplicationSet %s. Assuming an Application, and --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
+		c.warnOfGeneratingSets()
 		return nil, nil, nil
 	}
 
@@ -107,6 +109,33 @@ func (c *completion) declaredTarget() (app, set *model.Object, err error) {
 
 	names := func(o *model.Object) []string { return []string{writtenNamespace(o)} }
 	return nil, c.agreed(sets, names, flags), nil
+}
+
+// declaredSetOf names the set that generates an Application of the repository, or is "".
+func declaredSetOf(app *model.Object) string {
+	kind, key, _ := strings.Cut(app.Origin.Unit, "/")
+	if kind != manifest.ApplicationSet.Kind {
+		return ""
+	}
+	return path.Base(key)
+}
+
+// warnOfGeneratingSets is for sets whose elements are not in the repository. It goes by the names that they can generate.
+func (c *completion) warnOfGeneratingSets() {
+	sets, err := c.repository(manifest.ApplicationSet)
+	if err != nil {
+		return // the search for the target has reported it
+	}
+
+	var names []string
+	for _, set := range sets {
+		if inspect.MatchesPattern(patternOf(set), c.Target.Name) && !isInvalidName(set.Name) {
+			names = append(names, set.Name)
+		}
+	}
+	if len(names) > 0 {
+		c.note("Warning: ApplicationSet %s may generate it, and would undo edits of it. To gate a whole set, pass its name as --application.", lists.Few(lists.Set(names), 3))
+	}
 }
 
 // declaredMembers are the repository's Applications that match the pattern, except those with a variable or an invalid name.
