@@ -74,8 +74,12 @@ spec: {interval: 1h, chart: pool, version: 1.0.0, sourceRef: {kind: HelmReposito
 	g.requireBlocked(t, "HelmRelease", "9.0.0")
 	// Without --fetch, approve cannot render the chart and approves the HelmRelease as a whole.
 	release("1.1.0", "")
-	g.approveAsTold(t, g.requireBlocked(t, "gpu", "v1.32.4"), fromGit)
+	const pinnedVersion = "kubectl get -n clusters helmrelease/gpu -o jsonpath={.spec.chart.spec.version}"
+	message := g.requireBlocked(t, "gpu", "v1.32.4")
+	require.Equal(t, "1.0.0", f.shell(t, pinnedVersion), "an unapproved version does not reach the HelmRelease")
+	g.approveAsTold(t, message, fromGit)
 	g.requireApplied(t)
+	require.Equal(t, "1.1.0", f.shell(t, pinnedVersion))
 	f.git(t, "rm", "-q", "clusters/gpu.yaml")
 	g.approveAsTold(t, g.requireBlocked(t, "gpu", "delete"), fromGit)
 	g.requireApplied(t)
