@@ -66,6 +66,28 @@ func Text(name string, content []byte) ([]byte, error) {
 
 // Read is Text for a file on disk of at most limit bytes. Its error names the file, and wraps one that does not.
 func Read(name string, limit int64) ([]byte, error) {
+	content, err := readAtMost(name, limit)
+	if err != nil {
+		return nil, err
+	}
+	return Text(name, content)
+}
+
+// ReadFreeText is Read for a file that may begin with any words, such as a template. Only its encoding changes.
+func ReadFreeText(name string, limit int64) ([]byte, error) {
+	content, err := readAtMost(name, limit)
+	if err != nil {
+		return nil, err
+	}
+
+	text, err := asUTF8(bufio.NewReader(bytes.NewReader(content)))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return io.ReadAll(text)
+}
+
+func readAtMost(name string, limit int64) ([]byte, error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -79,7 +101,7 @@ func Read(name string, limit int64) ([]byte, error) {
 	if int64(len(content)) > limit {
 		return nil, fmt.Errorf("%s: %w", name, fmt.Errorf("more than %d bytes", limit))
 	}
-	return Text(name, content)
+	return content, nil
 }
 
 // IsUTF16 goes by the byte order mark at the start of a file.

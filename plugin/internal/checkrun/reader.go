@@ -176,7 +176,7 @@ func (r reader) names(file string) bool {
 // inputAt describes files with the values, lookups and releases of a revision, "" for the work tree.
 func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (in pipeline.Input, err error) {
 	_, in = files.Pipeline()
-	if in.Values, err = filesAt(ctx, ref, "--values", r.Input.Values); err != nil {
+	if in.Values, err = valuesAt(ctx, ref, r.Input.Values); err != nil {
 		return in, err
 	}
 	if in.Lookup, err = r.lookupAt(ctx, ref); err != nil {
@@ -222,6 +222,24 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 		// A change that repairs a file must be able to pass.
 		if err := decodeLookup(&files[i]); err != nil && ref == "" {
 			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// valuesAt converts UTF-16. Other files stay as they were saved, since their bytes enter the digest of a unit.
+func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
+	files, err := filesAt(ctx, ref, "--values", names)
+	if err != nil {
+		return nil, err
+	}
+
+	for i, f := range files {
+		if !inputfile.IsUTF16(f.Text) {
+			continue
+		}
+		if files[i].Text, err = inputfile.Text(f.Name, f.Text); err != nil {
+			return nil, fmt.Errorf("--values: %w", err)
 		}
 	}
 	return files, nil

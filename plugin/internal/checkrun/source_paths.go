@@ -190,7 +190,8 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 
 	c := r.compared(w, change)
 	if before != nil && before.Plain != nil {
-		c.lost = append(c.lost, namedBases.Lost().Notes()...)
+		c.lost = append(c.lost, namedBases.With(coverage.Blank, coverage.Foreign).Notes()...)
+		c.missing = append(c.missing, failedRenders(namedBases)...) // the pools of such a file would look new
 	}
 	if slices.ContainsFunc(s.Base, isPipe) {
 		c.rereading = piped

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/kio"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
@@ -52,6 +53,9 @@ func (o *fnOptions) read() (*fnCall, error) {
 	data, err := io.ReadAll(o.In)
 	if err != nil {
 		return nil, fmt.Errorf("read standard input: %w", err)
+	}
+	if data, err = inputfile.Text("standard input", data); err != nil {
+		return nil, err
 	}
 	docs, err := source.ParseDocuments("<stdin>", data, source.Limits{})
 	if err != nil {

@@ -25,6 +25,9 @@ const (
 	customColumnsFile = "custom-columns-file"
 )
 
+// inlineFormats has, for each of kubectl's formats that name a file, the one that takes the text itself.
+var inlineFormats = map[string]string{"go-template-file": "go-template", "templatefile": "go-template", "jsonpath-file": "jsonpath"}
+
 // TemplateFormats lists the formats that kubectl takes a template with, as in
 // jsonpath=TEMPLATE, in its words.
 func TemplateFormats() []string {
@@ -46,13 +49,19 @@ func NewTemplate(format string) (*Template, error) {
 	case text == "":
 		return nil, fmt.Errorf("-o %s needs a template: -o %s=TEMPLATE", name, name)
 	case name == customColumnsFile:
-		data, err := inputfile.Read(text, maxColumnsFile)
+		data, err := inputfile.Read(text, maxTemplateFile)
 		if err != nil {
 			return nil, fmt.Errorf("-o %s: %w", name, err)
 		}
 		return columnsFile(string(data))
 	case name == customColumns:
 		return newColumns(text)
+	case inlineFormats[name] != "":
+		data, err := inputfile.ReadFreeText(text, maxTemplateFile)
+		if err != nil {
+			return nil, fmt.Errorf("-o %s: %w", name, err)
+		}
+		format = inlineFormats[name] + "=" + string(data)
 	}
 	p, err := genericclioptions.NewKubeTemplatePrintFlags().ToPrinter(format)
 	if err != nil {
@@ -225,5 +234,5 @@ func columnText(p *jsonpath.JSONPath, row any) (string, error) {
 	return strings.Join(values, ","), nil
 }
 
-// maxColumnsFile bounds the file of -o custom-columns-file, in bytes.
-const maxColumnsFile = 1 << 20
+// maxTemplateFile bounds the file that an output format names, in bytes.
+const maxTemplateFile = 1 << 20
