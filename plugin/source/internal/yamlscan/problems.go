@@ -57,6 +57,8 @@ var (
 	// loneVariable is a placeholder for a part of the document, which only text can be
 	// put into.
 	loneVariable = regexp.MustCompile(`(?m)^[ \t]*(\$\{[A-Za-z_][A-Za-z0-9_]*)[^}\n]*\}[ \t]*\r?$`)
+	description  = regexp.MustCompile(`(?m)^API Version: +\S+\r?\nKind: `)
+	shellPrompt  = regexp.MustCompile(`^\s*(?:\S*[$%>❯] +)?(?:kubectl|oc|k) +\S`)
 	anchorName   = regexp.MustCompile(`^unknown anchor '(.*)' referenced$`)
 )
 
@@ -86,14 +88,26 @@ func yamlError(err error, c chunk, file string) error {
 		before, _, _ := bytes.Cut(c.data, []byte("*"+anchor[1]))
 		line = bytes.Count(before, []byte{'\n'}) + 1
 	}
-	if lone := loneVariable.FindSubmatch(c.data); lone != nil {
-		e.Problem += "; " + string(lone[1]) + "} expands to whole lines: substitute it first, for example with envsubst"
-	} else if bytes.Contains(c.data, []byte("{{- ")) || bytes.Contains(c.data, []byte("{{ .")) {
-		e.Problem += tree.TemplateHint
-	}
+	e.Problem += likelyCause(c.data)
 	last := bytes.Count(bytes.TrimRight(c.data, " \t\r\n"), []byte{'\n'}) + 1
 	e.Line, _ = newLineMap(c).position(min(line, last), 1)
 	return e
+}
+
+// likelyCause continues the message about a text that is no YAML, if it looks like something else.
+func likelyCause(text []byte) string {
+	lone := loneVariable.FindSubmatch(text)
+	switch {
+	case description.Match(text):
+		return "; this is the output of kubectl describe: save that of kubectl get -o yaml"
+	case shellPrompt.Match(text):
+		return "; it begins with a shell command: remove that line"
+	case lone != nil:
+		return "; " + string(lone[1]) + "} expands to whole lines: substitute it first, for example with envsubst"
+	case bytes.Contains(text, []byte("{{- ")), bytes.Contains(text, []byte("{{ .")):
+		return tree.TemplateHint
+	}
+	return ""
 }
 
 // gaveUp is the line where the parser stops reading a text, which it gets byte

@@ -11,7 +11,9 @@ import (
 
 func TestYAMLErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"a: b\nc: d\n e: hunter2\n":                "x.yaml:3: not valid YAML: unexpected colon: check the indentation, or quote the value",
+		"a: b\nc: d\n e: hunter2\n":                         "x.yaml:3: not valid YAML: unexpected colon: check the indentation, or quote the value",
+		"$ kubectl get md -o yaml\nkind: List\n":            "x.yaml:2: not valid YAML: unexpected colon: check the indentation, or quote the value; it begins with a shell command: remove that line",
+		"Labels: a=b\n  c: d\nAPI Version:  v1\nKind:  A\n": "x.yaml:2: not valid YAML: unexpected colon: check the indentation, or quote the value; this is the output of kubectl describe: save that of kubectl get -o yaml",
 		"a: b: c":                                  "x.yaml:1: not valid YAML: unexpected colon: check the indentation, or quote the value",
 		"a:\n  - b\n  hunter2: d\n":                "x.yaml:3: not valid YAML: a list item is expected: check the indentation",
 		"a: b\nc: d\n}\ne: f\n":                    "x.yaml:3: not valid YAML: a key is expected: check the indentation",
