@@ -51,8 +51,12 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 
 // emptyPlacement is the argument that leaves a sink without any zone, or nil.
 func (in *Input) emptyPlacement(s *situation, sink *flow.Node) *trial.Argument {
-	t := in.trials()
-	if p := s.placement(sink); p.empty() && !t.usual.placement(sink).empty() {
+	usual := in.trials().usual
+	if s.Uncounted(sink.Address()) {
+		s = in.withStandIns(s)
+		usual = in.withStandIns(usual)
+	}
+	if p := s.placement(sink); p.empty() && !usual.placement(sink).empty() {
 		return &p.Argument
 	}
 	return nil

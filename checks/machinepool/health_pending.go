@@ -30,7 +30,6 @@ func checkHealthPending(in *Input, out *model.Sink) {
 		var harm string
 		switch {
 		case s.topic == zeroReplicas:
-			s = in.withOneGroup(s)
 			harm = "such a pool is running and healthy, and would never count as provisioned"
 		case len(s.liveMembers()) > 0 && s.Cloud.Desired > 0:
 			harm = "it flaps whenever the pool scales; the controller refreshes every 30 seconds anyway"
@@ -38,6 +37,7 @@ func checkHealthPending(in *Input, out *model.Sink) {
 			continue
 		}
 
+		s = in.withStandIns(s)
 		if in.hasCloud(s) && s.health().state == "pending" {
 			f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
 			out.Report(cure(f, "report pending only while the desired count is above 0 and no instance is listed", nil))

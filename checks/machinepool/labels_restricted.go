@@ -54,7 +54,7 @@ func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
 // values hide the labels from a trial.
 func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
 	t := in.trials()
-	if !t.accepts(s) || s.mayReject(contract.NodeLabels) {
+	if t.rejects(s) || s.mayReject(contract.NodeLabels) {
 		return false
 	}
 

@@ -13,6 +13,7 @@ func TestRestrictedLabels(t *testing.T) {
 	testVariants(t, poolLabelsRestricted(), model.Warning, variants{
 		"a tag that names Kubernetes":     adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
 		"a script that names a registry":  {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
+		"a pool that lint cannot try":     requiring(`var.bootstrap_format == "talos"`, filter, ""),
 		"an unused filter":                {"in local.labels", "in var.node_labels"},
 		"a filter of something else":      {filter, ` if v != ""`},
 		"a filter of roles only":          {filter, ` if !startswith(k, "node-role.kubernetes.io/")`},

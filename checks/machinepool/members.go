@@ -1,14 +1,12 @@
 package machinepool
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -43,43 +41,6 @@ func (in *Input) uncountedSink(s *situation) *flow.Node {
 	return nil
 }
 
-// withOneGroup narrows a module with several groups, or an unknown number, to a cluster of one zone in which
-// it has one group, so that members can be made up. Where that fails, the situation stays as it is.
-func (in *Input) withOneGroup(s *situation) *situation {
-	if s.Group() != "" || !slices.ContainsFunc(in.sinks(), isGroup) {
-		return s
-	}
-
-	t := in.trials()
-	zone := trial.Strings(t.zones[0])
-	narrow := &situation{topic: s.topic, with: s.with, changes: inputs{failureDomains: zone, clusterFailureDomains: zone}}
-	maps.Copy(narrow.changes, s.changes)
-	t.start(narrow)
-	if in.uncountedSink(narrow) != nil && !in.countsBySize(narrow) {
-		narrow.Run = narrow.WithStandIns()
-	}
-
-	if narrow.Group() == "" {
-		return s
-	}
-	return narrow
-}
-
-// countsBySize reports a group or scaler with unknown instances, which may have none because of the pool's size.
-func (in *Input) countsBySize(s *situation) bool {
-	view := in.flows().Free()
-	for _, n := range view.Nodes() {
-		if !isGroup(n) && n.Kind() != provider.Scaler {
-			continue
-		}
-		bySize := max(view.Of(n.Presence(), contract.Replicas), view.Of(n.Presence(), contract.Autoscaling))
-		if bySize != flow.No && s.Uncounted(n.Address()) {
-			return true
-		}
-	}
-	return false
-}
-
 // has reports whether the module sees a member in a state.
 func (in *Input) has(s *situation, state trial.State) bool {
 	nodes, _ := in.nodes(s)
@@ -94,6 +55,9 @@ func (s *situation) liveMembers() []trial.Member {
 func (in *Input) hasCloud(s *situation) bool {
 	if s.topic == noDomains || len(in.sinks()) == 0 {
 		return false
+	}
+	if s.standIns && slices.ContainsFunc(in.sinks(), isGroup) {
+		return true
 	}
 	return s.Platform() != nil || len(s.Cloud.Members) == s.replicas()
 }

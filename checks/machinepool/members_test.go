@@ -134,3 +134,61 @@ func TestMembersAreInTheZonesThatTheModuleChooses(t *testing.T) {
 		"two zones": zones(two, two),
 	})
 }
+
+func TestFaultsBehindUnknownGroupsAndMembers(t *testing.T) {
+	const (
+		group = `"aws_autoscaling_group" "g" {`
+		query = `data "aws_instances" "members" {`
+		on    = "var.captf_cluster_outputs.on"
+	)
+	repeated := func(meta, key string) []string {
+		return edit(group, group+"\n"+meta, "g.desired_capacity", "g["+key+"].desired_capacity")
+	}
+	hidden := map[string][]string{
+		"a named key":       repeated("for_each = var.captf_cluster_outputs.groups", `"a"`),
+		"an unknown key":    repeated("for_each = var.captf_cluster_outputs.groups", "var.captf_cluster_outputs.key"),
+		"known keys":        repeated(`for_each = toset(["a", "b"])`, `"a"`),
+		"an unknown count":  repeated("count = "+on+" ? 1 : 0", "0"),
+		"a count by mode":   repeated("count = "+on+" && !var.autoscaling.enabled ? 1 : 0", "0"),
+		"an unknown filter": edit(`"tag:aws:autoscaling:groupName"`, "var.captf_cluster_outputs.tag", query, "data \"aws_instances\" \"bastions\" {}\n"+query),
+	}
+	faults := []struct {
+		name, old, new string
+		rule           Rule
+	}{
+		{"a minimum", "var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)", poolZeroReplicas()},
+		{"a need of members", "length(local.ids) == local.desired", "length(local.ids) > 0", poolZeroReplicas()},
+		{"pending at zero", "local.desired > 0 && ", "", outputHealthPending()},
+		{"pending while short", "local.desired > 0 && length(local.ids) == 0", "length(local.ids) < local.desired", outputHealthPending()},
+		{"bare IDs", "aws:///", "", outputProviderIDFormat()},
+		{"no zones", "d in local.domains", "d in var.failure_domains", poolDomainsEmpty()},
+	}
+	for name, hiding := range hidden {
+		for _, c := range faults {
+			t.Run(name+"/"+c.name, func(t *testing.T) {
+				assert.Empty(t, describe(runVariant(t, c.rule, hiding).Findings))
+				assert.Len(t, runVariant(t, c.rule, append(edit(c.old, c.new), hiding...)).Findings, 1)
+			})
+		}
+	}
+}
+
+func TestHealthOfMembersFromAnUnknownSource(t *testing.T) {
+	const ids = "data.aws_instances.members.ids"
+	source := edit(`data "aws_instances"`, `data "acme_servers"`, ids, "data.acme_servers.members.all", ids, "data.acme_servers.members.all")
+	testVariants(t, outputHealthPending(), model.Warning, variants{
+		"pending at zero": append(edit("local.desired > 0 && ", ""), source...),
+	}, variants{
+		"pending without members": source,
+	})
+}
+
+func TestUnknownNumbersOfMachinesProveNoMinimum(t *testing.T) {
+	for _, count := range []string{"var.captf_cluster_outputs.on ? var.replicas : 0", "var.replicas * var.captf_cluster_outputs.factor"} {
+		files := edited(t, hetznerPool(), edit("count     = var.replicas", "count = "+count))
+		assert.Empty(t, describe(model.Run([]Rule{poolZeroReplicas(), outputHealthPending()}, input(t, files, module.Terraform)).Findings))
+
+		files = edited(t, files, edit("local.desired > 0 && ", ""))
+		assert.Len(t, model.Run([]Rule{outputHealthPending()}, input(t, files, module.Terraform)).Findings, 1)
+	}
+}

@@ -40,7 +40,7 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 	const subject = "output." + contract.ProviderIDList
 	form := cloud.ID
 	advice := "use the form " + form.Form
-	tried := texts(in.withOneGroup(in.trials().usual).Output(contract.ProviderIDList))
+	tried := texts(in.withStandIns(in.trials().usual).Output(contract.ProviderIDList))
 
 	// The source has the place of a prefix, and those that no situation uses.
 	written := shape.Elements(list)

@@ -14,6 +14,7 @@
 //	bounds.go, reach.go                       the limits of their size, and which inputs are used
 //	situations.go, trials.go                  what package trial tries
 //	members.go, user_data.go                  what it gives for the members and their user data
+//	stand_ins.go                              the same for groups and members that are unknown
 //	bootstrap_data_message.go                 what cloud-init makes of that
 //	shapes.go                                 the literals in outputs
 //	undecided.go, not_judged.go               what flow and trial cannot judge

@@ -53,6 +53,8 @@ type situation struct {
 	changes inputs
 	// cloud is nil for a group that has all its replicas running.
 	cloud *trial.Cloud
+	// standIns is true for a result of withStandIns.
+	standIns bool
 
 	*trial.Run
 }

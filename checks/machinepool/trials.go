@@ -24,10 +24,12 @@ type trials struct {
 	sample
 	evaluator *trial.Evaluator
 	// base has the usual inputs, from which each situation departs.
-	base    *trial.Run
-	outputs map[string]valueSchema
-	all     []*situation
-	usual   *situation
+	base *trial.Run
+	// standIns is base with stand-ins, once a situation has needed them.
+	standIns *trial.Run
+	outputs  map[string]valueSchema
+	all      []*situation
+	usual    *situation
 	// accepted are those in which the apply succeeds, as far as is known.
 	accepted []*situation
 
@@ -69,19 +71,19 @@ func (t *trials) start(s *situation) {
 		}
 		cloud = running(replicas, replicas, zones)
 	}
-	s.Run = t.base.With(s.changes, t.inOwnZones(*cloud))
+	s.Run = t.base.With(s.changes, inZones(*cloud, t.ownZones))
 }
 
-// inOwnZones moves members out of the zones in which the module starts none.
-func (t *trials) inOwnZones(cloud trial.Cloud) trial.Cloud {
-	if len(t.ownZones) == 0 {
+// inZones moves members out of any other zones. Without zones, they stay.
+func inZones(cloud trial.Cloud, zones []string) trial.Cloud {
+	if len(zones) == 0 {
 		return cloud
 	}
 
 	cloud.Members = slices.Clone(cloud.Members)
 	for n, m := range cloud.Members {
-		if !slices.Contains(t.ownZones, m.Zone) {
-			cloud.Members[n].Zone = t.ownZones[n%len(t.ownZones)]
+		if !slices.Contains(zones, m.Zone) {
+			cloud.Members[n].Zone = zones[n%len(zones)]
 		}
 	}
 	return cloud
@@ -145,6 +147,16 @@ func (t *trials) obstacle(s *situation) *trial.Failure {
 		}
 	}
 	return nil
+}
+
+// rejects reports an obstacle that the usual pool does not have.
+func (t *trials) rejects(s *situation) bool {
+	for _, f := range s.Failures() {
+		if f.Cause != trial.Undecided && !s.DependsOnlyOn(f, madeUpNames...) && !t.failsAnyway(f) {
+			return true
+		}
+	}
+	return false
 }
 
 // mayReject reports a condition on an input whose outcome is unknown.

@@ -36,14 +36,14 @@ func checkZeroReplicas(in *Input, out *model.Sink) {
 		return // pool/replicas-unused reports it
 	}
 
-	narrow := in.withOneGroup(s)
+	repeated := in.withStandIns(s)
 	for _, sink := range in.sinks() {
 		if in.boundsOf(sink).unpinned() {
 			continue // pool/min-max-pin reports the same arguments
 		}
 		least, known := in.leastSize(s, sink)
-		if !known {
-			least, _ = in.leastSize(narrow, sink)
+		if !known && isGroup(sink) {
+			least, _ = in.leastSize(repeated, sink)
 		}
 		if least.n > 0 {
 			f := s.finding(least.at, sink.Address(), "%s is %d, so %s cannot be scaled to zero", least.name, least.n, sink.Address())
@@ -51,9 +51,9 @@ func checkZeroReplicas(in *Input, out *model.Sink) {
 		}
 	}
 
-	h := narrow.health()
+	h := repeated.health()
 	// output/health-pending reports that state.
-	onlyAtZero := h.unhealthy() && !in.withOneGroup(t.usual).health().unhealthy()
+	onlyAtZero := h.unhealthy() && !in.withStandIns(t.usual).health().unhealthy()
 	if onlyAtZero && h.state != "pending" {
 		f := s.finding(in.healthPlace("healthy", "false"), "output."+contract.Health, "healthy is false, although the pool has all the instances that it should")
 		out.Report(cure(f, "compare the number of instances with the desired count, not with 0", nil))

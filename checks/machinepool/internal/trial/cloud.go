@@ -69,6 +69,9 @@ func (r *Run) findGroup() string {
 			}
 		}
 	}
+	if r.evaluator.standIns {
+		types = slices.Compact(types)
+	}
 	if len(types) != 1 {
 		return ""
 	}
@@ -102,7 +105,10 @@ func nodeOf(p *table.Platform, m Member, values placeholders) Node {
 func (s *scope) observe(resource *Resource, n int) map[string]cty.Value {
 	switch {
 	case resource.Declared.Mode == module.DataRead:
-		return s.run.answer(resource)
+		if answer := s.run.answer(resource); answer != nil {
+			return answer
+		}
+		return s.run.unknownListing(resource.Declared)
 	case resource.Row.Kind == provider.Machine:
 		return s.machine(resource, n)
 	case resource.Row.Kind == provider.Group:
@@ -137,6 +143,9 @@ func (r *Run) answer(source *Resource) map[string]cty.Value {
 		// It has a group in each zone, whose members are known only when there are none.
 		p = table.PlatformOf("google_compute_instance_group_manager")
 	}
+	if p == nil && r.listsMembers(source.Declared) {
+		p = listingPlatform(source.Declared.Type)
+	}
 	if p == nil {
 		return nil
 	}
@@ -148,7 +157,8 @@ func (r *Run) answer(source *Resource) map[string]cty.Value {
 		return r.ec2Instance(p, source)
 	}
 	for _, listing := range p.Listings {
-		if listing.Type == source.Declared.Type && len(source.Find("filter")) == 0 {
+		findsAll := len(source.Find("filter")) == 0 || r.listsMembers(source.Declared)
+		if listing.Type == source.Declared.Type && findsAll {
 			return map[string]cty.Value{"instances": r.list(p, listing)}
 		}
 	}

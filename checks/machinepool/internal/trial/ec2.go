@@ -36,7 +36,7 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 	}
 
 	if !known {
-		if !r.isOnlyQuery(source.Declared) {
+		if !r.listsMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
 			return nil
 		}
 		r.current.reads |= guessedMembers

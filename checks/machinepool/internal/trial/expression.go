@@ -205,6 +205,9 @@ func (s *scope) index(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value
 	}
 	key = Exact(key)
 	if !key.IsKnown() {
+		if element, found := underAnyKey(source); found {
+			return element, failed
+		}
 		return s.anyElement(source, x.Key), failed
 	}
 
@@ -226,6 +229,10 @@ func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 		next, diags := step.TraversalStep(v)
 		if !diags.HasErrors() {
 			v = next
+			continue
+		}
+		if element, found := underAnyKey(v); found {
+			v = element
 			continue
 		}
 		if isOpen(v) && !v.IsNull() {

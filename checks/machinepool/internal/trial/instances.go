@@ -32,6 +32,9 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 
 	return s.declare(address, itsInstances, func() cty.Value {
 		v := s.value(expr, noNames())
+		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.standIns {
+			v = s.standInCount(expr)
+		}
 		if e := exportOf(v); e != nil {
 			v = e.asMap()
 		}
@@ -60,10 +63,11 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		return nil, false
 	}
 	if r.ForEach != nil {
-		if s.run.evaluator.standIns && !v.IsKnown() {
+		out, known = eachInstance(v)
+		if !known && s.run.evaluator.standIns {
 			return []instance{standIn()}, true
 		}
-		return eachInstance(v)
+		return out, known
 	}
 
 	count, known := Int(v)
@@ -78,11 +82,6 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		out = append(out, instance{strconv.Itoa(n), names, n})
 	}
 	return out, true
-}
-
-func standIn() instance {
-	each := iterator(cty.UnknownVal(cty.String), cty.DynamicVal)
-	return instance{key: "any", names: bind(noNames(), "each", each)}
 }
 
 func eachInstance(collection cty.Value) (out []instance, known bool) {

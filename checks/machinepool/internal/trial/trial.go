@@ -41,8 +41,9 @@ type Evaluator struct {
 	exhausted bool
 	// anySettings makes the module's own variables unknown.
 	anySettings bool
-	// standIns gives one instance to a block whose for_each is unknown.
+	// standIns is set by WithStandIns, and listedBy with it.
 	standIns       bool
+	listedBy       []*module.Resource
 	writesCapitals func() bool
 }
 
@@ -116,15 +117,6 @@ func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
 		}
 	}
 	return next
-}
-
-// WithStandIns repeats a run with one instance for each block whose for_each is unknown. It shows what
-// holds for any such instance. Its failures mean nothing, since the instance's key is made up.
-func (r *Run) WithStandIns() *Run {
-	e := r.evaluator.fresh()
-	e.standIns = true
-	e.exhausted = r.evaluator.exhausted
-	return e.Try(r.Inputs, r.Cloud)
 }
 
 func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
