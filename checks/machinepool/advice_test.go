@@ -135,8 +135,8 @@ func adviceCases() map[string][]advised {
 			},
 		},
 		"pool/labels-restricted": {{
-			clouds: everywhere, fault: edit(filter, ""), says: `if !can(regex("(^|[.])(kubernetes|k8s)[.]io/", k))`,
-			remedy: edit("node_labels : k => v", `node_labels : k => v if !can(regex("(^|[.])(kubernetes|k8s)[.]io/", k))`),
+			clouds: everywhere, fault: edit(filter, ""), says: "if " + allowedLabel,
+			remedy: edit("node_labels : k => v", "node_labels : k => v if "+allowedLabel),
 		}},
 		"pool/labels-mismatch": {
 			{clouds: everywhere, fault: edit(`join(",",`, `join(" ",`), says: `join(",",`},

@@ -13,17 +13,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
+// allowedLabel is true for exactly the keys k that a kubelet may set.
+const allowedLabel = `!can(regex("(^|[.])(kubernetes|k8s)[.]io/", k)) || can(regex("(^|[.])(node|kubelet)[.]kubernetes[.]io/|` +
+	`^(kubernetes[.]io/(hostname|os|arch)|beta[.]kubernetes[.]io/(instance-type|os|arch)|` +
+	`(topology|failure-domain[.]beta)[.]kubernetes[.]io/(zone|region))$", k))`
+
 func poolLabelsRestricted() Rule {
+	const coarseFilter = `!can(regex("(kubernetes|k8s)\\.io/", k))`
+
 	return Rule{
 		Meta: model.Meta{
 			ID: "pool/labels-restricted", Severity: model.Warning,
 			Title: "Node labels are not filtered",
 			Why: "A kubelet may set only a few kubernetes.io and k8s.io labels on its Node, and fails to start if it is given others. The module " +
 				"must filter them out.",
-			Fix:    "Leave out keys that match (^|[.])(kubernetes|k8s)[.]io/ before they are rendered.",
+			Fix:    "Leave out keys below kubernetes.io and k8s.io, except those that a kubelet may set, such as node.kubernetes.io/*.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: model.Example{Args: lint, Files: awsPool(
-				`{ for k, v in var.node_labels : k => v if !can(regex("(kubernetes|k8s)\\.io/", k)) }`, "var.node_labels")},
+			Fails:  model.Example{Args: lint, Files: awsPool("{ for k, v in var.node_labels : k => v if "+coarseFilter+" }", "var.node_labels")},
+			Passes: model.Example{Args: lint, Files: awsPool(coarseFilter, allowedLabel)},
 		},
 		Check: eachSink(checkLabelsRestricted),
 	}
@@ -45,7 +52,7 @@ func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
 		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
 		f := proved(cmp.Or(lastPlace(steps), t.userData(s, sink).at), sink.Address(), steps,
 			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
-		out.Report(cure(f, `filter the labels with: if !can(regex("(^|[.])(kubernetes|k8s)[.]io/", k))`, nil))
+		out.Report(cure(f, "filter the labels with: if "+allowedLabel, nil))
 		return
 	}
 }

@@ -3,6 +3,14 @@ package machinepool
 import (
 	"testing"
 
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -28,4 +36,20 @@ func TestRestrictedLabels(t *testing.T) {
 		"a precondition":            requiring(`alltrue([for k in keys(var.node_labels) : !can(regex("(kubernetes|k8s)[.]io/", k))])`, filter, ""),
 		"a filter in a boot script": {filter, "", "--node-labels=${labels}", "$(echo ${labels} | tr , '\\n' | grep -Ev '(kubernetes|k8s).io/')"},
 	})
+}
+
+func TestAdvisedFilterKeepsWhatAKubeletMaySet(t *testing.T) {
+	filter, diags := hclsyntax.ParseExpression([]byte(allowedLabel), "", hcl.InitialPos)
+	require.Empty(t, diags)
+
+	for _, prefix := range []string{"", "node.", "a.node.", "anode.", "kubelet.", "beta.", "topology.", "failure-domain.beta.", "node-role.", "x-"} {
+		for _, domain := range []string{"kubernetes.io/", "k8s.io/", "example.com/", ""} {
+			for _, name := range []string{"hostname", "os", "os2", "arch", "instance-type", "zone", "region", "role"} {
+				key := prefix + domain + name
+				kept, diags := filter.Value(&hcl.EvalContext{Functions: language.Functions, Variables: inputs{"k": cty.StringVal(key)}})
+				require.Empty(t, diags)
+				assert.Equal(t, !userdata.Restricted(key), kept.True(), key)
+			}
+		}
+	}
 }

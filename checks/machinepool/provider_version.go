@@ -3,21 +3,24 @@ package machinepool
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/constraint"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func moduleProviderVersion() Rule {
 	return Rule{
 		Meta: model.Meta{
 			ID: "module/provider-version", Severity: model.Info,
-			Title: "A provider has no version constraint",
+			Title: "A provider has no version constraint, or conflicting ones",
 			Why: "The arguments that replace or roll a resource differ between a provider's major versions. Without a constraint, the module gets " +
-				"whichever version the mirror has, and version-dependent rules cannot be evaluated.",
+				"whichever version the mirror has, and version-dependent rules cannot be evaluated. Constraints that no version meets are an error.",
 			Fix:    "Constrain the version in required_providers.",
 			Source: "CAPTF MachinePool role",
 			Fails:  model.Example{Args: lint, Files: moduleProviderVersionFails},
@@ -28,7 +31,37 @@ func moduleProviderVersion() Rule {
 				f := found(p.at, "required_providers."+p.name, "provider %s has no version constraint: what it does differs between major versions", p.name)
 				out.Report(cure(f, "constrain the version in required_providers", nil))
 			}
+			checkConflicts(in, out)
 		},
+	}
+}
+
+// checkConflicts looks at all local modules, because they share one version of each provider.
+func checkConflicts(in *Input, out *model.Sink) {
+	bySource := map[string][]*module.RequiredProvider{}
+	in.Module.Walk(func(m *module.Module) {
+		for _, p := range m.Settings.RequiredProviders {
+			if p.Version != "" {
+				source := strings.ToLower(cmp.Or(p.Source, "hashicorp/"+p.Name))
+				bySource[source] = append(bySource[source], p)
+			}
+		}
+	})
+
+	for _, source := range sortedKeys(bySource) {
+		required := bySource[source]
+		versions := lists.Distinct(lists.Map(required, func(p *module.RequiredProvider) string { return p.Version }))
+		if !constraint.Conflict(strings.Join(versions, ", ")) {
+			continue
+		}
+
+		first := required[0]
+		f := found(first.Range, "required_providers."+first.Name,
+			"the constraints of provider %s conflict: no version meets %s, so init fails", first.Name, enumerate(lists.Map(versions, strconv.Quote)))
+		for _, other := range required[1:] {
+			f.Related = append(f.Related, related(other.Range, "required_providers."+other.Name, "requires "+other.Version))
+		}
+		out.Report(rated(cure(f, "change the constraints so that one version meets them all, or use another release of the called module", nil), model.Error))
 	}
 }
 

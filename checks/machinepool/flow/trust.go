@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/constraint"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
@@ -22,8 +23,12 @@ func (n *Node) lookUp() {
 	if n.row == nil {
 		return
 	}
-	name, source, constraint := n.Requirement()
-	n.file, n.release = file, file.Release(constraint)
+	name, source, versions := n.requirements()
+	n.file, n.release = file, file.Release(strings.Join(versions, ", "))
+	if len(n.release.Majors) == 0 && constraint.Conflict(n.release.Constraint) {
+		// The module that declares the resource was written for its own constraint.
+		n.release = file.Release(versions[0])
+	}
 	described := file.Provider == "terraform" || file.Describes(name, source)
 	if n.row.Unverified || len(n.release.Majors) == 0 || !described {
 		n.trust = Maybe
@@ -35,10 +40,15 @@ func (n *Node) lookUp() {
 // Requirement is what the module and those that call it say about the provider
 // of the resource: its local name, its source and the versions that they admit.
 func (n *Node) Requirement() (name, source, constraint string) {
+	name, source, versions := n.requirements()
+	return name, source, strings.Join(versions, ", ")
+}
+
+// requirements has the constraints from the resource's own module outwards.
+func (n *Node) requirements() (name, source string, versions []string) {
 	if name, _, _ = strings.Cut(n.resource.Provider, "."); name == "" {
 		name, _, _ = strings.Cut(n.resource.Type, "_")
 	}
-	var versions []string
 	for i := n.instance; i != nil; i = i.parent {
 		req := i.module.RequiredProvider(name)
 		if req == nil {
@@ -49,7 +59,7 @@ func (n *Node) Requirement() (name, source, constraint string) {
 			versions = append(versions, req.Version)
 		}
 	}
-	return name, source, strings.Join(versions, ", ")
+	return name, source, versions
 }
 
 // File is the table's file about the resource, nil for an unknown type.

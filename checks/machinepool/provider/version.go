@@ -1,10 +1,11 @@
 package provider
 
 import (
-	"fmt"
 	"slices"
 
 	goversion "github.com/hashicorp/go-version"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/constraint"
 )
 
 // Release is what a version constraint of a module says about a provider.
@@ -41,22 +42,22 @@ func (f *File) Last() int {
 }
 
 // Release reads a version constraint. An unreadable one counts as none.
-func (f *File) Release(constraint string) Release {
-	if known, ok := f.releases.Load(constraint); ok {
+func (f *File) Release(written string) Release {
+	if known, ok := f.releases.Load(written); ok {
 		return known.(Release)
 	}
-	r := f.release(constraint)
-	f.releases.Store(constraint, r)
+	r := f.release(written)
+	f.releases.Store(written, r)
 	return r
 }
 
-func (f *File) release(constraint string) Release {
-	r := Release{Constraint: constraint, Majors: []int{f.Last()}}
-	c, err := goversion.NewConstraint(constraint)
+func (f *File) release(written string) Release {
+	r := Release{Constraint: written, Majors: []int{f.Last()}}
+	c, err := goversion.NewConstraint(written)
 	if err != nil || len(f.Majors) == 0 {
 		return r
 	}
-	named := versions(c)
+	named := constraint.Named(c)
 	r.Majors = admitted(c, named, f.Majors)
 	if len(r.Majors) > 0 {
 		return r
@@ -77,30 +78,11 @@ func (f *File) release(constraint string) Release {
 	return r
 }
 
-// versions lists those that a constraint names, each with the next patch, for
-// constraints such as "> 5.3.1, < 5.4".
-func versions(c goversion.Constraints) []*goversion.Version {
-	var out []*goversion.Version
-	for _, one := range c {
-		text := one.String()
-		at := slices.IndexFunc([]byte(text), func(b byte) bool { return b >= '0' && b <= '9' })
-		if v, err := goversion.NewVersion(text[max(at, 0):]); err == nil {
-			n := v.Segments()
-			out = append(out, v, version("%d.%d.%d", n[0], n[1], n[2]+1))
-		}
-	}
-	return out
-}
-
 // admitted are the majors of which a constraint admits a version: it is tried
 // with both ends of a major and with the versions that it names.
 func admitted(c goversion.Constraints, named []*goversion.Version, majors []int) []int {
 	return slices.DeleteFunc(slices.Clone(majors), func(major int) bool {
-		candidates := append([]*goversion.Version{version("%d.0.0", major), version("%d.99999.99999", major)}, named...)
+		candidates := append([]*goversion.Version{constraint.Version(major, 0, 0), constraint.Version(major, 99999, 99999)}, named...)
 		return !slices.ContainsFunc(candidates, func(v *goversion.Version) bool { return v.Segments()[0] == major && c.Check(v) })
 	})
-}
-
-func version(format string, numbers ...any) *goversion.Version {
-	return goversion.Must(goversion.NewVersion(fmt.Sprintf(format, numbers...)))
 }
