@@ -35,7 +35,7 @@ func (t *trials) withCloudConfig() []*situation {
 
 func (in *Input) cloudInit(situations ...*situation) cloudinit.Module {
 	runs := lists.Map(situations, func(s *situation) *trial.Run { return s.Run })
-	return cloudinit.Module{Tree: in.Module.Tree, Sites: in.trials().sites, Runs: runs}
+	return cloudinit.Module{Files: in.files(), Sites: in.trials().sites, Runs: runs}
 }
 
 // insertHeader writes a header above a Content-Type header that has a line of the file to itself.

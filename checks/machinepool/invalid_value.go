@@ -63,9 +63,12 @@ func outputSchemas(c contract.Contract) map[string]valueSchema {
 }
 
 func validOutputs(in *Input, s *situation) *breach {
-	schemas := in.trials().outputs
+	t := in.trials()
 	for _, o := range in.Contract.Outputs {
-		problem := schemas[o.Name].problem(o.Name, s.Output(o.Name))
+		if first := t.accepted[0]; s != first && s.SharesOutput(o.Name, first.Run) {
+			continue // it was valid there
+		}
+		problem := t.outputs[o.Name].problem(o.Name, s.Output(o.Name))
 		if problem == "" {
 			continue
 		}

@@ -39,14 +39,18 @@ func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) *breach {
 	return nil
 }
 
-// registration matches what may take labels to the kubelet, in lower case.
-var registration = regexp.MustCompile(`node.?label|kubelet|rke2|k3s|\.sh\b|--\S*label`)
+// registration matches what else than the word kubelet may take labels there, in lower case.
+var registration = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
 
 // intoFile matches the ways to write the labels to a file.
 var intoFile = regexp.MustCompile(`write_files|` + sampleLabels[0] + `.*>`)
 
 func onlyStored(code string) bool {
-	return !registration.MatchString(strings.ToLower(code)) && intoFile.MatchString(code)
+	lower := strings.ToLower(code)
+	if strings.Contains(lower, "kubelet") || registration.MatchString(lower) {
+		return false
+	}
+	return intoFile.MatchString(code)
 }
 
 func labelsArrive(in *Input, s *situation, data *userData) *breach {

@@ -27,8 +27,7 @@ func outputMembersMismatch() Rule {
 }
 
 func listsLiveMembers(in *Input, s *situation) *breach {
-	ids, known := trial.List(s.Output(contract.ProviderIDList))
-	if !known || s.topic == noDomains {
+	if s.topic == noDomains {
 		return nil // the module chose the zones, and may look only there
 	}
 
@@ -45,6 +44,11 @@ func listsLiveMembers(in *Input, s *situation) *breach {
 		}
 		live = len(s.instancesOf(sinks...))
 		doubt = len(sinks) > 1 // some may be no Nodes
+	}
+
+	ids, known := trial.List(s.Output(contract.ProviderIDList))
+	if !known {
+		return nil
 	}
 
 	// The controller removes duplicates.
@@ -91,8 +95,11 @@ var poolTag = regexp.MustCompile(`(?i)group|pool|name`)
 
 // listsOwnMembers looks for a query that is the same for every pool of a cluster.
 func listsOwnMembers(in *Input, s *situation) *breach {
+	if s.topic != usualPool {
+		return nil
+	}
 	list, declared := in.output(contract.ProviderIDList)
-	if s.topic != usualPool || !declared {
+	if !declared {
 		return nil
 	}
 	source := in.memberQuery(list)

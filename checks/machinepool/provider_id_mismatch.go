@@ -94,8 +94,11 @@ func afterGaps(text string) string {
 }
 
 func instancesAreListed(in *Input, s *situation) *breach {
+	if s.topic != usualPool {
+		return nil
+	}
 	listed := texts(s.Output(contract.ProviderIDList))
-	if s.topic != usualPool || len(listed) != usualReplicas {
+	if len(listed) != usualReplicas {
 		return nil
 	}
 

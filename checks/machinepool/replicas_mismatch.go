@@ -34,12 +34,11 @@ func replicasAsDesired(in *Input, s *situation) *breach {
 		return nil
 	}
 
-	ids, known := trial.List(s.Output(contract.ProviderIDList))
-	if !known || s.topic == refreshed {
+	if s.topic == refreshed {
 		return nil
 	}
-	if got != len(ids) && len(ids) > 0 {
-		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, len(ids)).advising("%s", in.replicasAdvice())
+	if listed, _ := trial.Length(s.Output(contract.ProviderIDList)); got != listed && listed > 0 {
+		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, listed).advising("%s", in.replicasAdvice())
 	}
 	return nil
 }

@@ -47,8 +47,10 @@ type Input struct {
 	analysis *flow.Analysis
 	// messages remembers what cloud-init makes of the user data.
 	messages *cloudinit.Result
-	// managed remembers resources.
-	managed []*flow.Node
+	// managed remembers resources, and holders sinks.
+	managed, holders []*flow.Node
+	// folder remembers files.
+	folder map[string][]byte
 	// tried remembers trials.
 	tried *trials
 	// blind remembers what they cannot judge.

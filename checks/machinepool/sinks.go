@@ -16,15 +16,20 @@ import (
 // sinks are what holds the members of the pool: groups of a known type, and
 // single machines whose number follows var.replicas.
 func (in *Input) sinks() []*flow.Node {
+	if in.holders != nil {
+		return in.holders
+	}
+
 	view := in.flows().Free()
-	var out []*flow.Node
+	out := []*flow.Node{}
 	for _, n := range in.resources() {
 		countedMachine := n.Kind() == provider.Machine && view.Of(n.Presence(), contract.Replicas) != flow.No
 		if isGroup(n) || countedMachine {
 			out = append(out, n)
 		}
 	}
-	return out
+	in.holders = slices.Clip(out)
+	return in.holders
 }
 
 // resources are what the module manages for some pool, whether the cloud scales or

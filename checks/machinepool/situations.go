@@ -7,10 +7,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
@@ -57,6 +59,9 @@ type situation struct {
 	standIns bool
 
 	*trial.Run
+	// size and userData are asked for by many checks.
+	size     *poolSize
+	userData map[*flow.Node]*userData
 }
 
 const usualReplicas = 3
@@ -112,7 +117,7 @@ func (s sample) usualInputs(m *module.Module) inputs {
 		contract.Tags:            tagValues("a"),
 		contract.Replicas:        number(usualReplicas),
 		contract.Autoscaling:     autoscaling(false, cty.Zero, cty.Zero),
-		contract.BootstrapData:   payload(sampleToken),
+		contract.BootstrapData:   samplePayload(),
 		contract.BootstrapFormat: cty.StringVal("cloud-config"),
 		contract.Version:         cty.StringVal(fmt.Sprintf("v1.%d.%d", s.minor, s.patch)),
 		contract.NodeLabels:      cty.MapValEmpty(cty.String),
@@ -130,11 +135,28 @@ const (
 	gzipSample = "H4sIAAAAAAAAA1NOzskvTdFNzs9Ly0znAgAFVrO4DgAAAA=="
 )
 
+var samplePayload = sync.OnceValue(func() cty.Value { return payload(sampleToken) })
+
 // sampleLabels are keys and values that a kubelet accepts.
 var sampleLabels = []string{"costCenter", "Blue_7", "example.com/tier", "gold-1.2", "preferred", "", "squad", "otters"}
 
-// situations is the table that every module is tried with. The usual pool comes first.
+// tables has the situations for each sample, which most modules of a cloud have in common.
+var tables sync.Map
+
+// situations are those that every module is tried with, not yet started. The usual pool comes first.
 func (s sample) situations() []*situation {
+	key := fmt.Sprint(s.zones, s.minor, s.patch)
+	shared, _ := tables.LoadOrStore(key, sync.OnceValue(s.table))
+
+	var out []*situation
+	for _, row := range shared.(func() []*situation)() {
+		own := *row
+		out = append(out, &own)
+	}
+	return out
+}
+
+func (s sample) table() []*situation {
 	labels := stringMap(sampleLabels...)
 	compressed := cty.StringVal(gzipSample)
 	ignition := cty.StringVal(base64.StdEncoding.EncodeToString([]byte(ignitionSample)))
@@ -194,6 +216,9 @@ func (s sample) situations() []*situation {
 	for _, key := range restrictedLabels {
 		table = append(table, &situation{topic: restrictedLabel, with: "the label " + key, changes: inputs{contract.NodeLabels: stringMap(key, restrictedValue)}})
 	}
+	for _, row := range table {
+		row.cloud = s.cloudOf(row)
+	}
 	return table
 }
 
@@ -226,6 +251,26 @@ func (s sample) withMember(with string, m trial.Member) *situation {
 	m.Zone = cmp.Or(m.Zone, s.zones[1])
 	out.cloud.Members[1] = m
 	return out
+}
+
+// cloudOf is the cloud of a situation, or else a group that has all its replicas running.
+func (s sample) cloudOf(of *situation) *trial.Cloud {
+	if of.cloud != nil {
+		return of.cloud
+	}
+
+	replicas := usualReplicas
+	if changed, found := of.changes[contract.Replicas]; found {
+		replicas, _ = trial.Int(changed)
+	}
+	zones := s.zones[:2]
+	if changed, found := of.changes[failureDomains]; found {
+		zones = texts(changed)
+	}
+	if len(zones) == 0 {
+		zones = s.zones[:1]
+	}
+	return running(replicas, replicas, zones)
 }
 
 // running spreads members over zones. No cloud promises to begin with the first.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -123,21 +124,32 @@ func total(settings []sizeSetting) []sizeSetting {
 	return []sizeSetting{sum}
 }
 
-func (s *situation) replicas() int {
-	n, _ := trial.Int(s.Inputs[contract.Replicas])
-	return n
+// poolSize is what the inputs ask for. low and high are just replicas, unless autoscaling is on.
+type poolSize struct {
+	replicas, low, high int
+	scales              bool
 }
 
-// sizeRange is what the size may be: just replicas, unless autoscaling is on.
-func (s *situation) sizeRange() (low, high int, scales bool) {
-	a := s.Inputs[contract.Autoscaling]
-	if a.GetAttr("enabled").False() {
-		size := s.replicas()
-		return size, size, false
+func (s *situation) askedSize() *poolSize {
+	if s.size != nil {
+		return s.size
 	}
-	low, _ = trial.Int(a.GetAttr("min"))
-	high, _ = trial.Int(a.GetAttr("max"))
-	return low, high, true
+
+	replicas, _ := trial.Int(s.Inputs[contract.Replicas])
+	s.size = &poolSize{replicas: replicas, low: replicas, high: replicas}
+	if a := s.Inputs[contract.Autoscaling]; a.GetAttr("enabled").RawEquals(cty.True) {
+		s.size.scales = true
+		s.size.low, _ = trial.Int(a.GetAttr("min"))
+		s.size.high, _ = trial.Int(a.GetAttr("max"))
+	}
+	return s.size
+}
+
+func (s *situation) replicas() int { return s.askedSize().replicas }
+
+func (s *situation) sizeRange() (low, high int, scales bool) {
+	size := s.askedSize()
+	return size.low, size.high, size.scales
 }
 
 // onlySink is nil unless one resource holds all members.

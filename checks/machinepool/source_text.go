@@ -41,18 +41,33 @@ func (in *Input) mentions(words ...string) bool {
 	return out
 }
 
-// hasText searches the files of the module's folder, scripts and templates among them.
-func (in *Input) hasText(pattern *regexp.Regexp) bool {
-	out := false
-	in.Module.Walk(func(m *module.Module) {
+// files are those in the module's folder and below it, by their paths in the tree.
+func (in *Input) files() map[string][]byte {
+	m := in.Module
+	if m.Dir == "." {
+		return m.Tree.Files
+	}
+
+	if in.folder == nil {
+		in.folder = map[string][]byte{}
+		prefix := m.Dir + "/"
 		for name, content := range m.Tree.Files {
-			below := m.Dir == "." || strings.HasPrefix(name, m.Dir+"/")
-			if below && !strings.HasSuffix(name, ".md") {
-				out = out || pattern.Match(content)
+			if strings.HasPrefix(name, prefix) {
+				in.folder[name] = content
 			}
 		}
-	})
-	return out
+	}
+	return in.folder
+}
+
+// hasText searches the files of the module's folder, scripts and templates among them.
+func (in *Input) hasText(pattern *regexp.Regexp) bool {
+	for name, content := range in.files() {
+		if !strings.HasSuffix(name, ".md") && pattern.Match(content) {
+			return true
+		}
+	}
+	return false
 }
 
 // attempts reports a call of can or try around a call of another function.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
 // sources are the inputs that can change in an object's life: those of the
@@ -39,10 +40,10 @@ var typicalChanges = map[string][][2]cty.Value{
 	contract.Replicas:      {{cty.NumberIntVal(3), cty.NumberIntVal(4)}},
 	contract.Tags:          {{tagValues("a"), tagValues("b")}},
 	"failure_domains": {
-		{stringList("a"), stringList("a", "b")},
-		{stringList("a"), cty.ListValEmpty(cty.String)},
+		{trial.Strings("a"), trial.Strings("a", "b")},
+		{trial.Strings("a"), trial.Strings()},
 	},
-	"cluster_failure_domains": {{stringList("a"), stringList("a", "b")}},
+	"cluster_failure_domains": {{trial.Strings("a"), trial.Strings("a", "b")}},
 	contract.Autoscaling: {
 		{autoscaling(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscaling(true, cty.NumberIntVal(2), cty.NumberIntVal(5))},
 		{autoscaling(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscaling(false, cty.Zero, cty.Zero)},
@@ -75,14 +76,6 @@ func stringMap(pairs ...string) cty.Value {
 		out[pairs[n]] = cty.StringVal(pairs[n+1])
 	}
 	return cty.MapVal(out)
-}
-
-func stringList(items ...string) cty.Value {
-	out := make([]cty.Value, len(items))
-	for n, s := range items {
-		out[n] = cty.StringVal(s)
-	}
-	return cty.ListVal(out)
 }
 
 // tagValues are the fixed tags of an object; only the template can change.

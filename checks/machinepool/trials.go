@@ -32,6 +32,8 @@ type trials struct {
 	usual    *situation
 	// accepted are those in which the apply succeeds, as far as is known.
 	accepted []*situation
+	// breaches are the results of firstBreach.
+	breaches map[*[]resultCheck]*breach
 
 	// stores hold objects that instances may fetch.
 	stores  []*flow.Node
@@ -45,6 +47,7 @@ func (in *Input) trials() *trials {
 	}
 
 	t := &trials{sample: in.sample(), outputs: outputSchemas(in.Contract), decoded: map[string]*decodedText{}}
+	t.breaches = map[*[]resultCheck]*breach{}
 	t.evaluator = trial.New(in.Module, in.Contract)
 	t.base = t.evaluator.Try(t.usualInputs(in.Module), trial.Cloud{})
 	t.stores = lists.Filter(in.resources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
@@ -62,16 +65,7 @@ func (in *Input) trials() *trials {
 }
 
 func (t *trials) start(s *situation) {
-	cloud := s.cloud
-	if cloud == nil {
-		replicas, _ := trial.Int(t.input(s, contract.Replicas))
-		zones := texts(t.input(s, failureDomains))
-		if len(zones) == 0 {
-			zones = t.zones[:1]
-		}
-		cloud = running(replicas, replicas, zones)
-	}
-	s.Run = t.base.With(s.changes, inZones(*cloud, t.ownZones))
+	s.Run = t.base.With(s.changes, inZones(*t.cloudOf(s), t.ownZones))
 }
 
 // inZones moves members out of any other zones. Without zones, they stay.
@@ -87,13 +81,6 @@ func inZones(cloud trial.Cloud, zones []string) trial.Cloud {
 		}
 	}
 	return cloud
-}
-
-func (t *trials) input(s *situation, name string) cty.Value {
-	if v, changed := s.changes[name]; changed {
-		return v
-	}
-	return t.base.Inputs[name]
 }
 
 func texts(list cty.Value) []string {
@@ -198,8 +185,13 @@ func (s *situation) failed(f trial.Failure) model.Finding {
 
 // instancesOf lists the evaluated instances of some resources.
 func (s *situation) instancesOf(nodes ...*flow.Node) []*trial.Resource {
-	addresses := lists.Map(nodes, (*flow.Node).Address)
-	return lists.Filter(s.Resources(), func(r *trial.Resource) bool { return slices.Contains(addresses, r.Address) })
+	var out []*trial.Resource
+	for _, r := range s.Resources() {
+		if slices.ContainsFunc(nodes, func(n *flow.Node) bool { return n.Address() == r.Address }) {
+			out = append(out, r)
+		}
+	}
+	return out
 }
 
 // breach is a result that the contract forbids.
@@ -236,29 +228,44 @@ func (in *Input) outputBreach(name, format string, args ...any) *breach {
 // resultCheck tests the results of one situation. It returns nil for those that are right or unknown.
 type resultCheck func(in *Input, s *situation) *breach
 
-// firstBreach makes a rule body that reports one situation, since one mistake shows in many. A proven
-// breach goes before one that is suspected.
+// firstBreach makes a rule body that reports one situation, since one mistake shows in many. It remembers
+// the result, because rules run again to find the findings that a cause holds back.
 func firstBreach(list ...resultCheck) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
-		var suspicion *breach
-		for _, s := range in.trials().accepted {
-			for _, check := range list {
-				b := check(in, s)
-				if b == nil {
-					continue
-				}
-				b.with = cmp.Or(b.with, s.with)
-				if !b.suspected {
-					out.Report(b.finding())
-					return
-				}
-				suspicion = cmp.Or(suspicion, b)
-			}
+		t := in.trials()
+		b, searched := t.breaches[&list]
+		if !searched {
+			b = in.findBreach(list)
+			t.breaches[&list] = b
 		}
-		if suspicion != nil {
-			out.Report(rated(suspicion.finding(), model.Warning))
+
+		switch {
+		case b == nil:
+		case b.suspected:
+			out.Report(rated(b.finding(), model.Warning))
+		default:
+			out.Report(b.finding())
 		}
 	}
+}
+
+// findBreach prefers a proven breach to one that is suspected.
+func (in *Input) findBreach(list []resultCheck) *breach {
+	var suspicion *breach
+	for _, s := range in.trials().accepted {
+		for _, check := range list {
+			b := check(in, s)
+			if b == nil {
+				continue
+			}
+			b.with = cmp.Or(b.with, s.with)
+			if !b.suspected {
+				return b
+			}
+			suspicion = cmp.Or(suspicion, b)
+		}
+	}
+	return suspicion
 }
 
 func (b *breach) finding() model.Finding {

@@ -275,3 +275,30 @@ func TestAnInfoHidesNoOtherMistake(t *testing.T) {
 	shown, _ := symptom.Split(findings)
 	assert.Equal(t, findings, shown)
 }
+
+// TestReuseChangesNoResult compares each situation with a run that shares nothing with the others.
+func TestReuseChangesNoResult(t *testing.T) {
+	for name, files := range map[string]string{"aws": awsPool(), "google": googlePool(), "hcloud": hetznerPool()} {
+		in := input(t, files, module.Terraform)
+		for _, s := range in.trials().all {
+			alone := &situation{Run: trial.New(in.Module, in.Contract).Try(s.Inputs, s.Cloud)}
+			assert.Equal(t, sketchResults(in, alone), sketchResults(in, s), "%s with %s", name, s.with)
+		}
+	}
+}
+
+func sketchResults(in *Input, s *situation) []string {
+	var lines []string
+	for _, f := range s.Failures() {
+		lines = append(lines, fmt.Sprint(f.Cause, f.At))
+	}
+	for _, r := range s.Resources() {
+		for _, a := range r.Arguments {
+			lines = append(lines, r.Address+"."+a.Path+" = "+trial.Sketch(a.Value))
+		}
+	}
+	for _, o := range in.Module.Outputs {
+		lines = append(lines, o.Name+" = "+trial.Sketch(s.Output(o.Name)))
+	}
+	return lines
+}

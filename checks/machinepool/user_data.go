@@ -55,6 +55,16 @@ type decodedText struct {
 func (d *userData) complete() bool { return len(d.values) > 0 && !strings.Contains(d.text, trial.Gap) }
 
 func (t *trials) userData(s *situation, sink *flow.Node) *userData {
+	if s.userData == nil {
+		s.userData = map[*flow.Node]*userData{}
+	}
+	if s.userData[sink] == nil {
+		s.userData[sink] = t.findUserData(s, sink)
+	}
+	return s.userData[sink]
+}
+
+func (t *trials) findUserData(s *situation, sink *flow.Node) *userData {
 	data := &userData{sink: sink}
 	launches, allKnown := sink.Launches()
 	for _, holder := range append(launches, sink) {

@@ -112,7 +112,10 @@ func suffixIgnored(in *Input, s *situation) *breach {
 var suffixedDownload = regexp.MustCompile(`(kube(let|adm|ctl)[=-]|dl\.k8s\.io/(release/)?)v?[\d.]+\+rke2`)
 
 func suffixNotInstalled(in *Input, s *situation, data *userData) *breach {
-	if s.topic == suffixedVersion && suffixedDownload.MatchString(data.code) {
+	if s.topic != suffixedVersion || !strings.Contains(data.code, "+rke2") {
+		return nil
+	}
+	if suffixedDownload.MatchString(data.code) {
 		return data.breach("installs a Kubernetes release by the full version").advising("%s", in.stripAdvice())
 	}
 	return nil

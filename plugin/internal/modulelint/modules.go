@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -160,9 +159,12 @@ func (l Linter) load(m *Module) {
 // hasTofu reports whether a tree holds files of OpenTofu. Without, both runtimes
 // read the same.
 func hasTofu(t *module.Tree) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Keys(t.Files)), func(p string) bool {
-		return strings.HasSuffix(p, ".tofu") || strings.HasSuffix(p, ".tofu.json")
-	})
+	for name := range t.Files {
+		if strings.HasSuffix(name, ".tofu") || strings.HasSuffix(name, ".tofu.json") {
+			return true
+		}
+	}
+	return false
 }
 
 // noteRuntime says that a module was read for another runtime than asked.

@@ -10,7 +10,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // Result is what the messages of a module amount to.
@@ -29,7 +28,7 @@ type Result struct {
 
 // Analyze looks at a module and the local modules that it calls.
 func (m Module) Analyze() Result {
-	if !mentionsMultipart(m.Tree) {
+	if !mayBuildMessage(m.Files) {
 		return Result{}
 	}
 
@@ -52,9 +51,10 @@ func (m Module) Analyze() Result {
 	return a.Result
 }
 
-func mentionsMultipart(tree *module.Tree) bool {
-	for _, content := range tree.Files {
-		for _, word := range []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive"} {
+// mayBuildMessage looks for the words of a message, and for a path to a template outside the folder.
+func mayBuildMessage(files map[string][]byte) bool {
+	for _, content := range files {
+		for _, word := range []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive", "../"} {
 			if bytes.Contains(content, []byte(word)) {
 				return true
 			}

@@ -8,12 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // Module is a module with the runs in which its user data is read.
 type Module struct {
-	Tree  *module.Tree
+	// Files are those of the module's folder.
+	Files map[string][]byte
 	Sites func() []*trial.Site
 	Runs  []*trial.Run
 }

@@ -48,7 +48,7 @@ const (
 // Group is the type of the module's only scaling group. It is empty if there are none or several:
 // nobody knows then how the members are divided.
 func (r *Run) Group() string {
-	group := r.root.declare("the group", itsValue, func() cty.Value { return cty.StringVal(r.findGroup()) })
+	group := r.root.declare(nil, "the group", itsValue, func() cty.Value { return cty.StringVal(r.findGroup()) })
 	text, _ := Text(group.value)
 	return text
 }

@@ -279,6 +279,9 @@ func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext
 	if !v.IsWhollyKnown() || s.run.tracing {
 		return v, diags
 	}
+	if v.Type() == cty.String {
+		return v, nil // no other type prevails over that
+	}
 
 	// The other branch has a say in the type. A conflict proves nothing, as the types of a provider's attributes are guessed.
 	unused, _ := s.evaluate(other, names)

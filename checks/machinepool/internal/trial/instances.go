@@ -30,7 +30,7 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 		return single
 	}
 
-	return s.declare(address, itsInstances, func() cty.Value {
+	return s.declare(expr, address, itsInstances, func() cty.Value {
 		v := s.value(expr, noNames())
 		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.standIns {
 			v = s.standInCount(expr)

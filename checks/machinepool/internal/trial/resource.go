@@ -50,12 +50,17 @@ func (r *Resource) Find(paths ...string) []Argument {
 				for _, v := range descend(a.Value, strings.Split(rest[1:], ".")) {
 					out = append(out, Argument{Path: wanted, At: a.At, Expr: a.Expr, Value: v})
 				}
-			case strings.HasPrefix(a.Path, wanted+"."):
+			case isBelow(a.Path, wanted):
 				out = append(out, a)
 			}
 		}
 	}
 	return out
+}
+
+func isBelow(path, block string) bool {
+	rest, begins := strings.CutPrefix(path, block)
+	return begins && strings.HasPrefix(rest, ".")
 }
 
 // Value is the first value at a path, or null.
@@ -93,7 +98,7 @@ func rowOf(r *module.Resource) *provider.Row {
 
 func (s *scope) resource(declared *module.Resource) *result {
 	address := declared.Address()
-	return s.declare(address, itsValue, func() cty.Value {
+	return s.declare(declared.Block, address, itsValue, func() cty.Value {
 		instances, known := s.instances(address, declared.Repetition)
 		if !known {
 			if !s.run.guardsListing(declared) {

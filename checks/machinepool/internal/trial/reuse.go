@@ -2,7 +2,9 @@ package trial
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 )
 
@@ -39,10 +41,17 @@ const (
 	itsText
 )
 
-// declaration is a named thing in one instance of a module.
+// declaration is a block or argument in one instance of a module. The scaling group has no node.
 type declaration struct {
-	scope, address string
-	aspect         aspect
+	scope  string
+	node   hclsyntax.Node
+	aspect aspect
+}
+
+// history has the results of a declaration in all runs. index is its place among the results of one run.
+type history struct {
+	index   int
+	results []*result
 }
 
 // result is what a declaration evaluates to.
@@ -57,64 +66,105 @@ type result struct {
 }
 
 // declare evaluates a declaration, unless this run or a like one has. In a cycle it is unknown.
-func (s *scope) declare(address string, a aspect, evaluate func() cty.Value) *result {
+func (s *scope) declare(node hclsyntax.Node, address string, a aspect, evaluate func() cty.Value) *result {
 	r := s.run
-	key := declaration{s.path, address, a}
+	h := r.evaluator.historyOf(declaration{s.path, node, a})
+	if h.index >= len(r.results) {
+		r.results = append(r.results, make([]*result, len(r.evaluator.histories)-len(r.results))...)
+	}
 
-	out := r.results[key]
+	out := r.results[h.index]
 	if out == nil {
-		out = r.reusable(key)
-		r.results[key] = out
+		out = r.reusable(h)
+		r.results[h.index] = out
 	}
 	if out == nil {
-		out = &result{run: r, subject: s.prefix + address, value: cty.DynamicVal}
-		r.results[key] = out
+		// The copy lets callers build the address on their stack, which counts as they mostly find a result.
+		out = &result{run: r, subject: s.prefix + strings.Clone(address), value: cty.DynamicVal}
+		r.results[h.index] = out
 
 		caller := r.current
 		r.current = out
 		out.value = evaluate()
 		r.current = caller
-		r.evaluator.results[key] = append(r.evaluator.results[key], out)
+		h.results = append(h.results, out)
 	}
 
 	r.current.reads |= out.reads
 	return out
 }
 
-func (r *Run) reusable(key declaration) *result {
-	for _, earlier := range r.evaluator.results[key] {
-		if earlier.reads&r.differenceTo(earlier.run) == 0 {
+func (e *Evaluator) historyOf(d declaration) *history {
+	h := e.histories[d]
+	if h == nil {
+		h = &history{index: len(e.histories)}
+		e.histories[d] = h
+	}
+	return h
+}
+
+func (r *Run) reusable(h *history) *result {
+	for _, earlier := range h.results {
+		if !r.differsIn(earlier.reads, earlier.run) {
 			return earlier
 		}
 	}
 	return nil
 }
 
-func (r *Run) differenceTo(other *Run) reads {
-	var out reads
-	for n, choice := range r.choices {
-		if choice != other.choices[n] {
-			out |= firstInput << n
+// differsIn reports whether two runs differ in any of the things that were read.
+func (r *Run) differsIn(read reads, other *Run) bool {
+	for n := range r.choices {
+		if read&(firstInput<<n) != 0 && r.choice(n) != other.choice(n) {
+			return true
 		}
 	}
-	if r.Cloud.Desired != other.Cloud.Desired {
-		out |= cloudDesired
+	switch {
+	case read&cloudDesired != 0 && r.Cloud.Desired != other.Cloud.Desired:
+		return true
+	case read&openCondition != 0 && r.assumed != other.assumed:
+		return true
 	}
-	if !slices.Equal(r.Cloud.Members, other.Cloud.Members) {
-		out |= cloudMembers
-	}
-	if r.assumed != other.assumed {
-		out |= openCondition
-	}
-	return out
+	return read&cloudMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
 }
 
-func (e *Evaluator) choice(input string, v cty.Value) int {
-	if n := slices.IndexFunc(e.values[input], v.RawEquals); n >= 0 {
-		return n
+// choice numbers the value of the nth input from 1. That is slow, so it waits until the input matters.
+func (r *Run) choice(n int) int {
+	if *r.choices[n] == 0 {
+		name := r.evaluator.inputs[n]
+		*r.choices[n] = r.evaluator.number(name, r.input(name))
+	}
+	return *r.choices[n]
+}
+
+func (e *Evaluator) number(input string, v cty.Value) int {
+	for n, earlier := range e.values[input] {
+		if same(v, earlier) {
+			return n + 1
+		}
 	}
 	e.values[input] = append(e.values[input], v)
-	return len(e.values[input]) - 1
+	return len(e.values[input])
+}
+
+// same is RawEquals, which formats numbers to compare them.
+func same(a, b cty.Value) bool {
+	if !present(a) || !present(b) || !a.Type().Equals(b.Type()) {
+		return a.RawEquals(b)
+	}
+	if a.Type() == cty.Number {
+		return a.AsBigFloat().Cmp(b.AsBigFloat()) == 0
+	}
+	if !a.Type().IsObjectType() {
+		return a.RawEquals(b)
+	}
+
+	for name := range a.Type().AttributeTypes() {
+		if !same(a.GetAttr(name), b.GetAttr(name)) {
+			return false
+		}
+	}
+	return true
 }
 
 func (r *Run) input(name string) cty.Value {

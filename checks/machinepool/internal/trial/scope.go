@@ -39,27 +39,27 @@ func bind(outer *hcl.EvalContext, name string, v cty.Value) *hcl.EvalContext {
 	return inner
 }
 
-// declarations evaluates everything in the module.
-func (s *scope) declarations() []*result {
-	var out []*result
+// apply evaluates everything in the module.
+func (s *scope) apply() {
 	for _, v := range s.module.Variables {
 		if len(v.Validations) > 0 {
-			out = append(out, s.validations(v))
+			s.run.collect(s.validations(v))
 		}
 	}
 	for _, l := range s.module.Locals {
-		out = append(out, s.local(l))
+		s.run.collect(s.local(l))
 	}
 	for _, r := range slices.Concat(s.module.Resources, s.module.Data) {
-		out = append(out, s.repetition(r.Address(), r.Repetition), s.resource(r))
+		s.run.collect(s.repetition(r.Address(), r.Repetition))
+		s.run.collect(s.resource(r))
 	}
 	for _, o := range s.module.Outputs {
-		out = append(out, s.output(o))
+		s.run.collect(s.output(o))
 	}
 	for _, c := range s.module.Calls {
-		out = append(out, s.repetition("module."+c.Name, c.Repetition), s.callArguments(c))
+		s.run.collect(s.repetition("module."+c.Name, c.Repetition))
+		s.run.collect(s.callArguments(c))
 	}
-	return out
 }
 
 // value evaluates a whole argument. One that fails is unknown, so that a fault is told once.
@@ -110,11 +110,11 @@ func (s *scope) localOf(t hcl.Traversal) *module.Local {
 }
 
 func (s *scope) local(l *module.Local) *result {
-	return s.declare("local."+l.Name, itsValue, func() cty.Value { return s.value(l.Expr, noNames()) })
+	return s.declare(l.Attribute, "local."+l.Name, itsValue, func() cty.Value { return s.value(l.Expr, noNames()) })
 }
 
 func (s *scope) output(o *module.Output) *result {
-	return s.declare("output."+o.Name, itsValue, func() cty.Value {
+	return s.declare(o.Block, "output."+o.Name, itsValue, func() cty.Value {
 		s.check(o.Preconditions, noNames())
 		if o.Value == nil {
 			return cty.DynamicVal
@@ -124,14 +124,14 @@ func (s *scope) output(o *module.Output) *result {
 }
 
 func (s *scope) validations(v *module.Variable) *result {
-	return s.declare("var."+v.Name, itsValidations, func() cty.Value {
+	return s.declare(v.Block, "var."+v.Name, itsValidations, func() cty.Value {
 		s.check(v.Validations, noNames())
 		return cty.DynamicVal
 	})
 }
 
 func (s *scope) variable(v *module.Variable) *result {
-	return s.declare("var."+v.Name, itsValue, func() cty.Value {
+	return s.declare(v.Block, "var."+v.Name, itsValue, func() cty.Value {
 		given := s.given(v)
 		if exportOf(given) != nil {
 			return given // it takes any shape
@@ -162,7 +162,7 @@ func (s *scope) given(v *module.Variable) cty.Value {
 
 // callArguments finds the failures in a module block, a remote one too.
 func (s *scope) callArguments(c *module.Call) *result {
-	return s.declare("module."+c.Name, itsValidations, func() cty.Value {
+	return s.declare(c.Block, "module."+c.Name, itsValidations, func() cty.Value {
 		instances, _ := s.instances("module."+c.Name, c.Repetition)
 		for _, i := range instances {
 			for _, name := range slices.Sorted(maps.Keys(c.Arguments)) {

@@ -3,7 +3,6 @@ package trial
 import (
 	"iter"
 	"slices"
-	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -20,6 +19,7 @@ type Site struct {
 	// Final is false where a later expression may still change the text.
 	Final bool
 
+	node     hclsyntax.Node
 	scope    *scope
 	evaluate func(*scope) cty.Value
 }
@@ -32,18 +32,18 @@ func (s *scope) sites() []*Site {
 	var out []*Site
 	for _, l := range s.module.Locals {
 		evaluate := func(s *scope) cty.Value { return s.local(l).value }
-		out = append(out, &Site{Address: s.prefix + "local." + l.Name, At: l.NameRange, scope: s, evaluate: evaluate})
+		out = append(out, &Site{Address: s.prefix + "local." + l.Name, At: l.NameRange, node: l.Attribute, scope: s, evaluate: evaluate})
 	}
 	for _, o := range s.module.Outputs {
 		evaluate := func(s *scope) cty.Value { return s.output(o).value }
-		out = append(out, &Site{Address: s.prefix + "output." + o.Name, At: o.Block.DefRange(), scope: s, evaluate: evaluate})
+		out = append(out, &Site{Address: s.prefix + "output." + o.Name, At: o.Block.DefRange(), node: o.Block, scope: s, evaluate: evaluate})
 	}
 
 	for _, r := range slices.Concat(s.module.Resources, s.module.Data) {
 		switch {
 		case isCloudInitConfig(r):
 			message := func(s *scope, names *hcl.EvalContext) cty.Value { return s.cloudInitConfig(r, names) }
-			out = append(out, s.site(r.Address(), r.Repetition, "rendered", r.Block.DefRange(), message))
+			out = append(out, s.site(r.Address(), r.Repetition, "rendered", r.Block, r.Block.DefRange(), message))
 		case r.Mode == module.Managed && r.Type != "terraform_data":
 			out = append(out, s.argumentSites(r.Address(), r.Repetition, r.Block.Body)...)
 		}
@@ -68,7 +68,7 @@ func (s *scope) argumentSites(address string, repetition module.Repetition, body
 	for _, a := range module.SortedAttributes(body) {
 		if !slices.Contains(metaArguments, a.Name) {
 			argument := func(s *scope, names *hcl.EvalContext) cty.Value { return s.value(a.Expr, names) }
-			out = append(out, s.site(address, repetition, a.Name, a.NameRange, argument))
+			out = append(out, s.site(address, repetition, a.Name, a, a.NameRange, argument))
 		}
 	}
 	for _, b := range body.Blocks {
@@ -79,7 +79,7 @@ func (s *scope) argumentSites(address string, repetition module.Repetition, body
 	return out
 }
 
-func (s *scope) site(address string, repetition module.Repetition, name string, at hcl.Range, value func(*scope, *hcl.EvalContext) cty.Value) *Site {
+func (s *scope) site(address string, repetition module.Repetition, name string, node hclsyntax.Node, at hcl.Range, value func(*scope, *hcl.EvalContext) cty.Value) *Site {
 	evaluate := func(s *scope) cty.Value {
 		var values []cty.Value
 		for _, i := range s.someInstances(address, repetition) {
@@ -87,7 +87,7 @@ func (s *scope) site(address string, repetition module.Repetition, name string, 
 		}
 		return cty.TupleVal(values)
 	}
-	return &Site{Address: s.prefix + address, Name: name, At: at, Final: true, scope: s, evaluate: evaluate}
+	return &Site{Address: s.prefix + address, Name: name, At: at, Final: true, node: node, scope: s, evaluate: evaluate}
 }
 
 // someInstances are those whose texts may differ. A block without known ones gets one with unknown keys.
@@ -113,8 +113,7 @@ type Form struct {
 // In evaluates the site in a run.
 func (site *Site) In(r *Run) Form {
 	s := site.scope.in(r)
-	key := site.At.Filename + strconv.Itoa(site.At.Start.Byte)
-	return Form{site, s.declare(key, itsText, func() cty.Value { return withoutExports(site.evaluate(s)) })}
+	return Form{site, s.declare(site.node, site.Name, itsText, func() cty.Value { return withoutExports(site.evaluate(s)) })}
 }
 
 // in is the same instance of a module in another run.

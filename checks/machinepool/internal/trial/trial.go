@@ -33,8 +33,8 @@ type Evaluator struct {
 	root *module.Module
 	// inputs are the names of the contract's inputs. The other variables have their defaults.
 	inputs []string
-	// results let a run reuse a declaration that read nothing in which the runs differ.
-	results   map[declaration][]*result
+	// histories let a run reuse a declaration that read nothing in which the runs differ.
+	histories map[declaration]*history
 	templates map[string]hclsyntax.Expression
 	// values has, for each input, the different ones that runs were given.
 	values    map[string][]cty.Value
@@ -49,7 +49,7 @@ type Evaluator struct {
 
 // New prepares the trials of a module.
 func New(m *module.Module, c contract.Contract) *Evaluator {
-	e := &Evaluator{root: m, values: map[string][]cty.Value{}, results: map[declaration][]*result{}, templates: map[string]hclsyntax.Expression{}}
+	e := &Evaluator{root: m, values: map[string][]cty.Value{}, histories: map[declaration]*history{}, templates: map[string]hclsyntax.Expression{}}
 	e.writesCapitals = sync.OnceValue(func() bool { return mentionsRunning(m) })
 	for _, input := range c.Inputs {
 		e.inputs = append(e.inputs, input.Name)
@@ -78,9 +78,10 @@ type Run struct {
 
 	evaluator *Evaluator
 	root      *scope
-	results   map[declaration]*result
-	// choices number the value of each input, so that runs are quick to compare.
-	choices []int
+	results   []*result
+	// choices number the value of each input, so that runs are quick to compare. A run shares those of
+	// the inputs that it takes over from another.
+	choices []*int
 	// current is the declaration that is being evaluated.
 	current      *result
 	steps, depth int
@@ -98,29 +99,34 @@ type Run struct {
 // Try starts a run. An input of the contract that is not given is unknown.
 func (e *Evaluator) Try(inputs map[string]cty.Value, cloud Cloud) *Run {
 	r := e.newRun(inputs, cloud)
-	for _, name := range e.inputs {
-		r.choices = append(r.choices, e.choice(name, r.input(name)))
+	for range e.inputs {
+		r.choices = append(r.choices, new(int))
 	}
 	return r
 }
 
-// With starts a run that differs from this one in some inputs. Only those are compared, which is slow.
+// With starts a run that differs from this one in some inputs.
 func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
 	e := r.evaluator
-	next := e.newRun(maps.Clone(r.Inputs), cloud)
-	maps.Copy(next.Inputs, changes)
+	next := e.newRun(r.Inputs, cloud)
+	next.choices = r.choices
+	if len(changes) == 0 {
+		return next
+	}
 
+	next.Inputs = maps.Clone(r.Inputs)
+	maps.Copy(next.Inputs, changes)
 	next.choices = slices.Clone(r.choices)
 	for n, name := range e.inputs {
-		if v, changed := changes[name]; changed {
-			next.choices[n] = e.choice(name, v)
+		if _, changed := changes[name]; changed {
+			next.choices[n] = new(int)
 		}
 	}
 	return next
 }
 
 func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
-	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, results: map[declaration]*result{}, current: &result{}}
+	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, current: &result{}}
 	r.root = &scope{run: r, module: e.root}
 	return r
 }
@@ -220,6 +226,12 @@ func (r *Run) Output(name string) cty.Value {
 	return cty.DynamicVal
 }
 
+// SharesOutput reports whether an output was evaluated once for both runs, and so is the same.
+func (r *Run) SharesOutput(name string, other *Run) bool {
+	o := r.root.module.Output(name)
+	return o == nil || r.root.output(o) == other.root.output(o)
+}
+
 // ObservesMembers reports whether an output is made from what the cloud says of its instances.
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
@@ -239,9 +251,11 @@ func (r *Run) apply() {
 	r.applied = true
 
 	for _, s := range r.root.withDescendants() {
-		for _, declared := range s.declarations() {
-			r.failures = append(r.failures, declared.failures...)
-			r.resources = append(r.resources, declared.resources...)
-		}
+		s.apply()
 	}
+}
+
+func (r *Run) collect(declared *result) {
+	r.failures = append(r.failures, declared.failures...)
+	r.resources = append(r.resources, declared.resources...)
 }

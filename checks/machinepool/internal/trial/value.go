@@ -107,13 +107,21 @@ func Text(v cty.Value) (text string, ok bool) {
 
 // Int returns a whole number, which may be written as a string.
 func Int(v cty.Value) (n int, ok bool) {
-	number, err := convert.Convert(v, cty.Number)
+	number, err := converted(v, cty.Number)
 	if err != nil || !present(number) {
 		return 0, false
 	}
 	exact := number.AsBigFloat()
 	whole, _ := exact.Int64()
 	return int(whole), exact.IsInt()
+}
+
+// converted spares a value of the wanted type the search for a conversion.
+func converted(v cty.Value, want cty.Type) (cty.Value, error) {
+	if v.Type() == want {
+		return v, nil
+	}
+	return convert.Convert(v, want)
 }
 
 func hasFields(v cty.Value) bool { return v.Type().IsObjectType() || v.Type().IsMapType() }
@@ -126,10 +134,21 @@ func List(v cty.Value) (items []cty.Value, ok bool) {
 	return v.AsValueSlice(), true
 }
 
+// Length is that of List, which takes long to list the elements.
+func Length(v cty.Value) (n int, ok bool) {
+	if !iterable(v) || hasFields(v) {
+		return 0, false
+	}
+	return v.LengthInt(), true
+}
+
 // Field is null where an object or map lacks the key, and unknown for other values.
 func Field(v cty.Value, name string) cty.Value {
 	if !present(v) || !hasFields(v) {
 		return cty.DynamicVal
+	}
+	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !isOpen(v) {
+		return cty.NullVal(cty.DynamicPseudoType) // HCL would first look for a similar name
 	}
 	field, diags := hcl.GetAttr(v, name, nil)
 	if diags.HasErrors() && !isOpen(v) {
@@ -146,7 +165,7 @@ func Sketch(v cty.Value) string {
 	case v.IsNull():
 		return ""
 	case v.Type().IsPrimitiveType():
-		text, _ := convert.Convert(v, cty.String) // every scalar converts
+		text, _ := converted(v, cty.String) // every scalar converts
 		return text.AsString()
 	}
 

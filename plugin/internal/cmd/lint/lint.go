@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -185,9 +184,6 @@ func (o *Options) Run(ctx context.Context) error {
 		o.Targets = slices.DeleteFunc(o.Targets, func(t cli.Target) bool { return t.File == "-" })
 	}
 	o.noteUnknownRules()
-	// Most of what the analysis makes is garbage at once: collecting a little less
-	// often saves more time than it costs memory.
-	defer debug.SetGCPercent(debug.SetGCPercent(150))
 	trees, failures := modulelint.ReadTrees(o.Dirs)
 	modules, err := o.linter().Modules(trees)
 	failures = errors.Join(failures, err)
