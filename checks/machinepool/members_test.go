@@ -192,3 +192,23 @@ func TestUnknownNumbersOfMachinesProveNoMinimum(t *testing.T) {
 		assert.Len(t, model.Run([]Rule{outputHealthPending()}, input(t, files, module.Terraform)).Findings, 1)
 	}
 }
+
+func TestGroupsThatExcludeEachOtherAreNotPending(t *testing.T) {
+	const group = `"aws_autoscaling_group" "g" {`
+	result := runVariant(t, outputHealthPending(), adding(
+		`resource "aws_autoscaling_group" "spot" { count = var.captf_cluster_outputs.spot ? 1 : 0 }`,
+		group, group+"\ncount = var.captf_cluster_outputs.spot ? 0 : 1",
+		"local.desired > 0 && length(local.ids) == 0", "!can(one(concat(aws_autoscaling_group.g[*].name, aws_autoscaling_group.spot[*].name)))",
+	))
+	assert.Empty(t, describe(result.Findings))
+}
+
+func TestZonesAreNotTakenForMembers(t *testing.T) {
+	const zones = "data.aws_availability_zones.all.names"
+	result := runVariant(t, poolZeroReplicas(), adding(
+		`data "aws_availability_zones" "all" {}`,
+		"sort(local.ids)", `[for id in var.captf_cluster_outputs.ids : "aws:///${`+zones+`[0]}/${id}"]`,
+		"length(local.ids) == local.desired", "length("+zones+") > 0",
+	))
+	assert.Empty(t, describe(result.Findings))
+}

@@ -58,7 +58,7 @@ func TestIntegrationOpenTofuWithMachines(t *testing.T) {
 	for n, with := range []string{"replicas = 12", "replicas = 0", "a stopped instance", "failure_domains = []", "four node_labels", "an Ignition payload"} {
 		t.Run(with, func(t *testing.T) {
 			repetition := repetitions[n%len(repetitions)]
-			common := contractExample + machineFiles
+			common := strings.Replace(contractExample, "sensitive = true", "", 1) + machineFiles
 			in := input(t, common+strings.ReplaceAll(fmt.Sprintf(`
 resource "hcloud_server" "m" {
 %s%s}

@@ -65,6 +65,10 @@ func (s *scope) ownFunction(name string, call *hclsyntax.FunctionCallExpr, args 
 	}
 
 	switch {
+	case name == "one" && s.run.evaluator.standIns:
+		// Blocks that exclude each other both have a stand-in.
+		n, _ := Length(args[0])
+		return cty.DynamicVal, n > 1
 	case len(args) == 1:
 		return s.textFunction(name, args[0])
 	case name == "lookup" && !Exact(args[1]).IsKnown():

@@ -96,18 +96,23 @@ func listingPlatform(dataSource string) *table.Platform {
 }
 
 // unknownListing answers for the only data source that can have the members, if the table does not
-// describe it: any attribute is a list with an unknown element for each. It is nil for other sources.
+// describe them: any attribute is a list with an unknown element for each. It is nil for other sources.
 func (r *Run) unknownListing(declared *module.Resource) map[string]cty.Value {
-	if !r.listsMembers(declared) || declared.Repeated() {
+	if !r.listsMembers(declared) || !mayList(declared) || declared.Repeated() {
 		return nil
 	}
 	for _, other := range r.evaluator.listedBy {
-		mayList := !other.Repeated() || rowOf(other).Members != nil
-		if other != declared && mayList {
+		if other != declared && mayList(other) {
 			return nil
 		}
 	}
 
 	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(r.members()))
 	return map[string]cty.Value{anyKey: cty.TupleVal(unknown)}
+}
+
+// mayList is false for a data source that is known to read something else, or is read for each member.
+func mayList(declared *module.Resource) bool {
+	row := rowOf(declared)
+	return row.Members != nil || row == noRow && !declared.Repeated()
 }
