@@ -78,7 +78,7 @@ func (in *Input) ownZones(t *trials) []string {
 	if in.used(failureDomains) || t.base.Platform() == nil {
 		return nil
 	}
-	base := &situation{Run: t.base}
+	base := &situation{Run: t.base, size: sizeWith(nil)}
 	sink := in.onlySink(base)
 	if sink == nil {
 		return nil

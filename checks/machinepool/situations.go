@@ -53,14 +53,14 @@ type situation struct {
 	with string
 	// changes are the inputs that differ from the usual ones.
 	changes inputs
-	// cloud is nil for a group that has all its replicas running.
+	// cloud is nil for a group that has all its replicas running, until complete has filled it and size in.
 	cloud *trial.Cloud
+	size  *poolSize
 	// standIns is true for a result of withStandIns.
 	standIns bool
 
 	*trial.Run
-	// size and userData are asked for by many checks.
-	size     *poolSize
+	// userData remembers what many checks ask for.
 	userData map[*flow.Node]*userData
 }
 
@@ -217,7 +217,7 @@ func (s sample) table() []*situation {
 		table = append(table, &situation{topic: restrictedLabel, with: "the label " + key, changes: inputs{contract.NodeLabels: stringMap(key, restrictedValue)}})
 	}
 	for _, row := range table {
-		row.cloud = s.cloudOf(row)
+		s.complete(row)
 	}
 	return table
 }
@@ -253,24 +253,23 @@ func (s sample) withMember(with string, m trial.Member) *situation {
 	return out
 }
 
-// cloudOf is the cloud of a situation, or else a group that has all its replicas running.
-func (s sample) cloudOf(of *situation) *trial.Cloud {
-	if of.cloud != nil {
-		return of.cloud
+// complete works out what follows from the changes of a situation.
+func (s sample) complete(row *situation) {
+	if row.size == nil {
+		row.size = sizeWith(row.changes)
+	}
+	if row.cloud != nil {
+		return
 	}
 
-	replicas := usualReplicas
-	if changed, found := of.changes[contract.Replicas]; found {
-		replicas, _ = trial.Int(changed)
-	}
 	zones := s.zones[:2]
-	if changed, found := of.changes[failureDomains]; found {
+	if changed, found := row.changes[failureDomains]; found {
 		zones = texts(changed)
 	}
 	if len(zones) == 0 {
 		zones = s.zones[:1]
 	}
-	return running(replicas, replicas, zones)
+	row.cloud = running(row.replicas(), row.replicas(), zones)
 }
 
 // running spreads members over zones. No cloud promises to begin with the first.

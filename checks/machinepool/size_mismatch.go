@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -130,26 +129,25 @@ type poolSize struct {
 	scales              bool
 }
 
-func (s *situation) askedSize() *poolSize {
-	if s.size != nil {
-		return s.size
+func sizeWith(changes inputs) *poolSize {
+	replicas := usualReplicas
+	if changed, found := changes[contract.Replicas]; found {
+		replicas, _ = trial.Int(changed)
 	}
 
-	replicas, _ := trial.Int(s.Inputs[contract.Replicas])
-	s.size = &poolSize{replicas: replicas, low: replicas, high: replicas}
-	if a := s.Inputs[contract.Autoscaling]; a.GetAttr("enabled").RawEquals(cty.True) {
-		s.size.scales = true
-		s.size.low, _ = trial.Int(a.GetAttr("min"))
-		s.size.high, _ = trial.Int(a.GetAttr("max"))
+	size := &poolSize{replicas: replicas, low: replicas, high: replicas}
+	if a, found := changes[contract.Autoscaling]; found && a.GetAttr("enabled").True() {
+		size.scales = true
+		size.low, _ = trial.Int(a.GetAttr("min"))
+		size.high, _ = trial.Int(a.GetAttr("max"))
 	}
-	return s.size
+	return size
 }
 
-func (s *situation) replicas() int { return s.askedSize().replicas }
+func (s *situation) replicas() int { return s.size.replicas }
 
 func (s *situation) sizeRange() (low, high int, scales bool) {
-	size := s.askedSize()
-	return size.low, size.high, size.scales
+	return s.size.low, s.size.high, s.size.scales
 }
 
 // onlySink is nil unless one resource holds all members.

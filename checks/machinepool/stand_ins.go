@@ -24,7 +24,7 @@ func (in *Input) withStandIns(s *situation) *situation {
 		t.standIns = t.base.WithStandIns(in.listedBy())
 	}
 
-	repeated := &situation{topic: s.topic, with: s.with, changes: s.changes, standIns: true}
+	repeated := &situation{topic: s.topic, with: s.with, changes: s.changes, size: s.size, standIns: true}
 	cloud := s.Cloud
 	if s.Group() == "" && s.topic != noDomains {
 		// A module with a group in each zone has just one in a cluster of one zone.

@@ -65,7 +65,8 @@ func (in *Input) trials() *trials {
 }
 
 func (t *trials) start(s *situation) {
-	s.Run = t.base.With(s.changes, inZones(*t.cloudOf(s), t.ownZones))
+	t.complete(s)
+	s.Run = t.base.With(s.changes, inZones(*s.cloud, t.ownZones))
 }
 
 // inZones moves members out of any other zones. Without zones, they stay.

@@ -302,3 +302,12 @@ func sketchResults(in *Input, s *situation) []string {
 	}
 	return lines
 }
+
+func TestNumbersInTemplatesAreSpelledAsByHCL(t *testing.T) {
+	for _, number := range []string{"0", "-0", "1", "-7", "1e3", "2147483647", "2147483648", "1e30", "1.5", "6 / 2", "1 / 3"} {
+		in := input(t, "-- module/main.tf --\noutput \"x\" { value = \"n${"+number+"}\" }\n", module.Terraform)
+		want, diags := in.Module.Output("x").Value.Expr.Value(nil)
+		require.Empty(t, diags)
+		assert.Equal(t, want.AsString(), trial.Sketch(in.trials().usual.Output("x")))
+	}
+}

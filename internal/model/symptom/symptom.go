@@ -52,8 +52,13 @@ func Behind[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom
 	}
 
 	rules = lists.Filter(rules, func(r model.Rule[T]) bool { return ExplainedBy[r.ID] != nil })
+	results := model.Run(rules, in).Findings
+	if len(results) == 0 {
+		return nil
+	}
+
 	others := lists.Filter(shown, func(f model.Finding) bool { return ExplainedBy[f.Rule] == nil })
-	_, held := Split(slices.Concat(others, model.Run(rules, in).Findings))
+	_, held := Split(slices.Concat(others, results))
 	return held
 }
 

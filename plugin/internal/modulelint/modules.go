@@ -97,6 +97,7 @@ func (e NoPoolError) reason() string { return e.dir + ": not a pool module, beca
 // Check loads and evaluates modules; a module on its own never depends on
 // another, so the result does not depend on the number of workers.
 func (l Linter) Check(list []*Module) {
+	rules := machinepool.Rules()
 	eachAtOnce(list, func(i int, m *Module) {
 		if m.input == nil {
 			l.load(m)
@@ -108,7 +109,7 @@ func (l Linter) Check(list []*Module) {
 			return
 		}
 		m.Result = machinepool.Evaluate(m.input)
-		m.symptoms = symptom.Behind(m.Result.Findings, machinepool.Rules(), m.input)
+		m.symptoms = symptom.Behind(m.Result.Findings, rules, m.input)
 		m.input = nil
 		m.Loaded.Forget()
 		for j := range m.Result.Findings {

@@ -1,8 +1,11 @@
 package trial
 
 import (
+	"math"
+	"math/big"
 	"regexp"
 	"slices"
+	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -61,6 +64,16 @@ func gapIfUnknown(v cty.Value) cty.Value {
 		return e.asText()
 	}
 	return v
+}
+
+// templatePart spells a positive whole number itself, because HCL's way allows for any precision and takes long.
+func templatePart(v cty.Value) cty.Value {
+	if present(v) && v.Type() == cty.Number {
+		if n, accuracy := v.AsBigFloat().Int64(); accuracy == big.Exact && n > 0 && n <= math.MaxInt32 {
+			return cty.StringVal(strconv.FormatInt(n, 10))
+		}
+	}
+	return gapIfUnknown(v)
 }
 
 // memberID matches a text that ends in the number of a member. Whatever fills its gaps, it differs from
@@ -154,7 +167,7 @@ func (s *scope) paidFor(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diag
 func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 	switch x := expr.(type) {
 	case *hclsyntax.TemplateExpr:
-		return &hclsyntax.TemplateExpr{Parts: s.operands(x.Parts, gapIfUnknown), SrcRange: x.SrcRange}
+		return &hclsyntax.TemplateExpr{Parts: s.operands(x.Parts, templatePart), SrcRange: x.SrcRange}
 	case *hclsyntax.TemplateJoinExpr:
 		return &hclsyntax.TemplateJoinExpr{Tuple: s.operand(x.Tuple, unchanged)}
 	case *hclsyntax.TupleConsExpr:
