@@ -147,6 +147,7 @@ func TestFaultsBehindUnknownGroupsAndMembers(t *testing.T) {
 	hidden := map[string][]string{
 		"a named key":       repeated("for_each = var.captf_cluster_outputs.groups", `"a"`),
 		"an unknown key":    repeated("for_each = var.captf_cluster_outputs.groups", "var.captf_cluster_outputs.key"),
+		"two kinds":         adding(`resource "aws_eks_node_group" "more" {}`),
 		"known keys":        repeated(`for_each = toset(["a", "b"])`, `"a"`),
 		"an unknown count":  repeated("count = "+on+" ? 1 : 0", "0"),
 		"a count by mode":   repeated("count = "+on+" && !var.autoscaling.enabled ? 1 : 0", "0"),

@@ -70,7 +70,7 @@ func (r *Run) findGroup() string {
 		}
 	}
 	if r.evaluator.standIns {
-		types = slices.Compact(types)
+		types = slices.CompactFunc(types, haveLikeMembers)
 	}
 	if len(types) != 1 {
 		return ""

@@ -15,7 +15,7 @@ import (
 // for any of them. Its failures mean nothing, and neither does the number of members that it lists:
 //
 //   - A block whose count or for_each is unknown exists.
-//   - Each of several groups of one type is the whole pool.
+//   - Each of several groups with like members is the whole pool.
 //   - The data sources of listedBy, from which the module makes its provider IDs, find all members.
 func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
 	e := r.evaluator.fresh()
@@ -74,6 +74,11 @@ func (s *scope) countsMachines(expr hclsyntax.Expression) bool {
 		}
 	}
 	return false
+}
+
+func haveLikeMembers(groupType, otherType string) bool {
+	p := table.PlatformOf(groupType)
+	return groupType == otherType || p != nil && p == table.PlatformOf(otherType)
 }
 
 // listsMembers reports a data source that is taken to find the members, whatever it asks for.
