@@ -5,15 +5,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// outline is what a kustomization shows of its ConfigMaps and Secrets without a build.
+// outline is what a kustomization shows of its ConfigMaps, Secrets and Namespaces without a build.
 type outline struct {
-	digests func() map[kinds.Link]string
+	digests func(variables string) map[kinds.Link]string
 	// settings are those of the definition, which may substitute variables in any object.
 	settings []string
 }
 
 // UseOutline records what stands for the output of a kustomization if its build fails.
-func UseOutline(r *Recipe, digests func() map[kinds.Link]string, settings []string) {
+func UseOutline(r *Recipe, digests func(variables string) map[kinds.Link]string, settings []string) {
 	r.outlines = append(r.outlines, outline{digests, settings})
 }
 
@@ -27,11 +27,22 @@ func OutlineOf(u *Unit) map[kinds.Link]string {
 
 	content := n.outlineOfFiles()
 	for _, o := range n.outlines {
-		for link, digest := range o.digests() {
-			content[link] += manifest.Hash(digest, manifest.Hash(o.settings...))
+		for link, digest := range o.digests(manifest.Hash(o.settings...)) {
+			content[link] += digest
+			if link.Kind != manifest.Namespace.Kind {
+				content[link] += n.placement()
+			}
 		}
 	}
 	return content
+}
+
+// placement is the cluster of a unit, and the namespace that Argo CD gives to objects that have none.
+func (n *node) placement() string {
+	if n.def == nil {
+		return ""
+	}
+	return n.destination + "/" + n.def.Find("spec", "destination", "namespace").Text()
 }
 
 // outlineOfFiles reads plain manifests as they are written. Patches share the text of their object.

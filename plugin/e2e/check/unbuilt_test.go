@@ -370,12 +370,20 @@ func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
 	})
 
 	for name, files := range map[string]edits{
-		"a literal":       unbuilt(fmt.Sprintf(generator, "literals: [VERSION=VALUE]")),
-		"an env file":     unbuilt(fmt.Sprintf(generator, "envs: [a.env]")).and(edits{"common/a.env": "VERSION=VALUE\n"}),
-		"an inline patch": unbuilt("- patch: '" + configMap + "'\n"),
-		"a patch file":    unbuilt("- path: patch.yaml\n").and(edits{"common/patch.yaml": configMap}),
-		"a JSON patch":    unbuilt("- {target: {kind: ConfigMap, name: NAME}, patch: '[{op: add, path: /data/VERSION, value: VALUE}]'}\n"),
-		"a suffix":        unbuilt("nameSuffix: -a\n", "values.yaml").and(edits{"common/values.yaml": strings.Replace(configMap, "NAME", "STEM", 1)}),
+		"a literal":             unbuilt(fmt.Sprintf(generator, "literals: [VERSION=VALUE]")),
+		"an env file":           unbuilt(fmt.Sprintf(generator, "envs: [a.env]")).and(edits{"common/a.env": "VERSION=VALUE\n"}),
+		"an inline patch":       unbuilt("- patch: '" + configMap + "'\n"),
+		"a patch file":          unbuilt("- path: patch.yaml\n").and(edits{"common/patch.yaml": configMap}),
+		"a JSON patch":          unbuilt("- {target: {kind: ConfigMap, name: NAME}, patch: '[{op: add, path: /data/VERSION, value: VALUE}]'}\n"),
+		"a suffix":              unbuilt("nameSuffix: -a\n", "values.yaml").and(edits{"common/values.yaml": strings.Replace(configMap, "NAME", "STEM", 1)}),
+		"a patch by name alone": unbuilt("- {target: {name: NAME}, patch: '[{op: add, path: /data/VERSION, value: VALUE}]'}\n"),
+		"a merge into a renamed base": unbuilt("configMapGenerator: [{name: STEM, behavior: merge, literals: [VERSION=VALUE]}]\n", "base").and(edits{
+			"common/base/kustomization.yaml": listing("values.yaml") + "nameSuffix: -a\n",
+			"common/base/values.yaml":        strings.NewReplacer("NAME", "STEM", "VALUE", "v1.31.0").Replace(configMap),
+		}),
+		"a component": unbuilt("components: [more]\n").and(edits{
+			"common/more/kustomization.yaml": "kind: Component\npatches: [{patch: '" + configMap + "'}]\n",
+		}),
 		"a patch of the definition": unbuilt("").and(edits{
 			"hub/common.yaml": fluxUnit("common", "./common", "  patches: [{patch: '"+configMap+"'}]\n"),
 		}),
@@ -401,6 +409,74 @@ func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
 			enterHistory(t, fleet.and(with("other", "v1.32.0")))
 			with("other", "v1.32.5").write(t)
 			gateBothWays(t, program.ExitOK, nothingRolls, "--unrelated", "common")
+		})
+	}
+}
+
+func TestUnrelatedHoldsForEditsBesideTheValuesOfPools(t *testing.T) {
+	const (
+		values     = "{apiVersion: v1, kind: ConfigMap, metadata: {name: versions, namespace: flux-system}, data: {VERSION: v1.32.0}}\n"
+		deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {a: VALUE}}}"
+		jsonPatch  = "patch: '[{op: add, path: /data/VERSION, value: VALUE}]'"
+	)
+	unbuilt := func(more string) edits {
+		return edits{"common/kustomization.yaml": listing("values.yaml", "namespace.yaml", remoteInstall) + patchOfRemote + more}
+	}
+	defined := func(more string) edits { return edits{"hub/common.yaml": fluxUnit("common", "./common", more)} }
+	fleet := fluxFleet.and(unbuilt("")).and(defined("")).and(edits{
+		"hub/kustomization.yaml": listing("flux-system", "pools.yaml", "common.yaml"),
+		"hub/pools.yaml":         fluxUnit("pools", "./pools", "  postBuild: {substituteFrom: [{kind: ConfigMap, name: versions}]}\n"),
+		"pools/pool.yaml":        poolAt("${VERSION}"),
+		"common/values.yaml":     values,
+		"common/namespace.yaml":  "{apiVersion: v1, kind: Namespace, metadata: {name: default}}\n",
+	})
+	with := func(files edits, value string) edits {
+		filled := edits{}
+		for file, text := range files {
+			filled[file] = strings.ReplaceAll(text, "VALUE", value)
+		}
+		return filled
+	}
+
+	for name, files := range map[string]edits{
+		"an image":                   unbuilt("images: [{name: web, newTag: VALUE}]\n"),
+		"an inline patch":            unbuilt("- patch: '" + deployment + "'\n"),
+		"a patch file":               unbuilt("- path: web.yaml\n").and(edits{"common/web.yaml": deployment}),
+		"a patch of other kinds":     unbuilt("- {target: {kind: (Deployment|Job)}, " + jsonPatch + "}\n"),
+		"a patch of another name":    unbuilt("- {target: {kind: ConfigMap, name: other}, " + jsonPatch + "}\n"),
+		"a label of the Namespace":   unbuilt("- patch: '{apiVersion: v1, kind: Namespace, metadata: {name: default, labels: {a: VALUE}}}'\n"),
+		"an image of the definition": defined("  images: [{name: web, newTag: VALUE}]\n"),
+		"an unused variable":         defined("  postBuild: {substitute: {V: VALUE}}\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, fleet.and(with(files, "old")))
+			with(files, "new").write(t)
+			gateBothWays(t, program.ExitOK, nothingRolls, "--unrelated", "common")
+		})
+	}
+
+	for name, files := range map[string]edits{
+		"a patch by labels":    unbuilt("- {target: {labelSelector: a=b}, " + jsonPatch + "}\n"),
+		"a patch by a pattern": unbuilt("- {target: {kind: Config.*, name: vers.*}, " + jsonPatch + "}\n"),
+		"a transformer":        unbuilt("transformers: [t.yaml]\n").and(edits{"common/t.yaml": "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: t}, target: {name: versions}, " + jsonPatch + "}\n"}),
+		"a variable in a name": {"common/values.yaml": strings.NewReplacer("versions", "'${NAME}'", "v1.32.0", "VALUE").Replace(values)},
+		"another namespace":    {"common/values.yaml": strings.Replace(values, "flux-system", "VALUE", 1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, fleet.and(with(files, "old")))
+			with(files, "new").write(t)
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "common"), "on which pools may depend")
+		})
+	}
+
+	for name, files := range map[string]edits{
+		"a deleted Namespace": unbuilt("- patch: '{$patch: delete, apiVersion: v1, kind: Namespace, metadata: {name: default}}'\n"),
+		"a renamed Namespace": unbuilt("namespace: flux-system\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, fleet)
+			files.write(t)
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, notEvaluated, "--unrelated", "common"), "it changes the Namespace default")
 		})
 	}
 }
