@@ -36,11 +36,17 @@ func (p *Plan) Outline(variables string) map[kinds.Link]string {
 				add(kinds.Link{Kind: e.Kind, Name: l.finalNamespace(e.Name)}, p.directivesFor(e, l, patches))
 				continue
 			}
-			add(l.finalLink(e.gives), e.content+p.editsOf(e, l, patches)+p.otherTransformations(l, variables))
+
+			link := l.finalLink(e.gives)
+			edits := p.editsOf(e, l, patches)
+			if renaming.MatchString(edits) {
+				link.Name = ""
+			}
+			add(link, e.content+edits+p.otherTransformations(l, variables))
 		}
 
 		// The target of a patch may be in the part that is missing.
-		for _, edit := range patches[l] {
+		for _, edit := range slices.Concat(patches[l], p.replacementsOf(l)) {
 			for _, link := range edit.named {
 				add(link, edit.content)
 				add(l.finalLink(link), edit.content)

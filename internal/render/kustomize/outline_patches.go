@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file tells which objects of an outline a patch may select. It goes by kind and name alone.
@@ -80,6 +81,38 @@ func targetedPatch(target model.Value, content string) patch {
 	}
 	return out
 }
+
+// replacementsOf has a patch for each target of a replacement. Its value may come from any input.
+func (p *Plan) replacementsOf(l *layer) []patch {
+	var targets []model.Value
+	for _, item := range l.field("replacements").Items() {
+		targets = append(targets, item.Get("targets").Items()...)
+		if name := p.fileOf(l, item.Get("path")); name != "" {
+			targets = append(targets, p.targetsInFile(name)...)
+		}
+	}
+	if len(targets) == 0 {
+		return nil
+	}
+
+	inputs := manifest.Hash(lists.Map(p.Inputs, p.tree.ID)...)
+	return lists.Map(targets, func(target model.Value) patch {
+		return targetedPatch(target.Get("select"), inputs+manifest.Canonical(target))
+	})
+}
+
+// targetsInFile reads one replacement, or a list of them.
+func (p *Plan) targetsInFile(name string) []model.Value {
+	document := p.store.File(p.tree, name).Document()
+	targets := document.Get("targets").Items()
+	for _, replacement := range document.Items() {
+		targets = append(targets, replacement.Get("targets").Items()...)
+	}
+	return targets
+}
+
+// renaming matches a patch after which the name of its object is not known.
+var renaming = regexp.MustCompile(`/metadata/name\b|allowNameChange`)
 
 // editsOf is the text of the patches that may select an object of a kustomization.
 func (p *Plan) editsOf(e entry, l *layer, patches map[*layer][]patch) string {

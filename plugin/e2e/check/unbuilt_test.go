@@ -358,6 +358,7 @@ func TestUnrelatedHidesNoEditThatPoolsDependOn(t *testing.T) {
 
 func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
 	const configMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: NAME, namespace: flux-system}, data: {VERSION: VALUE}}"
+	const replacement = "{source: {name: source, fieldPath: data.V}, targets: [{select: {kind: ConfigMap, name: NAME}, fieldPaths: [data.VERSION]}]}"
 	unbuilt := func(more string, resources ...string) edits {
 		return edits{"common/kustomization.yaml": listing(append(resources, remoteInstall)...) + patchOfRemote + more}
 	}
@@ -384,6 +385,8 @@ func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
 		"a component": unbuilt("components: [more]\n").and(edits{
 			"common/more/kustomization.yaml": "kind: Component\npatches: [{patch: '" + configMap + "'}]\n",
 		}),
+		"a replacement":           unbuilt("configMapGenerator: [{name: source, literals: [V=VALUE]}]\nreplacements: [" + replacement + "]\n"),
+		"a replacement in a file": unbuilt("configMapGenerator: [{name: source, literals: [V=VALUE]}]\nreplacements: [{path: copy.yaml}]\n").and(edits{"common/copy.yaml": "- " + replacement}),
 		"a patch of the definition": unbuilt("").and(edits{
 			"hub/common.yaml": fluxUnit("common", "./common", "  patches: [{patch: '"+configMap+"'}]\n"),
 		}),
@@ -460,7 +463,10 @@ func TestUnrelatedHoldsForEditsBesideTheValuesOfPools(t *testing.T) {
 		"a patch by a pattern": unbuilt("- {target: {kind: Config.*, name: vers.*}, " + jsonPatch + "}\n"),
 		"a transformer":        unbuilt("transformers: [t.yaml]\n").and(edits{"common/t.yaml": "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: t}, target: {name: versions}, " + jsonPatch + "}\n"}),
 		"a variable in a name": {"common/values.yaml": strings.NewReplacer("versions", "'${NAME}'", "v1.32.0", "VALUE").Replace(values)},
-		"another namespace":    {"common/values.yaml": strings.Replace(values, "flux-system", "VALUE", 1)},
+		"a patch that renames": unbuilt("- {target: {name: draft}, patch: '[{op: replace, path: /metadata/name, value: versions}]'}\n").and(edits{
+			"common/values.yaml": strings.NewReplacer("versions", "draft", "v1.32.0", "VALUE").Replace(values),
+		}),
+		"another namespace": {"common/values.yaml": strings.Replace(values, "flux-system", "VALUE", 1)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			enterHistory(t, fleet.and(with(files, "old")))
