@@ -184,6 +184,25 @@ func TestHealthOfMembersFromAnUnknownSource(t *testing.T) {
 	})
 }
 
+func TestStandInsInventNoKeyAndNoShape(t *testing.T) {
+	const (
+		ids     = `[for id in data.aws_instances.members.ids : "aws:///${data.aws_instance.member[id].availability_zone}/${id}"]`
+		unknown = `data "acme_pool" "p" {}`
+		zones   = "data \"aws_ssm_parameter\" \"zones\" {}\ndata \"aws_instances\" \"zone\" { for_each = jsondecode(data.aws_ssm_parameter.zones.value) }"
+	)
+	sound := variants{
+		"a nested attribute": adding(unknown, ids, "try(data.acme_pool.p.status.ids, [])"),
+		"a text":             adding(unknown, ids, `try(compact(split(",", data.acme_pool.p.result.ids)), [])`),
+		"a state":            adding(unknown, ids, `data.acme_pool.p.state == "active" ? sort(data.acme_pool.p.ids) : []`),
+		"a filter of keys":   adding(zones, ids, `flatten([for z, q in data.aws_instances.zone : formatlist("aws:///%s/%s", z, q.ids) if contains(local.domains, z)])`),
+		"a lookup":           adding(zones, ids, `formatlist("aws:///a/%s", lookup(data.aws_instances.zone, "a", { ids = [] }).ids)`),
+		"keys as IDs":        adding(zones, ids, "keys(data.aws_instances.zone)"),
+	}
+	for _, rule := range []Rule{outputHealthPending(), outputProviderIDFormat(), poolZeroReplicas()} {
+		t.Run(rule.ID, func(t *testing.T) { testVariants(t, rule, model.Warning, nil, sound) })
+	}
+}
+
 func TestUnknownNumbersOfMachinesProveNoMinimum(t *testing.T) {
 	for _, count := range []string{"var.captf_cluster_outputs.on ? var.replicas : 0", "var.replicas * var.captf_cluster_outputs.factor"} {
 		files := edited(t, hetznerPool(), edit("count     = var.replicas", "count = "+count))

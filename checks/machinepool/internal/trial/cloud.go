@@ -108,7 +108,7 @@ func (s *scope) observe(resource *Resource, n int) map[string]cty.Value {
 		if answer := s.run.answer(resource); answer != nil {
 			return answer
 		}
-		return s.run.unknownListing(resource.Declared)
+		return s.unknownListing(resource.Declared)
 	case resource.Row.Kind == provider.Machine:
 		return s.machine(resource, n)
 	case resource.Row.Kind == provider.Group:

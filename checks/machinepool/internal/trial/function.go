@@ -71,6 +71,8 @@ func (s *scope) ownFunction(name string, call *hclsyntax.FunctionCallExpr, args 
 		return cty.DynamicVal, n > 1
 	case len(args) == 1:
 		return s.textFunction(name, args[0])
+	case name == "lookup" && hasKey(args[0], anyKey):
+		return underAnyKey(args[0])
 	case name == "lookup" && !Exact(args[1]).IsKnown():
 		return s.anyElement(args[0], call), true
 	case name == "coalesce":

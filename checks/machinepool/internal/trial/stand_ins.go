@@ -25,8 +25,9 @@ func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
 	return e.Try(r.Inputs, r.Cloud)
 }
 
-// anyKey holds what an object has under every key that it lacks.
-const anyKey = "\ue006"
+// anyKey holds what an object has under every key that it lacks. It is made of gaps, so that it decides
+// nothing where a module reads the keys.
+const anyKey = Gap + Gap
 
 // underAnyKey is unknown for a value that is no such object.
 func underAnyKey(v cty.Value) (element cty.Value, found bool) {
@@ -98,26 +99,4 @@ func listingPlatform(dataSource string) *table.Platform {
 		}
 	}
 	return nil
-}
-
-// unknownListing answers for the only data source that can have the members, if the table does not
-// describe them: any attribute is a list with an unknown element for each. It is nil for other sources.
-func (r *Run) unknownListing(declared *module.Resource) map[string]cty.Value {
-	if !r.listsMembers(declared) || !mayList(declared) || declared.Repeated() {
-		return nil
-	}
-	for _, other := range r.evaluator.listedBy {
-		if other != declared && mayList(other) {
-			return nil
-		}
-	}
-
-	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(r.members()))
-	return map[string]cty.Value{anyKey: cty.TupleVal(unknown)}
-}
-
-// mayList is false for a data source that is known to read something else, or is read for each member.
-func mayList(declared *module.Resource) bool {
-	row := rowOf(declared)
-	return row.Members != nil || row == noRow && !declared.Repeated()
 }
