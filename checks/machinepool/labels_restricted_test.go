@@ -1,6 +1,7 @@
 package machinepool
 
 import (
+	"os"
 	"testing"
 
 	"github.com/hashicorp/hcl/v2"
@@ -10,7 +11,9 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -50,6 +53,26 @@ func TestAdvisedFilterKeepsWhatAKubeletMaySet(t *testing.T) {
 				require.Empty(t, diags)
 				assert.Equal(t, !userdata.Restricted(key), kept.True(), key)
 			}
+		}
+	}
+}
+
+func TestShippedModulesKeepWhatAKubeletMaySet(t *testing.T) {
+	keys := []string{
+		"team", "x-kubernetes.io/a", "node.kubernetes.io/pool", "kubernetes.io/os", "beta.kubernetes.io/arch", "topology.kubernetes.io/zone",
+		"node-role.kubernetes.io/worker", "kubernetes.io/role", "k8s.io/a",
+	}
+	for _, example := range []string{"pool-module", "wrapped-module"} {
+		payload, err := os.ReadFile("../../examples/" + example + "/payload.tf")
+		require.NoError(t, err)
+		files := "-- module/main.tf --\nvariable \"node_labels\" {}\noutput \"kept\" { value = length(local.labels) }\n" + string(payload)
+		in := input(t, files, module.Terraform)
+
+		for _, key := range keys {
+			run := trial.New(in.Module, in.Contract).Try(inputs{"node_labels": stringMap(key, "a")}, trial.Cloud{})
+			kept, known := trial.Int(run.Output("kept"))
+			require.True(t, known)
+			assert.Equal(t, !userdata.Restricted(key), kept == 1, "%s in %s", key, example)
 		}
 	}
 }
