@@ -212,7 +212,8 @@ func TestWordsDoNotMatter(t *testing.T) {
 		}
 	}
 	assert.Greater(t, neutralized, 15)
-	assert.ElementsMatch(t, []string{"form-archive", "dump-json-lines", "cluster-without-pools-a", "explain-no-dump-a"}, lists.Distinct(withoutPools), "only these are no YAML or have no pool")
+	expected := []string{"form-archive", "dump-json-lines", "cluster-without-pools-a", "explain-no-dump-a", "dump-without-pools-says-what-to-add"}
+	assert.ElementsMatch(t, expected, lists.Distinct(withoutPools), "only these are no YAML or have no pool")
 }
 
 // Programs call Pool.Explain, and the command hazards.Explain.
