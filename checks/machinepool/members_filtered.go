@@ -40,8 +40,11 @@ func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	if r.Source == nil {
 		f := found(r.At, "output."+contract.ProviderIDList,
 			"a filter in provider_id_list excludes instances (%s): Cluster API deletes the Nodes of instances that leave the list", missing)
-		if missing == "unhealthy" {
+		switch {
+		case missing == "unhealthy":
 			f.Severity = model.Warning // only the name of a flag suggests it
+		case len(in.sinks()) == 0:
+			f.Severity = model.Warning // without a group that can be read, it is unknown which states its instances have
 		}
 		return cure(f, "remove this condition, or let it exclude only terminated instances", nil)
 	}
