@@ -27,11 +27,16 @@ func (c *completion) declared(kind model.GroupKind, names func(*model.Object) []
 
 // candidates are the manifests that may be the gated object.
 func (c *completion) candidates(kind model.GroupKind, flags string) []*model.Object {
+	return lists.Filter(c.inRepository(kind, flags), c.mayBeTarget)
+}
+
+// inRepository renders the repository, and notes it if that fails.
+func (c *completion) inRepository(kind model.GroupKind, flags string) []*model.Object {
 	objects, err := c.repository(kind)
 	if c.unread(err, "the repository", flags) {
 		return nil
 	}
-	return lists.Filter(objects, c.mayBeTarget)
+	return objects
 }
 
 // agreed returns the first of the objects if all have the same valid names, else nil.
@@ -91,10 +96,11 @@ func (c *completion) declaredTarget() (app, set *model.Object, err error) {
 	}
 
 	const flags = "a pattern as --application"
-	sets := c.candidates(manifest.ApplicationSet, flags)
+	allSets := c.inRepository(manifest.ApplicationSet, flags)
+	sets := lists.Filter(allSets, c.mayBeTarget)
 	if len(sets) == 0 {
 		c.note("Found no Application or ApplicationSet %s. Assuming an Application, and --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
-		c.warnOfGeneratingSets()
+		c.warnOfGeneratingSets(allSets)
 		return nil, nil, nil
 	}
 
@@ -121,12 +127,7 @@ func declaredSetOf(app *model.Object) string {
 }
 
 // warnOfGeneratingSets is for sets whose elements are not in the repository. It goes by the names that they can generate.
-func (c *completion) warnOfGeneratingSets() {
-	sets, err := c.repository(manifest.ApplicationSet)
-	if err != nil {
-		return // the search for the target has reported it
-	}
-
+func (c *completion) warnOfGeneratingSets(sets []*model.Object) {
 	var names []string
 	for _, set := range sets {
 		if inspect.MatchesPattern(patternOf(set), c.Target.Name) && !isInvalidName(set.Name) {
