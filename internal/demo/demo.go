@@ -8,21 +8,21 @@ import (
 	"strings"
 )
 
-// NodePools are those of several HostedClusters, in every state of every operator generation.
+// NodePools is a dump of HyperShift NodePools in every state, under every generation of the operator.
 //
 //go:embed nodepools.yaml
 var NodePools []byte
 
-// Clusters have Cluster API's own pools.
+// Clusters is a dump of Cluster API clusters and their pools.
 //
 //go:embed clusters.yaml
 var Clusters []byte
 
-// Time is the clock of the sample.
+// Time is the current time while the sample is explained.
 const Time = "2026-09-20T10:30:00Z"
 
-// Assumptions give the sample the values that no object carries, as a user
-// would with --assume; without them some of its states stay undetermined.
+// Assumptions returns the --assume values for the sample. They give hashes that no object records, and
+// without which some states cannot be determined.
 func Assumptions() []string {
 	return []string{
 		"clusters/batch:hash=a15a9d19",
@@ -44,7 +44,8 @@ func Assumptions() []string {
 	}
 }
 
-// Assumes reports whether an assumption is about any of some pools, which are named as by kubectl -o name.
+// HasAssumptionFor reports whether an assumption names any of the pools, which are given as by kubectl
+// -o name.
 func Assumes(pools []string) bool {
 	for _, text := range Assumptions() {
 		pool, _, _ := strings.Cut(text, ":")

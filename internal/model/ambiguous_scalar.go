@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-func ambiguousScalar() Meta {
+func ambiguousScalarRule() Meta {
 	return Meta{
 		ID: "config/ambiguous-scalar", Severity: Error,
 		Title:  "An unquoted scalar that Kubernetes does not read as a string",
@@ -32,25 +32,26 @@ spec:
 	}
 }
 
-// AmbiguousScalars reports those of an object's fields that are read as strings
-// but written without quotes in a way that Kubernetes takes for a boolean, null
-// or number, as config/ambiguous-scalar. Absent fields are fine. Fields that a
-// more special rule judges are not for it.
+// AmbiguousScalarFindings reports each of the string fields that is unquoted, so that Kubernetes reads
+// it as a boolean, null or a number. Callers leave out fields that a more specific rule checks.
 func AmbiguousScalars(o *Object, fields ...Value) []Finding {
 	var out []Finding
 	for _, v := range fields {
 		if !v.Ambiguous() {
 			continue
 		}
-		f := ambiguousScalar().Finding(ambiguousMessage(o, v))
-		f.Object, f.Subject, f.Field, f.Position = o.Ref(), v.Path(), v.Path(), o.At(v)
-		f.Fix.Edits = quote(o, v)
+		f := ambiguousScalarRule().Finding(ambiguousMessage(o, v))
+		f.Object = o.Ref()
+		f.Subject = v.Path()
+		f.Field = v.Path()
+		f.Position = o.At(v)
+		f.Fix.Edits = quotingEdits(o, v)
 		out = append(out, *f)
 	}
 	return out
 }
 
-// ambiguousMessage leaves the text out where it could be a secret.
+// ambiguousMessage describes the scalar, but never quotes a value of a Secret.
 func ambiguousMessage(o *Object, v Value) string {
 	text := v.Written()
 	switch {
@@ -59,10 +60,10 @@ func ambiguousMessage(o *Object, v Value) string {
 	case o.Kind == "Secret":
 		return fmt.Sprintf("%s is a string without quotes, which Kubernetes reads as another type", v.Path())
 	}
-	return fmt.Sprintf("%s is %s without quotes, which Kubernetes reads as %s where a string is expected", v.Path(), text, readAs(v))
+	return fmt.Sprintf("%s is %s without quotes, which Kubernetes reads as %s where a string is expected", v.Path(), text, parsedTypeName(v))
 }
 
-func readAs(v Value) string {
+func parsedTypeName(v Value) string {
 	switch {
 	case v.Null():
 		return "null"
@@ -72,8 +73,8 @@ func readAs(v Value) string {
 	return "a boolean"
 }
 
-// quote is the edit that puts quotes around a scalar.
-func quote(o *Object, v Value) []Edit {
+// quotingEdits returns the edit that puts quotes around a scalar, if its position is known.
+func quotingEdits(o *Object, v Value) []Edit {
 	at, text := o.At(v), v.Written()
 	if at.File == "" || at.Line == 0 || text == "" || v.Null() {
 		return nil

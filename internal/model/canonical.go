@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// Canonical writes a value so that those that say the same are written alike: style and
-// the order of keys do not count, nor do the fields that are skipped. Some keys can be left
-// out of the outermost mapping alone.
+// Canonical serializes the value so that equal values give equal text, whatever their YAML style and
+// order of keys. It omits the fields for which skip is true, at any depth, and the top-level keys in
+// except.
 func (v Value) Canonical(skip func(key string, field Value) bool, except ...string) string {
 	return string(v.appendCanonical(make([]byte, 0, 256), skip, except))
 }
@@ -42,7 +42,7 @@ func (v Value) appendFields(b []byte, skip func(string, Value) bool, except []st
 	b = append(b, '{')
 	for i, f := range fields {
 		if i+1 < len(fields) && fields[i+1].key == f.key {
-			continue // the last of repeated keys counts
+			continue // Of duplicate keys, the last one counts.
 		}
 		b = append(appendQuoted(b, f.key), ':')
 		b = append(f.value.appendCanonical(b, skip, nil), ',')

@@ -5,22 +5,22 @@ import (
 	"slices"
 )
 
-// Reference names an object.
+// Reference identifies an object, regardless of its API version.
 type Reference struct {
 	GroupKind
 	Namespace, Name string
 }
 
-// Reference is the name of the object among all.
+// Reference returns the identity of the object.
 func (o *Object) Reference() Reference { return Reference{o.GroupKind(), o.Namespace, o.Name} }
 
-// Reference is the identity of the object, in whatever version.
+// Reference returns the identity of the object, without its API version.
 func (a *ObjectRef) Reference() Reference {
 	return Reference{GroupKind{GroupOf(a.APIVersion), a.Kind}, a.Namespace, a.Name}
 }
 
-// ClassOf names the ClusterClass of a Cluster, in either API version; its Name is empty
-// when there is none.
+// ClassOf returns the ClusterClass that a v1beta1 or v1beta2 Cluster refers to. Its Name is empty if
+// the Cluster has no class.
 func ClassOf(cluster *Object) Reference {
 	topology := cluster.Get("spec", "topology")
 	ref := topology.Get("classRef")
@@ -31,48 +31,47 @@ func ClassOf(cluster *Object) Reference {
 	}
 }
 
-// RefKind reads the kind of a reference between objects of Cluster API, in either API
-// version.
+// RefKind returns the kind in a Cluster API object reference, which has an apiVersion in v1beta1 and an
+// apiGroup in v1beta2.
 func RefKind(ref Value) GroupKind {
 	return GroupKind{Group: cmp.Or(ref.Get("apiGroup").Text(), GroupOf(ref.Get("apiVersion").Text())), Kind: ref.Get("kind").Text()}
 }
 
 var clusterKind = GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
 
-// Clusters tells which Cluster of Cluster API an object belongs to.
+// Clusters finds the Cluster API Cluster that an object belongs to.
 type Clusters struct {
-	planes map[Reference]string
-	kinds  map[GroupKind]bool
+	clusterByControlPlane map[Reference]string
+	controlPlaneKinds     map[GroupKind]bool
 }
 
-// FindClusters looks for Clusters; what the last snapshot says counts.
+// FindClusters indexes the Clusters of the snapshots. A later snapshot overrides an earlier one.
 func FindClusters(snapshots ...*Snapshot) Clusters {
-	c := Clusters{planes: map[Reference]string{}, kinds: map[GroupKind]bool{}}
+	c := Clusters{clusterByControlPlane: map[Reference]string{}, controlPlaneKinds: map[GroupKind]bool{}}
 	for _, s := range snapshots {
 		for _, o := range s.List(clusterKind, "") {
 			ref := o.Get("spec", "controlPlaneRef")
-			c.planes[Reference{RefKind(ref), o.Namespace, ref.Get("name").Text()}] = o.Name
-			c.kinds[RefKind(ref)] = true
+			c.clusterByControlPlane[Reference{RefKind(ref), o.Namespace, ref.Get("name").Text()}] = o.Name
+			c.controlPlaneKinds[RefKind(ref)] = true
 		}
 	}
 	return c
 }
 
-// Of names the Cluster of an object: the one that has it as control plane, or the one
-// that the object names; "" when there is neither.
+// Of returns the name of the object's Cluster, or "". That is the Cluster whose control plane the
+// object is, or else the Cluster in its spec.clusterName or its label.
 func (c Clusters) Of(o *Object) string {
 	if o.GroupKind() == clusterKind {
 		return o.Name
 	}
 	label, _ := o.Label("cluster.x-k8s.io/cluster-name")
-	return cmp.Or(c.planes[o.Reference()], o.Get("spec", "clusterName").Text(), label)
+	return cmp.Or(c.clusterByControlPlane[o.Reference()], o.Get("spec", "clusterName").Text(), label)
 }
 
-// Controls reports whether a Cluster has a control plane of the kind.
-func (c Clusters) Controls(gk GroupKind) bool { return gk.Kind != "" && c.kinds[gk] }
+// Controls reports whether any Cluster has a control plane of the kind.
+func (c Clusters) Controls(gk GroupKind) bool { return gk.Kind != "" && c.controlPlaneKinds[gk] }
 
-// Registered reports whether an extension of Cluster API handles a hook, as far as the
-// snapshot shows.
+// Registered reports whether an ExtensionConfig in the snapshot has a handler for the runtime hook.
 func (s *Snapshot) Registered(hook string) bool {
 	return slices.ContainsFunc(s.List(GroupKind{Group: "runtime.cluster.x-k8s.io", Kind: "ExtensionConfig"}, ""), func(o *Object) bool {
 		return slices.ContainsFunc(o.Get("status", "handlers").Items(), func(h Value) bool {

@@ -1,16 +1,16 @@
 package model
 
-// ConfigRules describes the rules about the input as such. Their findings are made
-// by DuplicateKeys, AmbiguousScalars and Placeholders rather than by a Rule.
+// ConfigRules describes the rules about the syntax of the input. They have no Rule value:
+// DuplicateKeyFindings, AmbiguousScalarFindings and Placeholders make their findings.
 func ConfigRules() []Meta {
 	return []Meta{
-		duplicateKey(),
-		ambiguousScalar(),
-		unfilledPlaceholder(),
+		duplicateKeyRule(),
+		ambiguousScalarRule(),
+		placeholderRule(),
 	}
 }
 
-// ExampleCluster is a file that no rule finds fault with, for examples of rules.
+// ExampleCluster is a valid Cluster in txtar format, for the examples of rules.
 const ExampleCluster = `-- cluster.yaml --
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -24,8 +24,8 @@ spec:
     version: v1.32.1
 `
 
-// ExampleObject is a manifest of an object in namespace default, for examples of rules; rest
-// follows its metadata.
+// ExampleObject returns a manifest in the namespace default, for the examples of rules. The text of
+// rest is appended after the metadata.
 func ExampleObject(apiVersion, kind, name, rest string) string {
 	return "apiVersion: " + apiVersion + "\nkind: " + kind + "\nmetadata:\n  name: " + name + "\n  namespace: default\n" + rest
 }

@@ -6,10 +6,10 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 //
 // Deprecated: Use [Value.Line].
 func (v Value) KeyLine() int {
-	if !v.Present() || v.at == 0 {
+	if !v.Present() || v.node == 0 {
 		return 0
 	}
-	at := int(v.at)
+	at := int(v.node)
 	parent := at - 1
 	for v.tree.Next(parent) <= at {
 		parent--

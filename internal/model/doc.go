@@ -1,6 +1,5 @@
-// Package model holds what every rule group shares: objects with their
-// positions, immutable snapshots of them, rules, findings and results.
+// Package model has the types that all rules share: objects with their positions, immutable snapshots
+// of objects, rules, findings and results.
 //
-// It is pure, like the rules: no I/O, no clock, no command line, no Kubernetes client.
-// Package checks publishes its released names.
+// It does no I/O and reads no clock. Package checks exports its released names.
 package model

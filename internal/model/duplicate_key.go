@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-func duplicateKey() Meta {
+func duplicateKeyRule() Meta {
 	return Meta{
 		ID: "config/duplicate-key", Severity: Error,
 		Title:  "Duplicate mapping key",
@@ -23,17 +23,19 @@ func duplicateKey() Meta {
 	}
 }
 
-// DuplicateKeys reports every mapping key that stands twice in one of the
-// objects, as config/duplicate-key. Callers leave such objects out of further
-// evaluation.
+// DuplicateKeyFindings reports every duplicate mapping key of the objects. Callers must not evaluate
+// such objects further.
 func DuplicateKeys(objects []*Object) []Finding {
 	var out []Finding
 	for _, o := range objects {
 		for _, d := range o.Duplicates {
-			f := duplicateKey().Finding(fmt.Sprintf(
+			f := duplicateKeyRule().Finding(fmt.Sprintf(
 				"the key %s appears twice, in lines %d and %d: parsers disagree on which value applies, so the object is not evaluated",
 				d.Path, d.First.Line, d.Second.Line))
-			f.Object, f.Subject, f.Field, f.Position = o.Ref(), d.Path, d.Path, d.Second
+			f.Object = o.Ref()
+			f.Subject = d.Path
+			f.Field = d.Path
+			f.Position = d.Second
 			f.Related = []Related{
 				{Position: d.First, Message: "the first one"},
 				{Position: d.Second, Message: "the second one"},
@@ -44,8 +46,8 @@ func DuplicateKeys(objects []*Object) []Finding {
 	return out
 }
 
-// RepeatedKeys lists the repeated keys below a value, with their paths from
-// there. Without repeats in the document, which is the rule, it looks at nothing.
+// RepeatedKeys returns the duplicate keys at or below a value. The parser has recorded whether the
+// document has any, so most documents are not walked.
 func RepeatedKeys(v Value, origin Origin) []DuplicateKey {
 	if !v.Repeated() {
 		return nil
@@ -53,7 +55,8 @@ func RepeatedKeys(v Value, origin Origin) []DuplicateKey {
 	return collectRepeats(nil, v, origin, map[*tree.Repeat]bool{})
 }
 
-// collectRepeats names a mapping that several aliases share only once.
+// collectRepeats appends the duplicate keys below v. A mapping that several YAML aliases share is
+// reported only once.
 func collectRepeats(out []DuplicateKey, v Value, origin Origin, seen map[*tree.Repeat]bool) []DuplicateKey {
 	if list := v.Repeats(); len(list) > 0 {
 		if seen[&list[0]] {

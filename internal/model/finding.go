@@ -1,7 +1,6 @@
 package model
 
-// Severity says how bad a finding is. The words are those of KRM functions, so
-// that no format needs a mapping of its own.
+// Severity says how serious a finding is. The values are those of the KRM function specification.
 type Severity string
 
 // The severities, worst first.
@@ -11,7 +10,7 @@ const (
 	Info    Severity = "info"
 )
 
-// Rank orders severities: 0 is the worst. Unknown words come last.
+// Rank returns the sort order of a severity: 0 for an error, and the highest for an unknown value.
 func (s Severity) Rank() int {
 	switch s {
 	case Error:
@@ -38,12 +37,11 @@ type Position struct {
 	File   string `json:"file,omitempty"`
 	Line   int    `json:"line,omitempty"`
 	Column int    `json:"column,omitempty"`
-	// Template is the file of the Helm chart that the text was rendered from, "" when
-	// the text does not say it.
+	// Template is the Helm template that the text was rendered from, if the text names one.
 	Template string `json:"template,omitempty"`
 }
 
-// Finding is one statement of one rule about one object or a part of it.
+// Finding is an error, warning or info that a rule reports about an object or a part of it.
 type Finding struct {
 	// Rule is the id, "group/name".
 	Rule     string   `json:"rule"`
@@ -59,23 +57,24 @@ type Finding struct {
 	Position
 	// Assumed is true when the finding rests on an assumption that Message names.
 	Assumed bool `json:"assumed,omitempty"`
-	// Path is the data flow that proves the finding, source first (lint).
+	// Path is the data flow that proves a finding of the lint command, beginning at its source.
 	Path       []string     `json:"path,omitempty"`
 	Related    []Related    `json:"related,omitempty"`
 	Fix        *Fix         `json:"fix,omitempty"`
 	Suppressed *Suppression `json:"suppressed,omitempty"`
-	// About tells findings apart that are the same but for what changes: who accepts one
-	// does not accept the next. It holds no secret.
+	// About distinguishes findings that differ only in the change that they report, so that accepting
+	// one change does not accept the next. It holds no secret.
 	About string `json:"-"`
-	// Cause is the part of Message that a report leaves out if it gives the rollout and its cause elsewhere.
+	// Cause is the part of Message that gives the cause of a rollout. A report that shows the cause
+	// elsewhere leaves it out.
 	Cause string `json:"-"`
-	// Folder tells objects of one name apart that stand in several folders.
+	// Folder distinguishes objects that have the same name in different folders.
 	Folder string `json:"-"`
 	// Order is the index of the subject in its list; it only sorts findings.
 	Order int `json:"-"`
 }
 
-// Related points at something that belongs to a finding.
+// Related is another location or subject that helps to understand a finding.
 type Related struct {
 	Subject string `json:"subject,omitempty"`
 	Rule    string `json:"rule,omitempty"`
@@ -83,13 +82,13 @@ type Related struct {
 	Message string `json:"message,omitempty"`
 }
 
-// Fix describes how to cure a finding; Edits are mechanical and may be absent.
+// Fix is the advice of a finding. Edits, if any, apply that advice to the files.
 type Fix struct {
 	Description string `json:"description"`
 	Edits       []Edit `json:"edits,omitempty"`
 }
 
-// Edit replaces the text from Line:Column up to, and without, EndLine:EndColumn.
+// Edit replaces the text from Line:Column up to, but not including, EndLine:EndColumn.
 type Edit struct {
 	File      string `json:"file"`
 	Line      int    `json:"line"`
@@ -102,24 +101,24 @@ type Edit struct {
 // Suppression says who accepted a finding, why and until when.
 type Suppression struct {
 	Reason string `json:"reason"`
-	// Until is the last valid day, YYYY-MM-DD; empty means without end.
+	// Until is the last valid day, as YYYY-MM-DD. If it is empty, the suppression never expires.
 	Until string `json:"until,omitempty"`
 	// By is "annotation", "comment", "config" or "baseline".
 	By string `json:"by"`
 }
 
-// NotEvaluated tells which rules lacked their inputs; such a rule never counts
-// as passed.
+// NotEvaluated is a note that some rules lacked input. Such a rule never counts as passed.
 type NotEvaluated struct {
-	// ID names the missing evidence, for example "cluster-stability".
+	// ID names the missing input, for example "cluster-stability".
 	ID      string   `json:"id"`
 	Rules   []string `json:"rules,omitempty"`
 	Because string   `json:"because"`
-	// How says how to get it evaluated.
+	// How tells the user how to supply the input.
 	How string `json:"how,omitempty"`
-	// Object is what it concerns, when it is one object.
+	// Object is set if the note concerns a single object.
 	Object *ObjectRef `json:"object,omitempty"`
-	// InvalidBase is true where the base has the evidence, but with an invalid value.
+	// InvalidBase is true if the base (the state before the change) has the input, but its value is
+	// invalid.
 	InvalidBase bool `json:"invalidBase,omitempty"`
 }
 

@@ -7,13 +7,12 @@ import (
 	"strings"
 )
 
-// listIndex is the position of an element in a field path.
+// listIndex matches a list index in a field path.
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// Fingerprint identifies a finding across runs, as 32 hex digits: the rule,
-// the object without its API version, the subject and the field without list
-// positions; where there is no object, the file. Lines and the wording of the
-// message are no part of it, and neither is any value.
+// Fingerprint identifies a finding across runs, as 32 hex digits. It covers the rule, the subject, the
+// field without list indexes, and the object without its API version, or the file if there is no
+// object. It does not depend on lines, values or the wording of the message.
 func (f *Finding) Fingerprint() string {
 	parts := []string{f.Rule, f.Subject, listIndex.ReplaceAllString(f.Field, "[]")}
 	if o := f.Object; o != nil {
@@ -21,17 +20,17 @@ func (f *Finding) Fingerprint() string {
 	} else {
 		parts = append(parts, strings.ReplaceAll(f.File, `\`, "/"))
 	}
-	return hash(parts)
+	return hashParts(parts)
 }
 
-// FingerprintWith is the fingerprint of the finding together with a value that it
-// is about. The value must not be secret: a hash could give it away.
+// FingerprintWith returns a fingerprint that also covers a value. The value must not be secret, because
+// it could be guessed from the hash.
 func (f *Finding) FingerprintWith(value string) string {
-	return hash([]string{f.Fingerprint(), value})
+	return hashParts([]string{f.Fingerprint(), value})
 }
 
-// hash joins the parts so that no two lists give the same text.
-func hash(parts []string) string {
+// hashParts escapes the separator, so that different lists never hash the same text.
+func hashParts(parts []string) string {
 	var text []byte
 	for _, p := range parts {
 		for i := range len(p) {

@@ -11,21 +11,21 @@ type GroupKind struct{ Group, Kind string }
 
 // Origin is where an object was read.
 type Origin struct {
-	// File as the user named it, "" for live objects.
+	// File is the path as the user gave it. It is empty for an object from a cluster.
 	File string
-	// By is the file or folder that says to which cluster the object goes, "" when none does.
+	// By is the file or folder that decides to which management cluster the object is applied, if any.
 	By string
-	// Document counts the documents of the file from 0.
+	// Document is the index of the YAML document in the file, from 0.
 	Document int
 	// Context is the kubeconfig context of a live object.
 	Context string
-	// Template is that of the positions.
+	// Template is the Helm template that the object was rendered from, if known.
 	Template string
-	// Unit is "Kind/namespace/name" of the Flux or Argo CD object that delivers it, if any.
+	// Unit is "Kind/namespace/name" of the Flux or Argo CD object that applies the object, if any.
 	Unit string
 }
 
-// At is a place in the file, the zero Position when there is none.
+// At returns a position in the object's file, or the zero Position if there is no file.
 func (o Origin) At(line, column int) Position {
 	if o.File == "" {
 		return Position{}
@@ -33,9 +33,9 @@ func (o Origin) At(line, column int) Position {
 	return Position{File: o.File, Line: line, Column: column, Template: o.Template}
 }
 
-// DuplicateKey is a mapping key that stands twice in one mapping.
+// DuplicateKey is a key that appears twice in one mapping.
 type DuplicateKey struct {
-	// Path of the key, dotted.
+	// Path is the dotted path of the key.
 	Path          string
 	First, Second Position
 }
@@ -45,19 +45,20 @@ type Object struct {
 	Value
 	APIVersion, Kind, Namespace, Name string
 	Origin                            Origin
-	// Duplicates lists keys that stand twice; rules leave such an object alone.
+	// Duplicates lists the object's duplicate keys. Rules skip an object that has any.
 	Duplicates []DuplicateKey
-	// Placeholders lists the variables that a later step fills in.
+	// Placeholders lists the object's variables, such as ${NAME}.
 	Placeholders []Placeholder
-	// Sources are the documents of a rendered object, the last applied first.
+	// Sources are the manifests and patches that a rendered object was built from, the last applied
+	// first.
 	Sources []Source
 }
 
-// NewObject is ObjectOf for a tree of the YAML library.
+// NewObject is like ObjectOf, but takes a yaml.Node.
 func NewObject(node *yaml.Node, origin Origin) *Object { return ObjectOf(NewValue(node), origin) }
 
-// ObjectOf reads the identity from the root of an object. An absent namespace
-// stays empty; the source fills in the default for namespaced kinds.
+// ObjectOf returns the object whose root is v. A missing namespace stays empty: the reader of the input
+// sets the default for namespaced kinds.
 func ObjectOf(v Value, origin Origin) *Object {
 	return &Object{
 		Value:      v,
@@ -88,10 +89,10 @@ func (o *Object) Version() string {
 	return o.APIVersion
 }
 
-// GroupKind of the object.
+// GroupKind returns the API group and kind of the object.
 func (o *Object) GroupKind() GroupKind { return GroupKind{o.Group(), o.Kind} }
 
-// Ref names the object in findings.
+// Ref returns the reference by which findings name the object.
 func (o *Object) Ref() *ObjectRef {
 	return &ObjectRef{APIVersion: o.APIVersion, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }
@@ -111,9 +112,8 @@ func (o *Object) Label(key string) (string, bool) {
 	return v.Text(), v.Present()
 }
 
-// At is the position of a value of this object. An absent value gives the
-// start of the object, so that a finding about something missing still points
-// into the right document.
+// At returns the position of a value of this object. For an absent value it returns the start of the
+// object, so that a finding about a missing field still points at the right document.
 func (o *Object) At(v Value) Position {
 	if o == nil || o.Origin.File == "" {
 		return Position{}
@@ -122,7 +122,7 @@ func (o *Object) At(v Value) Position {
 		v = o.Value
 	}
 	if len(o.Sources) > 0 {
-		return o.written(v)
+		return o.positionInSources(v)
 	}
 	return o.Origin.At(v.Line(), v.Column())
 }

@@ -5,21 +5,20 @@ import (
 	"strings"
 )
 
-// Follow is the inverse of Path: it follows a path such as
-// spec.list[0]["a.b/c"].version. A path that leads nowhere, or is none, gives
-// an absent Value.
+// Follow returns the value at a path in the format of Path, such as spec.list[0]["a.b/c"].version. The
+// result is absent if the path is invalid or does not exist.
 func (v Value) Follow(path string) Value {
 	for path != "" {
 		var ok bool
-		if v, path, ok = v.step(path); !ok || !v.Present() {
+		if v, path, ok = v.followFirstSegment(path); !ok || !v.Present() {
 			return Value{}
 		}
 	}
 	return v
 }
 
-// step follows the first step of a path and returns the rest of it.
-func (v Value) step(path string) (next Value, rest string, ok bool) {
+// followFirstSegment follows the first key or index of a path, and returns the rest of the path.
+func (v Value) followFirstSegment(path string) (next Value, rest string, ok bool) {
 	path = strings.TrimPrefix(path, ".")
 	if inner, found := strings.CutPrefix(path, "["); found {
 		if quoted, err := strconv.QuotedPrefix(inner); err == nil {

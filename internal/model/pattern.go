@@ -1,12 +1,14 @@
 package model
 
-// Wildcard reports whether text matches a pattern in which * stands for any
-// text, slashes included, and ? for one byte. The empty pattern matches all.
+// MatchesWildcard reports whether text matches a pattern in which * is any text, including slashes, and
+// ? is one byte. The empty pattern matches everything.
 func Wildcard(pattern, text string) bool {
 	if pattern == "" {
 		return true
 	}
 	p, t := 0, 0
+
+	// After a mismatch, the last star takes one more byte, and matching resumes behind it.
 	star, resume := -1, 0
 	for t < len(text) {
 		switch {

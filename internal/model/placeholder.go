@@ -7,33 +7,37 @@ import (
 	"strings"
 )
 
-// Use says what stands in the place of a placeholder.
+// Use says how a variable was substituted.
 type Use int
 
-// The uses.
+// The ways to substitute a variable.
 const (
-	// Given values come from outside of the manifest.
+	// ValueGiven means that the value came from outside the manifest, as with --set.
 	Given Use = iota
-	// Default values stand in the placeholder itself.
+	// Default means that the default in ${NAME:=default} was used.
 	Default
-	// Assumed values come from a manifest of the input that may be about others.
+	// Assumed means that the value came from a Flux Kustomization in the input, which may not apply to
+	// this object.
 	Assumed
-	// Kept values come from a Kustomization of Flux, although others are given.
+	// Kept means that a Flux Kustomization's value was used although the user gave another.
 	Kept
-	// Open placeholders have no value and are still there.
+	// Unsubstituted means that the variable has no value, and its text remains.
 	Open
-	// Named ones have no value; a name made of the variable stands there.
+	// ReplacedByName means that the variable has no value, and was replaced by NameForVariable.
 	Named
-	// Dropped ones have no value, and the field is left out.
+	// Dropped means that the variable has no value, and its field was removed.
 	Dropped
 )
 
-// Placeholder is a variable such as ${NAME} that a later step fills in.
+// Placeholder is a variable such as ${NAME} in a manifest, which a tool such as Flux or clusterctl
+// substitutes.
 type Placeholder struct {
-	// Name of the variable. It is empty for a value that a chart computes from a hidden input.
+	// Name is the variable's name. It is empty for a value that a chart computes from an input that
+	// cannot be read, such as an encrypted value.
 	Name string
 	Use  Use
-	// Text is the whole value as written, Default what it reads by default.
+	// Text is the field's whole value as written, and Default is that value with the defaults
+	// substituted.
 	Text, Default string
 	// Field is the path of the value.
 	Field string
@@ -42,58 +46,64 @@ type Placeholder struct {
 	Secret bool
 }
 
-// NameOf is what stands in names for a variable without a value.
+// NameForVariable returns the text that replaces a variable without a value in an object's name.
 func NameOf(variable string) string {
 	return strings.ToLower(strings.ReplaceAll(variable, "_", "-"))
 }
 
 func (p Placeholder) String() string { return "${" + p.Name + "}" }
 
-var placeholder = regexp.MustCompile(`\$\{\s*[A-Za-z_]`)
+var variablePattern = regexp.MustCompile(`\$\{\s*[A-Za-z_]`)
 
-// HoldsPlaceholder reports whether a text still has a variable in it.
+// ContainsVariable reports whether the text contains an unsubstituted ${NAME}.
 func HoldsPlaceholder(text string) bool {
-	return strings.Contains(text, "${") && placeholder.MatchString(text)
+	return strings.Contains(text, "${") && variablePattern.MatchString(text)
 }
 
-// byDefault names the variable with its default where that is no secret for sure.
-func (p Placeholder) byDefault() string {
+// describeWithDefault names the variable. It shows the default only for fields that are never secret:
+// "version" or "...Version", replicas and release images.
+func (p Placeholder) describeWithDefault() string {
 	if strings.HasSuffix(p.Field, "ersion") || strings.HasSuffix(p.Field, "replicas") || strings.HasSuffix(p.Field, "release.image") {
 		return p.String() + " as " + p.Default
 	}
 	return p.String()
 }
 
-// decides reports whether something in the object is not known without a value.
-func (p Placeholder) decides() bool { return p.Use == Open || p.Use == Dropped }
+func (p Placeholder) leavesFieldUnknown() bool { return p.Use == Open || p.Use == Dropped }
 
-// Incomparable finds what keeps two sides of an object from being compared: a
-// version that is not known, or another value that only one side leaves open.
-func Incomparable(a, b *Object) (missing NotEvaluated, found bool) {
-	for _, side := range [][2]*Object{{a, b}, {b, a}} {
-		if side[0] == nil {
+// WhyIncomparable returns a note if two versions of an object cannot be compared. That is so if a
+// version field has an unsubstituted variable, or if only one of the objects has such a variable in
+// another field. Either object may be nil.
+func Incomparable(a, b *Object) (note NotEvaluated, found bool) {
+	for _, pair := range [][2]*Object{{a, b}, {b, a}} {
+		object, other := pair[0], pair[1]
+		if object == nil {
 			continue
 		}
-		for _, p := range side[0].Placeholders {
-			if p.Use == Open && (strings.HasSuffix(p.Field, ".version") || side[1] == nil || !side[1].leavesOpen(p, a.APIVersion != b.APIVersion)) {
-				return side[0].unfilled(), true
+
+		for _, p := range object.Placeholders {
+			if p.Use != Open {
+				continue
+			}
+			isVersion := strings.HasSuffix(p.Field, ".version")
+			if isVersion || other == nil || !other.hasUnsubstituted(p, a.APIVersion != b.APIVersion) {
+				return object.unsetVariablesNote(), true
 			}
 		}
 	}
-	return missing, false
+	return note, false
 }
 
-// leavesOpen reports whether the object has the same placeholder. Fields move between API
-// versions, so it may then be anywhere.
-func (o *Object) leavesOpen(p Placeholder, converted bool) bool {
+// hasUnsubstituted reports whether the object has the same unsubstituted variable. Set inAnyField to
+// compare different API versions, because fields move between them.
+func (o *Object) hasUnsubstituted(p Placeholder, inAnyField bool) bool {
 	return slices.ContainsFunc(o.Placeholders, func(q Placeholder) bool {
-		return q.Use == Open && q.Text == p.Text && (converted || q.Field == p.Field)
+		return q.Use == Open && q.Text == p.Text && (inAnyField || q.Field == p.Field)
 	})
 }
 
-// unfilled tells what is not known about an object.
-func (o *Object) unfilled() NotEvaluated {
-	var what, set []string
+func (o *Object) unsetVariablesNote() NotEvaluated {
+	var fields, setFlags []string
 	for _, p := range o.Placeholders {
 		if p.Name == "" {
 			return NotEvaluated{
@@ -101,18 +111,18 @@ func (o *Object) unfilled() NotEvaluated {
 				How: "supply what the chart looks up with --lookup, or check the decrypted and rendered manifests with -f -",
 			}
 		}
-		if p.decides() {
-			what = append(what, fmt.Sprintf("%s of %s", p, p.Field))
-			set = append(set, "--set "+p.Name+"=VALUE")
+		if p.leavesFieldUnknown() {
+			fields = append(fields, fmt.Sprintf("%s of %s", p, p.Field))
+			setFlags = append(setFlags, "--set "+p.Name+"=VALUE")
 		}
 	}
 	return NotEvaluated{
-		ID: "placeholder", Object: o.Ref(), Because: "fields that depend on these unset variables are not evaluated: " + strings.Join(what, ", "),
-		How: "give " + strings.Join(unique(set), " ") + ", or pass a file of values with --set-from FILE",
+		ID: "placeholder", Object: o.Ref(), Because: "fields that depend on these unset variables are not evaluated: " + strings.Join(fields, ", "),
+		How: "give " + strings.Join(unique(setFlags), " ") + ", or pass a file of values with --set-from FILE",
 	}
 }
 
-// unique keeps the first of each.
+// unique returns the first occurrence of each string.
 func unique(list []string) []string {
 	var out []string
 	for _, s := range list {
@@ -123,53 +133,54 @@ func unique(list []string) []string {
 	return out
 }
 
-// Placeholders tells about variables that have no value from outside: once a file
-// as config/placeholder, and for each object what is not evaluated for it.
+// Placeholders reports the variables for which the user gave no value: one finding for each file, and a
+// note for each object that has unknown fields.
 func Placeholders(objects []*Object) Result {
 	var r Result
-	files := map[string][]Placeholder{}
-	var order []string
+	byFile := map[string][]Placeholder{}
+	var fileOrder []string
 	for _, o := range objects {
-		if slices.ContainsFunc(o.Placeholders, Placeholder.decides) {
-			r.NotEvaluated = append(r.NotEvaluated, o.unfilled())
+		if slices.ContainsFunc(o.Placeholders, Placeholder.leavesFieldUnknown) {
+			r.NotEvaluated = append(r.NotEvaluated, o.unsetVariablesNote())
 		}
 		for _, p := range o.Placeholders {
 			if p.Use == Given || p.Name == "" {
 				continue
 			}
-			if _, seen := files[p.File]; !seen {
-				order = append(order, p.File)
+			if _, seen := byFile[p.File]; !seen {
+				fileOrder = append(fileOrder, p.File)
 			}
-			files[p.File] = append(files[p.File], p)
+			byFile[p.File] = append(byFile[p.File], p)
 		}
 	}
-	for _, file := range order {
-		r.Findings = append(r.Findings, unsubstituted(files[file]))
+	for _, file := range fileOrder {
+		r.Findings = append(r.Findings, unsubstitutedFinding(byFile[file]))
 	}
 	return r
 }
 
-// unsubstituted is the finding about a file.
-func unsubstituted(list []Placeholder) Finding {
+// unsubstitutedFinding returns the finding about the variables of one file.
+func unsubstitutedFinding(list []Placeholder) Finding {
 	slices.SortStableFunc(list, func(a, b Placeholder) int { return a.Line - b.Line })
-	var without, defaults, assumed, kept []string
+	var unset, defaults, assumed, kept []string
 	for _, p := range list {
 		switch p.Use {
 		case Default:
-			defaults = append(defaults, p.byDefault())
+			defaults = append(defaults, p.describeWithDefault())
 		case Assumed:
 			assumed = append(assumed, p.String())
 		case Kept:
 			kept = append(kept, p.String())
 		case Named:
-			without = append(without, p.String()+" (in names: "+NameOf(p.Name)+")")
+			unset = append(unset, p.String()+" (in names: "+NameOf(p.Name)+")")
 		default:
-			without = append(without, p.String())
+			unset = append(unset, p.String())
 		}
 	}
+
 	var parts []string
-	if len(without) > 0 {
-		parts = append(parts, "no value is known for "+strings.Join(unique(without), ", "))
+	if len(unset) > 0 {
+		parts = append(parts, "no value is known for "+strings.Join(unique(unset), ", "))
 	}
 	if len(defaults) > 0 {
 		parts = append(parts, "using the default: "+strings.Join(unique(defaults), ", "))
@@ -180,7 +191,8 @@ func unsubstituted(list []Placeholder) Finding {
 	if len(kept) > 0 {
 		parts = append(parts, "using the Flux Kustomization's value instead of --set or --set-from: "+strings.Join(unique(kept), ", "))
 	}
-	f := unfilledPlaceholder().Finding("the manifests are not substituted yet: " + strings.Join(parts, "; "))
+
+	f := placeholderRule().Finding("the manifests are not substituted yet: " + strings.Join(parts, "; "))
 	f.Position = list[0].Position
 	if len(kept) > 0 && len(parts) == 1 {
 		f.Fix = &Fix{Description: "remove the value from --set and --set-from, or change it in Flux's postBuild source"}
@@ -188,26 +200,26 @@ func unsubstituted(list []Placeholder) Finding {
 	return *f
 }
 
-// WithoutPlaceholders drops findings that judge the text of a placeholder, and
-// the edits of those about a value that came in its place: they would overwrite it.
+// WithoutPlaceholders drops the findings about fields whose variable has no value. For a field whose
+// variable was substituted, it drops only the edits, which would overwrite the variable.
 func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
-	at := map[ObjectRef][]Placeholder{}
+	byObject := map[ObjectRef][]Placeholder{}
 	for _, o := range objects {
 		if len(o.Placeholders) > 0 {
-			at[*o.Ref()] = o.Placeholders
+			byObject[*o.Ref()] = o.Placeholders
 		}
 	}
-	if len(at) == 0 {
+	if len(byObject) == 0 {
 		return findings
 	}
 	out := findings[:0]
 	for _, f := range findings {
-		var here []Placeholder
+		var placeholders []Placeholder
 		if f.Object != nil {
-			here = at[*f.Object]
+			placeholders = byObject[*f.Object]
 		}
-		i := slices.IndexFunc(here, func(p Placeholder) bool { return p.Field == f.Field })
-		if i >= 0 && here[i].decides() {
+		i := slices.IndexFunc(placeholders, func(p Placeholder) bool { return p.Field == f.Field })
+		if i >= 0 && placeholders[i].leavesFieldUnknown() {
 			continue
 		}
 		if i >= 0 && f.Fix != nil {
@@ -218,7 +230,7 @@ func WithoutPlaceholders(findings []Finding, objects []*Object) []Finding {
 	return out
 }
 
-func unfilledPlaceholder() Meta {
+func placeholderRule() Meta {
 	return Meta{
 		ID: "config/placeholder", Severity: Warning,
 		Title:  "Manifests contain unsubstituted variables",

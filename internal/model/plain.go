@@ -36,20 +36,19 @@ func (v Value) Plain() (any, error) {
 	return v.plainScalar()
 }
 
-// plainScalar keeps what Kubernetes reads as a string: times, binary data and
-// everything else that is no number, boolean or null. Its YAML has more words for
-// booleans than that of today.
+// plainScalar converts a scalar as Kubernetes does. Timestamps and binary data stay strings, and the
+// unquoted words yes, no, on and off are booleans, as in YAML 1.1.
 func (v Value) plainScalar() (any, error) {
 	switch v.Tag() {
 	case "", "!!null":
 		return nil, nil
 	case "!!bool":
-		return plainAs[bool](v)
+		return decodeAs[bool](v)
 	case "!!int":
-		if n, ok := decimal(v.Written()); ok {
+		if n, ok := parseDecimal(v.Written()); ok {
 			return n, nil
 		}
-		return plainAs[int64](v)
+		return decodeAs[int64](v)
 	case "!!float":
 		// YAML takes a leading zero before an 8 or 9 for a float, which JSON writes as an integer.
 		if n, err := strconv.ParseInt(v.Written(), 10, 64); err == nil {
@@ -58,21 +57,21 @@ func (v Value) plainScalar() (any, error) {
 		if text := v.Written(); strings.Trim(text, "+-0123456789") == "" {
 			return nil, fmt.Errorf("line %d: %s is too large for a number", v.Line(), text)
 		}
-		return plainAs[float64](v)
+		return decodeAs[float64](v)
 	}
 	switch text := v.Written(); text {
 	case "yes", "Yes", "YES", "on", "On", "ON":
-		return orText(v.Ambiguous(), true, text), nil
+		return boolIfUnquoted(v.Ambiguous(), true, text), nil
 	case "no", "No", "NO", "off", "Off", "OFF":
-		return orText(v.Ambiguous(), false, text), nil
+		return boolIfUnquoted(v.Ambiguous(), false, text), nil
 	default:
 		return text, nil
 	}
 }
 
-// decimal reads the usual form of an integer without a YAML decoder, which takes a
-// leading zero for octal.
-func decimal(text string) (int64, bool) {
+// parseDecimal parses an ordinary integer without the slow YAML decoder. It rejects a leading zero,
+// which means octal in YAML.
+func parseDecimal(text string) (int64, bool) {
 	if text == "" || text[0] < '1' || text[0] > '9' {
 		return 0, false
 	}
@@ -80,14 +79,14 @@ func decimal(text string) (int64, bool) {
 	return n, err == nil
 }
 
-func orText(plain, value bool, text string) any {
-	if plain {
+func boolIfUnquoted(isUnquoted, value bool, text string) any {
+	if isUnquoted {
 		return value
 	}
 	return text
 }
 
-func plainAs[T any](v Value) (any, error) {
+func decodeAs[T any](v Value) (any, error) {
 	var out T
 	if err := v.decode(&out); err != nil {
 		return nil, fmt.Errorf("line %d: %w", v.Line(), err)

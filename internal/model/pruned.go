@@ -1,10 +1,10 @@
 package model
 
-// Pruned is what is not known of something that the input no longer has: whose names the
-// machines that may go with it.
-func Pruned(what, whose string) NotEvaluated {
+// RemovalNote returns the note about something that the input no longer has, and whose machines may be
+// deleted by pruning.
+func Pruned(removed, affectedMachines string) NotEvaluated {
 	return NotEvaluated{
-		ID: "removed", Because: what + " is no longer in the input: if pruning is enabled, " + whose + " are deleted",
+		ID: "removed", Because: removed + " is no longer in the input: if pruning is enabled, " + affectedMachines + " are deleted",
 		How: "confirm the removal, and check whether Argo CD, Flux or kubectl apply --prune will delete it",
 	}
 }

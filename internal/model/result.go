@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Result is what running rules yields.
+// Result is the outcome of running rules.
 type Result struct {
 	Findings     []Finding
 	NotEvaluated []NotEvaluated
@@ -19,10 +19,8 @@ func (r *Result) Merge(other Result) {
 	r.NotEvaluated = append(r.NotEvaluated, other.NotEvaluated...)
 }
 
-// Sort brings findings into report order (severity, object, subject in list
-// order, rule), keeps one finding per rule, object and subject, and joins equal
-// not-evaluated entries. After Sort the result is the same for any number of
-// workers.
+// Sort puts the findings into report order, removes duplicates, and merges equal notes. Afterwards the
+// result is the same for any number of workers.
 func (r *Result) Sort() {
 	slices.SortStableFunc(r.Findings, compareFindings)
 	r.Findings = slices.CompactFunc(r.Findings, sameFinding)
@@ -44,7 +42,7 @@ func compareFindings(a, b Finding) int {
 	)
 }
 
-// Compare orders references by namespace, kind and name; none comes first.
+// Compare orders references by namespace, kind and name. A nil reference comes first.
 func (a *ObjectRef) Compare(b *ObjectRef) int {
 	switch {
 	case a == b:
@@ -62,8 +60,8 @@ func (a *ObjectRef) Compare(b *ObjectRef) int {
 	)
 }
 
-// sameFinding treats findings without an object (lint of modules) as equal only
-// at the same place: there the file tells modules apart.
+// sameFinding reports whether two findings are duplicates. Findings without an object, such as those
+// about Terraform modules, must also have the same position.
 func sameFinding(a, b Finding) bool {
 	if a.Rule != b.Rule || a.Subject != b.Subject || a.Folder != b.Folder || a.Object.Compare(b.Object) != 0 {
 		return false
@@ -71,30 +69,31 @@ func sameFinding(a, b Finding) bool {
 	return a.Object != nil || a.Position == b.Position
 }
 
-// JoinNotEvaluated merges entries of the same id, reason and object, with the
-// union of their rules, and sorts them.
+// JoinNotEvaluated sorts the notes, and merges those with the same id, reason and object into one that
+// lists all their rules.
 func JoinNotEvaluated(list []NotEvaluated) []NotEvaluated {
 	list = slices.Clone(list)
-	slices.SortStableFunc(list, compareMissing)
+	slices.SortStableFunc(list, compareNotes)
 	out := list[:0]
 	for len(list) > 0 {
-		one, rules := list[0], []string(nil)
-		same := 0
-		for ; same < len(list) && compareMissing(one, list[same]) == 0; same++ {
-			rules = append(rules, list[same].Rules...)
+		merged := list[0]
+		var rules []string
+		count := 0
+		for ; count < len(list) && compareNotes(merged, list[count]) == 0; count++ {
+			rules = append(rules, list[count].Rules...)
 		}
-		one.Rules = lists.Set(rules)
-		out, list = append(out, one), list[same:]
+		merged.Rules = lists.Set(rules)
+		out = append(out, merged)
+		list = list[count:]
 	}
 	return out
 }
 
-func compareMissing(a, b NotEvaluated) int {
+func compareNotes(a, b NotEvaluated) int {
 	return cmp.Or(a.Object.Compare(b.Object), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Because, b.Because))
 }
 
-// Count returns how many findings of each severity count, that is, are not
-// suppressed.
+// Count returns the number of unsuppressed findings of each severity.
 func Count(findings []Finding) (errors, warnings, infos int) {
 	for _, f := range findings {
 		if f.Suppressed != nil {

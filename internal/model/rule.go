@@ -14,23 +14,24 @@ type Meta struct {
 	Severity Severity
 	// Title is a short line; Why explains the harm; Fix says what to do.
 	Title, Why, Fix string
-	// Source is where the rule comes from: a seed section or an upstream rule.
+	// Source names the specification or upstream code that the rule is based on.
 	Source string
 	// Fails and Passes are runnable examples. Tests run both: Fails must yield
 	// the finding and Passes must not.
 	Fails, Passes Example
-	// CEL is the rule as the API server can decide it from the old and the new object
-	// alone: an expression over the variables of its admission policy that lists what is
-	// wrong as "SUBJECT: sentence". It is empty where that takes more.
+	// CEL is the rule as an expression for a ValidatingAdmissionPolicy. It returns a list of
+	// violations, each as "SUBJECT: sentence". It is empty if the rule needs more than the old and the
+	// new object.
 	CEL string
 	// RunsIn names the commands that run the rule; the catalog fills it in.
 	RunsIn []string
 }
 
-// Variable is a part that the CEL expressions of several rules share.
+// Variable is a named CEL expression that several rules share.
 type Variable struct{ Name, CEL string }
 
-// Finding makes a finding of a rule that has no function of its own.
+// Finding returns a finding of the rule, with its default severity and advice. It serves rules that are
+// not run through Run.
 func (m Meta) Finding(message string) *Finding {
 	return &Finding{Rule: m.ID, Severity: m.Severity, Message: message, Fix: &Fix{Description: m.Fix}}
 }
@@ -43,57 +44,60 @@ type Example struct {
 	Files string
 }
 
-// Rule is one rule over inputs of type T: what it says and how it is decided.
+// Rule is a rule about inputs of type T: its description and its check.
 type Rule[T any] struct {
 	Meta
-	// Check reports findings and missing evidence to out. It is pure and may
-	// be called from any goroutine.
+	// Check reports findings and missing input to out. It is pure, and may be called from any
+	// goroutine.
 	Check func(in T, out *Sink)
 }
 
-// Sink collects what rules report, one after the other.
+// Sink collects the findings and notes of rules that run one after the other.
 type Sink struct {
-	meta   *Meta
-	result Result
+	currentRule *Meta
+	result      Result
 }
 
-// Report adds a finding. The rule id, and the severity where it is empty, are
-// those of the rule.
+// Report adds a finding of the current rule. An empty severity becomes the rule's default.
 func (s *Sink) Report(f Finding) {
-	f.Rule = s.meta.ID
+	f.Rule = s.currentRule.ID
 	if f.Severity == "" {
-		f.Severity = s.meta.Severity
+		f.Severity = s.currentRule.Severity
 	}
-	f.Message = shared.Make(clipped(f.Message)).Value() // the same for many objects
+
+	// Many objects get the same message and field, so the strings are interned.
+	f.Message = shared.Make(truncateMessage(f.Message)).Value()
 	f.Field = shared.Make(f.Field).Value()
 	s.result.Findings = append(s.result.Findings, f)
 }
 
-// clipped ends a message that quotes a value of absurd length.
-func clipped(message string) string {
-	const most = 2000
-	if len(message) <= most {
+// truncateMessage shortens a message that quotes a very long value.
+func truncateMessage(message string) string {
+	const maxLength = 2000
+	if len(message) <= maxLength {
 		return message
 	}
-	return strings.ToValidUTF8(message[:most], "") + "..."
+	return strings.ToValidUTF8(message[:maxLength], "") + "..."
 }
 
-// Skip says that the rule lacked evidence. Rules of one kind often lack the same.
+// Skip records that the current rule lacked input.
 func (s *Sink) Skip(n NotEvaluated) {
+	// Related rules often lack the same input, so add the rule to an equal one among the last ten
+	// notes.
 	list := s.result.NotEvaluated
 	for i := len(list) - 1; i >= max(0, len(list)-10) && len(n.Rules) == 0; i-- {
-		if list[i].ID == n.ID && compareMissing(list[i], n) == 0 {
-			list[i].Rules = append(list[i].Rules, s.meta.ID)
+		if list[i].ID == n.ID && compareNotes(list[i], n) == 0 {
+			list[i].Rules = append(list[i].Rules, s.currentRule.ID)
 			return
 		}
 	}
-	n.Rules = append(n.Rules, s.meta.ID)
+	n.Rules = append(n.Rules, s.currentRule.ID)
 	s.result.NotEvaluated = append(s.result.NotEvaluated, n)
 }
 
-// Run evaluates the rules over one input. A rule that panics yields
-// InternalError instead of its findings, so that a bug is never a pass; the
-// panic value is left out, because it could hold input text.
+// Run evaluates the rules on one input. A rule that panics yields an InternalError note instead of its
+// findings, so that a bug is never a pass. The note omits the panic value, which could hold a secret
+// from the input.
 func Run[T any](rules []Rule[T], in T) Result {
 	var sink Sink
 	for i := range rules {
@@ -103,12 +107,12 @@ func Run[T any](rules []Rule[T], in T) Result {
 }
 
 func runOne[T any](rule *Rule[T], in T, sink *Sink) {
-	sink.meta = &rule.Meta
-	findings, missing := len(sink.result.Findings), len(sink.result.NotEvaluated)
+	sink.currentRule = &rule.Meta
+	findingsBefore, notesBefore := len(sink.result.Findings), len(sink.result.NotEvaluated)
 	defer func() {
 		if p := recover(); p != nil {
-			sink.result.Findings = sink.result.Findings[:findings]
-			sink.result.NotEvaluated = append(sink.result.NotEvaluated[:missing], NotEvaluated{
+			sink.result.Findings = sink.result.Findings[:findingsBefore]
+			sink.result.NotEvaluated = append(sink.result.NotEvaluated[:notesBefore], NotEvaluated{
 				ID:      InternalError,
 				Rules:   []string{rule.ID},
 				Because: fmt.Sprintf("internal error in the rule (%T); this is a bug in rollout-pin", p),

@@ -23,7 +23,7 @@ func (v Value) Ambiguous() bool {
 	case "!!null", "!!bool", "!!int", "!!float":
 		return true
 	}
-	if v.style(tree.Quoted | tree.Tagged) {
+	if v.hasAnyStyle(tree.Quoted | tree.Tagged) {
 		return false
 	}
 	text := v.Written()
@@ -31,11 +31,12 @@ func (v Value) Ambiguous() bool {
 	case "y", "n", "yes", "no", "on", "off", "true", "false":
 		return true
 	}
-	return likeNumber(text)
+	return looksLikeNumber(text)
 }
 
-// likeNumber looks at the first and the last byte first: most texts are words, or have a unit.
-func likeNumber(text string) bool {
+// looksLikeNumber reports whether YAML 1.1 reads the unquoted text as a number. The first and last
+// bytes rule out most texts before the slow regular expression runs.
+func looksLikeNumber(text string) bool {
 	if text == "" || text[0] > '9' {
 		return false
 	}
@@ -55,5 +56,5 @@ func (v Value) Number() bool {
 		return false
 	}
 	tag := v.Tag()
-	return tag == "!!int" || tag == "!!float" || (v.Ambiguous() && likeNumber(v.Written()))
+	return tag == "!!int" || tag == "!!float" || (v.Ambiguous() && looksLikeNumber(v.Written()))
 }

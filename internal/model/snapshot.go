@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Snapshot is an immutable set of objects, indexed by group, kind, namespace
-// and name, that also knows which kinds it holds completely.
+// Snapshot is an immutable set of Kubernetes objects, indexed by group, kind, namespace and name. It
+// also records the kinds of which it is known to hold every object.
 type Snapshot struct {
 	// byKind lists are sorted by namespace and name.
 	byKind   map[GroupKind][]*Object
@@ -32,31 +32,31 @@ type ReadStats struct {
 	SkippedDocuments int `json:"skippedDocuments"`
 }
 
-// Problem is a file, or a kind of a cluster, that could not be read although
-// the rest was.
+// Problem is a part of the input that could not be read: a file, or a kind in a cluster.
 type Problem struct {
 	Position
-	// Kind is set when a live list was refused or missing; Evidence is then the
-	// NotEvaluated id of what is not known without it.
+	// Kind is set if the cluster refused to list a kind, or does not serve it. Evidence is then the ID
+	// of the NotEvaluated note that results.
 	Kind     GroupKind
 	Evidence string
 	Message  string
 	// How says what the user can do.
 	How string
-	// Idle is set for a file that reaches no cluster: it matters only when that, or the
-	// file, has changed.
+	// Idle is true for a file that is not applied to any cluster. Its problem matters only if the file
+	// changes, or starts to be applied.
 	Idle bool
-	// Unrendered is set for a part that may be in order, but needs more than the input: a remote chart, or values.
+	// Unrendered is true if the part may be valid, but needs more input, such as a remote chart or
+	// values.
 	Unrendered bool
 }
 
-// Repeat tells that one object was in the input more than once.
+// Repeat records two copies of one object in the input, and which of them the snapshot kept.
 type Repeat struct {
 	Kept, Dropped *Object
 }
 
-// Builder collects objects for a snapshot. It is not safe for concurrent use:
-// sources merge in order so that results never depend on timing.
+// Builder collects objects for a snapshot. It is not safe for concurrent use: readers add their objects
+// in order, so that results never depend on timing.
 type Builder struct {
 	s     Snapshot
 	added []*Object
@@ -67,9 +67,8 @@ func NewBuilder() *Builder {
 	return &Builder{s: Snapshot{byKind: map[GroupKind][]*Object{}, complete: map[completeKey]bool{}}}
 }
 
-// Add puts an object in. Of two with the same identity the one with the newer
-// resourceVersion is kept, the first one when that does not decide; Repeats
-// tells about it.
+// Add adds an object. Of two copies of one object, the snapshot keeps the one with the newer
+// resourceVersion, or else the first, and records a Repeat.
 func (b *Builder) Add(o *Object) { b.added = append(b.added, o) }
 
 func resourceVersion(o *Object) uint64 {
@@ -80,8 +79,8 @@ func resourceVersion(o *Object) uint64 {
 	return n
 }
 
-// MarkComplete says that all objects of the kind in the namespace are there;
-// namespace "" stands for every namespace.
+// MarkComplete records that the input has all objects of the kind in the namespace. The namespace ""
+// means all namespaces.
 func (b *Builder) MarkComplete(gk GroupKind, namespace string) {
 	b.s.complete[completeKey{gk, namespace}] = true
 }
@@ -89,7 +88,7 @@ func (b *Builder) MarkComplete(gk GroupKind, namespace string) {
 // Count adds to the statistics.
 func (b *Builder) Count(stats ReadStats) { b.s.stats.Add(stats) }
 
-// Add sums up.
+// Add adds the other counts to these.
 func (s *ReadStats) Add(more ReadStats) {
 	s.Files += more.Files
 	s.Documents += more.Documents
@@ -105,20 +104,23 @@ func (b *Builder) Snapshot() *Snapshot {
 	for _, o := range b.added {
 		b.s.byKind[o.GroupKind()] = append(b.s.byKind[o.GroupKind()], o)
 	}
-	second := map[*Object]*Repeat{}
+
+	repeatByLaterCopy := map[*Object]*Repeat{}
 	for gk, list := range b.s.byKind {
-		b.s.byKind[gk] = distinct(list, func(old, o *Object) *Object {
+		b.s.byKind[gk] = sortAndDeduplicate(list, func(old, o *Object) *Object {
 			r := &Repeat{Kept: old, Dropped: o}
 			if resourceVersion(o) > resourceVersion(old) {
 				r.Kept, r.Dropped = o, old
 			}
-			second[o] = r
+			repeatByLaterCopy[o] = r
 			return r.Kept
 		})
 	}
-	if len(second) > 0 {
+
+	// Repeats are listed in the order of the input.
+	if len(repeatByLaterCopy) > 0 {
 		for _, o := range b.added {
-			if r := second[o]; r != nil {
+			if r := repeatByLaterCopy[o]; r != nil {
 				b.s.repeats = append(b.s.repeats, *r)
 			}
 		}
@@ -126,13 +128,13 @@ func (b *Builder) Snapshot() *Snapshot {
 	return &b.s
 }
 
-// distinct sorts objects of a kind by namespace and name. One of two with the same
-// identity is left, as chosen; the second one was added later.
-func distinct(list []*Object, choose func(first, second *Object) *Object) []*Object {
-	slices.SortStableFunc(list, func(x, y *Object) int { return x.named(y.Namespace, y.Name) })
+// sortAndDeduplicate sorts objects of one kind by namespace and name, in place. Of two with the same
+// name, it keeps the one that choose returns.
+func sortAndDeduplicate(list []*Object, choose func(earlier, later *Object) *Object) []*Object {
+	slices.SortStableFunc(list, func(x, y *Object) int { return x.compareName(y.Namespace, y.Name) })
 	out := list[:0]
 	for _, o := range list {
-		if n := len(out); n > 0 && out[n-1].named(o.Namespace, o.Name) == 0 {
+		if n := len(out); n > 0 && out[n-1].compareName(o.Namespace, o.Name) == 0 {
 			out[n-1] = choose(out[n-1], o)
 			continue
 		}
@@ -142,30 +144,28 @@ func distinct(list []*Object, choose func(first, second *Object) *Object) []*Obj
 	return out
 }
 
-// named compares the object with a name in the order of lists.
-func (o *Object) named(namespace, name string) int {
+func (o *Object) compareName(namespace, name string) int {
 	if c := strings.Compare(o.Namespace, namespace); c != 0 {
 		return c
 	}
 	return strings.Compare(o.Name, name)
 }
 
-// With returns a snapshot in which the objects stand for those of the same
-// identity, for example Secrets with content for the same ones without.
+// With returns a snapshot to which the objects are added. They replace objects of the same identity.
 func (s *Snapshot) With(objects ...*Object) *Snapshot {
 	out := *s
 	out.byKind = maps.Clone(s.byKind)
-	fresh := map[GroupKind][]*Object{}
+	added := map[GroupKind][]*Object{}
 	for _, o := range objects {
-		fresh[o.GroupKind()] = append(fresh[o.GroupKind()], o)
+		added[o.GroupKind()] = append(added[o.GroupKind()], o)
 	}
-	for gk, list := range fresh {
-		out.byKind[gk] = distinct(slices.Concat(s.byKind[gk], list), func(_, o *Object) *Object { return o })
+	for gk, list := range added {
+		out.byKind[gk] = sortAndDeduplicate(slices.Concat(s.byKind[gk], list), func(_, o *Object) *Object { return o })
 	}
 	return &out
 }
 
-// Without returns a snapshot that lacks some objects.
+// Without returns a snapshot without the objects for which drop is true.
 func (s *Snapshot) Without(drop func(*Object) bool) *Snapshot {
 	out := *s
 	out.byKind = map[GroupKind][]*Object{}
@@ -195,7 +195,7 @@ func (s *Snapshot) List(gk GroupKind, namespace string) []*Object {
 // Get finds one object.
 func (s *Snapshot) Get(gk GroupKind, namespace, name string) (*Object, bool) {
 	list := s.byKind[gk]
-	i, found := slices.BinarySearchFunc(list, name, func(o *Object, name string) int { return o.named(namespace, name) })
+	i, found := slices.BinarySearchFunc(list, name, func(o *Object, name string) int { return o.compareName(namespace, name) })
 	if !found {
 		return nil, false
 	}
@@ -223,13 +223,13 @@ func (s *Snapshot) All() []*Object {
 	return out
 }
 
-// Complete reports whether the input proves that it holds every object of the
-// kind in the namespace, so that an absent one does not exist.
+// Complete reports whether the snapshot is known to hold every object of the kind in the namespace, so
+// that an absent object does not exist.
 func (s *Snapshot) Complete(gk GroupKind, namespace string) bool {
 	return s.complete[completeKey{gk, ""}] || s.complete[completeKey{gk, namespace}]
 }
 
-// Proves reports whether the input is known to hold all objects of some kind.
+// Proves reports whether the snapshot is Complete for at least one kind.
 func (s *Snapshot) Proves() bool { return len(s.complete) > 0 }
 
 // Stats says how much was read.
@@ -241,8 +241,8 @@ func (s *Snapshot) Problems() []Problem { return s.problems }
 // Repeats lists objects that were in the input more than once.
 func (s *Snapshot) Repeats() []Repeat { return s.repeats }
 
-// Every lists the objects of some kinds, or of all, and then the copies of them that were
-// in the input, too.
+// Every returns the objects of the given kinds, or of all kinds if none is given, followed by their
+// dropped copies.
 func (s *Snapshot) Every(kinds ...GroupKind) []*Object {
 	var out []*Object
 	for _, gk := range kinds {

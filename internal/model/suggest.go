@@ -6,8 +6,8 @@ import (
 	"github.com/agext/levenshtein"
 )
 
-// Nearest returns the known word that a misspelt or shortened one most likely means,
-// false when none is close: most of the letters have to be right.
+// ClosestWord returns the known word that a misspelt or abbreviated word most likely means. It returns
+// false if no word is close.
 func Nearest(word string, known []string) (string, bool) {
 	best, distance := "", len(word)/4+2
 	for _, k := range known {

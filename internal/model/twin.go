@@ -2,26 +2,30 @@ package model
 
 import "slices"
 
-// Mark appends what tells the manifest from others; the same for those that differ only
-// in their names and some other values. What was found in one of them holds for the rest,
-// see Twin. It is not ok for objects that are not written in one place.
+// Mark appends a fingerprint of the manifest to the buffer. The fingerprint ignores the name, the
+// namespace and the values in without, so the findings about one manifest can be copied to others with
+// the same fingerprint; see Twin.
+//
+// ok is false for an object that has duplicate keys or variables, or was built from several files.
 func (o *Object) Mark(to []byte, without ...Value) (mark []byte, ok bool) {
 	if !o.Present() || len(o.Duplicates)+len(o.Placeholders)+len(o.Sources) > 0 {
 		return to, false
 	}
-	var places []int
+	var ignoredNodes []int
 	for _, v := range append(without, o.Get("metadata", "name"), o.Get("metadata", "namespace")) {
-		if v.Present() && v.at > 0 {
-			places = append(places, int(v.at))
+		if v.Present() && v.node > 0 {
+			ignoredNodes = append(ignoredNodes, int(v.node))
 		}
 	}
-	return o.tree.Mark(to, places...)
+	return o.tree.Mark(to, ignoredNodes...)
 }
 
-// Twin are two objects with the same mark.
+// Twin is a pair of objects with the same Mark, and thus the same layout. Findings are copied from From
+// to To.
 type Twin struct{ From, To *Object }
 
-// Position in the second object of what stands in the first one; not ok for others.
+// Position translates a position in From to the same place in To. ok is false for a position outside
+// From.
 func (t Twin) Position(p Position) (_ Position, ok bool) {
 	if t.From == nil || p.File != t.From.Origin.File {
 		return p, false
@@ -33,10 +37,10 @@ func (t Twin) Position(p Position) (_ Position, ok bool) {
 	return t.To.Origin.At(p.Line-first+t.To.tree.Position(0).Line, p.Column), true
 }
 
-// Twins are the twins that findings speak about: a manifest and what it was.
+// Twins are the pairs that a copied finding may point into: the new manifest's pair, and the old one's.
 type Twins []Twin
 
-// Position is that of the first twin that has it.
+// Position translates a position with the first pair that contains it, or returns it unchanged.
 func (t Twins) Position(p Position) Position {
 	for _, twin := range t {
 		if moved, ok := twin.Position(p); ok {
@@ -46,20 +50,25 @@ func (t Twins) Position(p Position) Position {
 	return p
 }
 
-// Finding says of the second objects what was said of the first ones. The reference is
-// that of the first second one.
+// Finding returns a copy of a finding about the From objects, with its positions moved to the To
+// objects and ref as its object.
 func (t Twins) Finding(f Finding, ref *ObjectRef) Finding {
-	f.Object, f.Position = ref, t.Position(f.Position)
+	f.Object = ref
+	f.Position = t.Position(f.Position)
+
 	f.Related = slices.Clone(f.Related)
 	for i := range f.Related {
 		f.Related[i].Position = t.Position(f.Related[i].Position)
 	}
+
 	if f.Fix != nil && len(f.Fix.Edits) > 0 {
 		fix := *f.Fix
 		fix.Edits = slices.Clone(fix.Edits)
 		for i, e := range fix.Edits {
 			at := t.Position(Position{File: e.File, Line: e.Line, Column: e.Column})
-			fix.Edits[i].File, fix.Edits[i].Line, fix.Edits[i].EndLine = at.File, at.Line, e.EndLine+at.Line-e.Line
+			fix.Edits[i].File = at.File
+			fix.Edits[i].Line = at.Line
+			fix.Edits[i].EndLine = e.EndLine + at.Line - e.Line
 		}
 		f.Fix = &fix
 	}

@@ -12,20 +12,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// Value is a place in an object's YAML tree. The zero Value stands for an
-// absent place; every method works on it, so paths can be followed without
-// tests in between. Trees hold no aliases and no merge keys: sources resolve
-// them, within a budget, before objects are made.
+// Value is a node in an object's YAML tree. The zero Value is absent, and every method works on it, so
+// a path can be followed without checks in between. Trees hold no aliases or merge keys, because the
+// readers resolve them first.
 type Value struct {
 	tree *tree.Tree
-	at   int32
-	// absent values have the path of the place at, and then missing.
-	absent  bool
-	missing string
+	node int32
+	// For an absent value, node is the last ancestor that exists, and missingKeys is the path from
+	// there.
+	absent      bool
+	missingKeys string
 }
 
-// NewValue copies a tree of the YAML library; a document node stands for its
-// content. The tree must hold no aliases.
+// NewValue returns a copy of a yaml.Node as a Value, or of its content if it is a document node. The
+// node must hold no aliases.
 func NewValue(node *yaml.Node) Value {
 	if node != nil && node.Kind == yaml.DocumentNode {
 		if len(node.Content) == 0 {
@@ -42,23 +42,22 @@ func NewValue(node *yaml.Node) Value {
 // ValueOf is the root of a tree.
 func ValueOf(t *tree.Tree) Value { return Value{tree: t} }
 
-// Alone is the value without what is around it: its path begins anew.
+// Alone returns the value as the root of its own tree, so that paths are relative to it.
 func (v Value) Alone() Value {
-	if !v.Present() || v.at == 0 {
+	if !v.Present() || v.node == 0 {
 		return v
 	}
-	return ValueOf(v.tree.Sub(int(v.at)))
+	return ValueOf(v.tree.Sub(int(v.node)))
 }
 
-// Replacement is a string that is to stand in place of a scalar.
+// Replacement says that the scalar Value is to be replaced by the string By.
 type Replacement struct {
 	Value
 	By string
 }
 
-// Trim returns the object at the root without some entries of its maps, and with
-// some scalars replaced. Objects that are trimmed one after the other can share
-// their shapes; nil for one alone.
+// Trim returns a copy of the root object without the map entries in drop, and with the replacements
+// applied. Objects that are trimmed with the same non-nil Shapes share memory if their layout is equal.
 func (v Value) Trim(drop []Value, replace []Replacement, shared *tree.Shapes) Value {
 	if len(drop)+len(replace) == 0 {
 		return v
@@ -67,78 +66,78 @@ func (v Value) Trim(drop []Value, replace []Replacement, shared *tree.Shapes) Va
 	return ValueOf(v.tree.Trim(places, texts, shared))
 }
 
-// Trimmed reports whether the document was parsed without its excess.
+// Trimmed reports whether the parser has already dropped and replaced what Trim would.
 func (v Value) Trimmed() bool { return v.tree != nil && v.tree.Trimmed() }
 
-// Excess says what Trim does to the places of a tree.
-func Excess(drop []Value, replace []Replacement) (places []int, texts []tree.Replacement) {
+// TrimArguments converts the arguments of Value.Trim to the sorted node indexes that package tree
+// takes.
+func Excess(drop []Value, replace []Replacement) (nodes []int, texts []tree.Replacement) {
 	for _, d := range drop {
-		places = append(places, int(d.at))
+		nodes = append(nodes, int(d.node))
 	}
 	for _, r := range replace {
-		texts = append(texts, tree.Replacement{Place: int(r.at), Text: r.By})
+		texts = append(texts, tree.Replacement{Place: int(r.node), Text: r.By})
 	}
-	slices.Sort(places)
+	slices.Sort(nodes)
 	slices.SortFunc(texts, func(a, b tree.Replacement) int { return a.Place - b.Place })
-	return places, texts
+	return nodes, texts
 }
 
-// Node returns a copy of the place as a tree of the YAML library, nil when
-// absent.
+// Node returns a copy of the value as a yaml.Node, or nil if it is absent.
 func (v Value) Node() *yaml.Node {
 	if !v.Present() {
 		return nil
 	}
-	return v.tree.Node(int(v.at))
+	return v.tree.Node(int(v.node))
 }
 
-// Present reports whether the place is there, also as null.
+// Present reports whether the value is in the document, even if it is null.
 func (v Value) Present() bool { return v.tree != nil && !v.absent }
 
-// Null reports whether the place is there and null (`null`, `~` or nothing).
-func (v Value) Null() bool { return v.Present() && v.tree.Null(int(v.at)) }
+// Null reports whether the value is present and null: `null`, `~` or nothing.
+func (v Value) Null() bool { return v.Present() && v.tree.Null(int(v.node)) }
 
-// Exists reports whether the place is there and not null.
-func (v Value) Exists() bool { return v.Present() && !v.tree.Null(int(v.at)) }
+// Exists reports whether the value is present and not null.
+func (v Value) Exists() bool { return v.Present() && !v.tree.Null(int(v.node)) }
 
 // Path is the dotted path from the object's root, list items as [i].
 func (v Value) Path() string {
 	path := ""
 	if v.tree != nil {
-		path = v.tree.Path(int(v.at))
+		path = v.tree.Path(int(v.node))
 	}
 	if v.absent {
-		for key := range strings.SplitSeq(v.missing, missingSeparator) {
+		for key := range strings.SplitSeq(v.missingKeys, missingSeparator) {
 			path = tree.Join(path, key)
 		}
 	}
 	return path
 }
 
-// missingSeparator stands between the keys of an absent value. Paths are made
-// only when somebody asks: most values are looked at and forgotten.
+// missingSeparator separates the keys in missingKeys. The real path is built only on demand, because
+// few callers need it.
 const missingSeparator = "\x00"
 
-func (v Value) without(keys []string) Value {
+func (v Value) absentChild(keys []string) Value {
 	missing := strings.Join(keys, missingSeparator)
 	if v.absent {
-		missing = v.missing + missingSeparator + missing
+		missing = v.missingKeys + missingSeparator + missing
 	}
-	v.absent, v.missing = true, missing
+	v.absent = true
+	v.missingKeys = missing
 	return v
 }
 
-// Get follows keys into mappings; absent steps give an absent Value.
+// Get follows the keys through nested mappings. If one is missing, the result is absent.
 func (v Value) Get(keys ...string) Value {
 	v, n := v.follow(keys)
 	if n < len(keys) {
-		return v.without(keys[n:])
+		return v.absentChild(keys[n:])
 	}
 	return v
 }
 
-// Find is Get for callers that do not ask what is absent for its path: it is the
-// zero Value, which costs nothing.
+// Find is a faster Get for callers that do not need the Path of an absent result.
 func (v Value) Find(keys ...string) Value {
 	v, n := v.follow(keys)
 	if n < len(keys) {
@@ -147,35 +146,36 @@ func (v Value) Find(keys ...string) Value {
 	return v
 }
 
-// follow returns how many of the keys are there, and the last value.
+// follow follows the keys as far as they exist. It returns the last value, and the number of keys
+// followed.
 func (v Value) follow(keys []string) (last Value, n int) {
 	if !v.Present() {
 		return v, 0
 	}
-	t, at := v.tree, int(v.at)
+	t, at := v.tree, int(v.node)
 	for i, key := range keys {
-		if folded := t.Unfold(at); folded != nil {
-			t, at = folded, 0
+		if parsed := t.Unfold(at); parsed != nil {
+			t, at = parsed, 0
 		}
 		child, ok := t.Child(at, key)
 		if !ok {
-			return Value{tree: t, at: int32(at)}, i
+			return Value{tree: t, node: int32(at)}, i
 		}
 		at = child
 	}
-	return Value{tree: t, at: int32(at)}, len(keys)
+	return Value{tree: t, node: int32(at)}, len(keys)
 }
 
-// unfolded opens a map that is kept as text.
+// unfolded returns the parsed form of a map that the reader left as text to save time, or else v
+// itself.
 func (v Value) unfolded() Value {
-	if t := v.tree.Unfold(int(v.at)); t != nil {
+	if t := v.tree.Unfold(int(v.node)); t != nil {
 		return ValueOf(t)
 	}
 	return v
 }
 
-// Mentions reports whether a text stands anywhere in the document of the value, be
-// it in a key, in a value or between them.
+// Mentions reports whether the text occurs anywhere in the source of the value's document.
 func (v Value) Mentions(text string) bool { return v.Present() && v.tree.Mentions(text) }
 
 // Items returns the elements of a list, nil for anything else.
@@ -184,12 +184,12 @@ func (v Value) Items() []Value {
 		return nil
 	}
 	n := 0
-	for i, end := int(v.at)+1, v.tree.Next(int(v.at)); i < end; i = v.tree.Next(i) {
+	for i, end := int(v.node)+1, v.tree.Next(int(v.node)); i < end; i = v.tree.Next(i) {
 		n++
 	}
 	out := make([]Value, 0, n)
-	for i, end := int(v.at)+1, v.tree.Next(int(v.at)); i < end; i = v.tree.Next(i) {
-		out = append(out, Value{tree: v.tree, at: int32(i)})
+	for i, end := int(v.node)+1, v.tree.Next(int(v.node)); i < end; i = v.tree.Next(i) {
+		out = append(out, Value{tree: v.tree, node: int32(i)})
 	}
 	return out
 }
@@ -201,33 +201,32 @@ func (v Value) Fields() iter.Seq2[string, Value] {
 			return
 		}
 		v = v.unfolded()
-		for k, end := int(v.at)+1, v.tree.Next(int(v.at)); k < end; k = v.tree.Next(k + 1) {
-			if !yield(v.tree.Text(k), Value{tree: v.tree, at: int32(k + 1)}) {
+		for k, end := int(v.node)+1, v.tree.Next(int(v.node)); k < end; k = v.tree.Next(k + 1) {
+			if !yield(v.tree.Text(k), Value{tree: v.tree, node: int32(k + 1)}) {
 				return
 			}
 		}
 	}
 }
 
-func (v Value) is(kind tree.Kind) bool { return v.Present() && v.tree.Kind(int(v.at)) == kind }
+func (v Value) hasKind(kind tree.Kind) bool { return v.Present() && v.tree.Kind(int(v.node)) == kind }
 
 // IsMap reports whether the value is a mapping.
-func (v Value) IsMap() bool { return v.is(tree.Map) }
+func (v Value) IsMap() bool { return v.hasKind(tree.Map) }
 
 // IsList reports whether the value is a list.
-func (v Value) IsList() bool { return v.is(tree.List) }
+func (v Value) IsList() bool { return v.hasKind(tree.List) }
 
 // IsScalar reports whether the value is a scalar, null included.
-func (v Value) IsScalar() bool { return v.is(tree.Scalar) }
+func (v Value) IsScalar() bool { return v.hasKind(tree.Scalar) }
 
 // Blank reports whether the value is absent, null, or an empty mapping or list.
 func (v Value) Blank() bool {
-	return !v.Exists() || !v.IsScalar() && v.tree.Empty(int(v.at))
+	return !v.Exists() || !v.IsScalar() && v.tree.Empty(int(v.node))
 }
 
-// Text returns the scalar text as written (after YAML quoting), "" when the
-// value is absent, null or no scalar. Versions are compared on this text: an
-// unquoted 1.30 is "1.30" here and a float elsewhere.
+// Text returns the text of a scalar without its quotes, or "" if the value is absent, null or not a
+// scalar. Use it for versions: an unquoted 1.30 is "1.30" here, but 1.3 as a number.
 func (v Value) Text() string {
 	if v.Null() {
 		return ""
@@ -235,12 +234,12 @@ func (v Value) Text() string {
 	return v.Written()
 }
 
-// Written is Text, but "null" and "~" are what they are.
+// Written is like Text, but returns "null" and "~" as they are written.
 func (v Value) Written() string {
 	if !v.Present() {
 		return ""
 	}
-	return v.tree.Text(int(v.at))
+	return v.tree.Text(int(v.node))
 }
 
 // Tag is the YAML type of the value, for example "!!int"; "" when absent.
@@ -248,30 +247,32 @@ func (v Value) Tag() string {
 	if !v.Present() {
 		return ""
 	}
-	return v.tree.Tag(int(v.at))
+	return v.tree.Tag(int(v.node))
 }
 
-// Repeated reports whether a key stands twice anywhere in the document.
+// Repeated reports whether the document has a duplicate key anywhere.
 func (v Value) Repeated() bool { return v.Present() && v.tree.Repeated() }
 
-// Repeats lists the keys that stand twice in a mapping.
+// Repeats returns the duplicate keys of this mapping.
 func (v Value) Repeats() []tree.Repeat {
 	if !v.Present() {
 		return nil
 	}
-	return v.tree.Repeats(int(v.at))
+	return v.tree.Repeats(int(v.node))
 }
 
 // Int returns the integer of an int scalar.
 func (v Value) Int() (int, bool) {
 	text := v.Text()
-	// To Kubernetes a sign after "0o" makes a text.
+	// Kubernetes reads "0o" followed by a sign as a string.
 	if text == "" || v.Tag() != "!!int" || strings.HasPrefix(text, "0o+") || strings.HasPrefix(text, "0o-") {
 		return 0, false
 	}
 	if text == "0" {
 		return 0, true
 	}
+
+	// The YAML decoder is slow, and only needed for forms such as 0x1f or 010.
 	if n, err := strconv.Atoi(text); err == nil && '1' <= text[0] && text[0] <= '9' {
 		return n, true
 	}
@@ -282,7 +283,7 @@ func (v Value) Int() (int, bool) {
 	return n, true
 }
 
-// Count returns the integer of an int scalar, nil when there is none.
+// Count is like Int, but returns nil if the value is not an integer.
 func (v Value) Count() *int {
 	if n, ok := v.Int(); ok {
 		return &n
@@ -290,7 +291,7 @@ func (v Value) Count() *int {
 	return nil
 }
 
-// Time returns the time in a text of RFC 3339, in UTC; zero when it is none.
+// Time parses an RFC 3339 timestamp as UTC. It returns the zero time for any other value.
 func (v Value) Time() time.Time {
 	text := v.Text()
 	if text == "" {
@@ -315,15 +316,15 @@ func (v Value) decode(into any) error {
 	return (&yaml.Node{Kind: yaml.ScalarNode, Tag: v.Tag(), Value: v.Written()}).Decode(into)
 }
 
-// Line and Column of the value in its file, counted from 1; zero when absent.
-func (v Value) Line() int { return v.place().Line }
+// Line returns the line of the value in its file, counted from 1, or 0 if it is absent.
+func (v Value) Line() int { return v.position().Line }
 
-// Column of the value, counted from 1; zero when absent.
-func (v Value) Column() int { return v.place().Column }
+// Column returns the column of the value, counted from 1, or 0 if it is absent.
+func (v Value) Column() int { return v.position().Column }
 
-func (v Value) place() tree.Place {
+func (v Value) position() tree.Place {
 	if !v.Present() {
 		return tree.Place{}
 	}
-	return v.tree.Position(int(v.at))
+	return v.tree.Position(int(v.node))
 }

@@ -1,5 +1,5 @@
-// Package clock tells rules the time, and records when their answers can change. So a command
-// that watches knows when to evaluate a pool again, and no rule has to tell it.
+// Package clock gives rules the current time, and records the next moment at which their results can
+// change. A watching command evaluates a pool again at that moment.
 package clock
 
 import (
@@ -7,37 +7,37 @@ import (
 	"time"
 )
 
-// Refresh is how long an answer holds that was made from the time itself, such as "for 3h".
+// Refresh is how long a result stays valid if it depends on the exact time, such as "for 3h".
 const Refresh = 30 * time.Second
 
-// Timer is the time of one evaluation. Its copies share what they record, and the zero value
-// records nothing.
+// Timer holds the time of one evaluation, and records when its result expires. Copies share that
+// record. The zero value records nothing.
 type Timer struct {
-	now time.Time
-	due *earliest
+	now        time.Time
+	nextChange *earliestMoment
 }
 
-type earliest struct {
+type earliestMoment struct {
 	sync.Mutex
 	at time.Time
 }
 
-// New starts an evaluation.
-func New(now time.Time) Timer { return Timer{now, &earliest{}} }
+// New returns the timer for an evaluation at the given time.
+func New(now time.Time) Timer { return Timer{now, &earliestMoment{}} }
 
-// At is the same timer at another time.
-func (t Timer) At(now time.Time) Timer { return Timer{now, t.due} }
+// At returns a timer with another current time that shares this timer's record.
+func (t Timer) At(now time.Time) Timer { return Timer{now, t.nextChange} }
 
-// Reached reports whether a moment is now or in the past. A later one becomes due.
+// Reached reports whether a moment is now or in the past. A future moment is recorded for Due.
 func (t Timer) Reached(moment time.Time) bool {
 	if !t.now.Before(moment) {
 		return true
 	}
-	if t.due != nil {
-		t.due.Lock()
-		defer t.due.Unlock()
-		if t.due.at.IsZero() || moment.Before(t.due.at) {
-			t.due.at = moment
+	if t.nextChange != nil {
+		t.nextChange.Lock()
+		defer t.nextChange.Unlock()
+		if t.nextChange.at.IsZero() || moment.Before(t.nextChange.at) {
+			t.nextChange.at = moment
 		}
 	}
 	return false
@@ -46,39 +46,40 @@ func (t Timer) Reached(moment time.Time) bool {
 // Passed reports whether a moment is in the past.
 func (t Timer) Passed(moment time.Time) bool { return t.Reached(moment.Add(time.Nanosecond)) }
 
-// Expect records moments at which, or right after which, the answer can change. Past ones do not count.
+// Expect records future moments at which the result can change.
 func (t Timer) Expect(moments ...time.Time) {
 	for _, moment := range moments {
 		if t.Reached(moment) {
+			// If the moment is exactly now, this records the instant after it.
 			t.Passed(moment)
 		}
 	}
 }
 
-// NowFor is the time for code that only compares it with some moments.
+// NowFor returns the current time to a caller that only compares it with the given moments.
 func (t Timer) NowFor(moments ...time.Time) time.Time {
 	t.Expect(moments...)
 	return t.now
 }
 
-// Now is the time for any other use. The answer is then due after Refresh.
+// Now returns the current time, and makes the result expire after Refresh.
 func (t Timer) Now() time.Time {
 	t.Expect(t.now.Add(Refresh))
 	return t.now
 }
 
-// Age is the time since a moment, for the message of a finding. It records nothing, because
-// commands that watch only count findings.
+// Age formats the time since a moment for the message of a finding. It records no expiry, because
+// watching commands only count findings.
 func (t Timer) Age(since time.Time, format func(time.Duration) string) string {
 	return format(t.now.Sub(since))
 }
 
-// Due is the first time at which an answer can differ, zero if none can.
+// Due returns the first time at which the result can change, or the zero time if it cannot.
 func (t Timer) Due() time.Time {
-	if t.due == nil {
+	if t.nextChange == nil {
 		return time.Time{}
 	}
-	t.due.Lock()
-	defer t.due.Unlock()
-	return t.due.at
+	t.nextChange.Lock()
+	defer t.nextChange.Unlock()
+	return t.nextChange.at
 }

@@ -13,13 +13,13 @@ import (
 // Kind is the kind of CRDs.
 var Kind = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
-// Relevant reports whether objects of a kind can decide what happens to machines.
+// AffectsMachines reports whether objects of the kind can decide what happens to machines.
 func Relevant(gk model.GroupKind) bool {
 	if gk.Group == "hypershift.openshift.io" {
 		return gk.Kind == "NodePool" || gk.Kind == "HostedCluster"
 	}
-	role, ok := strings.CutSuffix(gk.Group, "cluster.x-k8s.io")
-	return ok && (role == "" || role == "infrastructure." || role == "bootstrap." || role == "controlplane.")
+	groupPrefix, ok := strings.CutSuffix(gk.Group, "cluster.x-k8s.io")
+	return ok && (groupPrefix == "" || groupPrefix == "infrastructure." || groupPrefix == "bootstrap." || groupPrefix == "controlplane.")
 }
 
 // Defines returns the kind that a CRD defines.
@@ -31,10 +31,11 @@ func Defines(definition *model.Object) model.GroupKind {
 type Schema struct {
 	// defaults holds only the branches that lead to a default; nil if there is none.
 	defaults *structural.Structural
-	// check validates an update, or a creation when old is nil.
-	check func(o, old *model.Object) []Violation
-	// full is nil for the built-in table, which does not list every field.
-	full *structural.Structural
+	// validate checks an update, or a creation if old is nil.
+	validate func(o, old *model.Object) []Violation
+	// complete is the CRD's whole schema. It is nil for the built-in table, which does not list every
+	// field.
+	complete *structural.Structural
 }
 
 // Catalog finds schemas and compiles each on first use. It is not safe for concurrent use.
@@ -65,7 +66,7 @@ func NewCatalog(definitions []*model.Object) *Catalog {
 // Has reports whether the catalog holds the CRD of a kind.
 func (c *Catalog) Has(gk model.GroupKind) bool { return c.definitions[gk] != nil }
 
-// For returns the schema of an object. That of an unknown kind accepts any spec.
+// For returns the schema of an object. The schema of an unknown kind accepts any spec.
 func (c *Catalog) For(o *model.Object) *Schema {
 	key := [2]string{o.APIVersion, o.Kind}
 	if c.schemas[key] == nil {
@@ -76,11 +77,11 @@ func (c *Catalog) For(o *model.Object) *Schema {
 
 func (c *Catalog) compile(o *model.Object) *Schema {
 	if d := c.definitions[o.GroupKind()]; d != nil {
-		s, err := fromDefinition(d, o.Version())
+		s, err := schemaFromCRD(d, o.Version())
 		if err == nil {
 			return s
 		}
 		c.Invalid = append(c.Invalid, InvalidDefinition{d, err})
 	}
-	return builtin(o.APIVersion, o.Kind)
+	return builtinSchema(o.APIVersion, o.Kind)
 }

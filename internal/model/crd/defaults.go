@@ -9,10 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Default returns the object with the defaults of its schema, or the object itself when
-// it lacks none.
+// Default returns the object with the defaults of its schema applied. It returns the same object if no
+// default is missing.
 func (s *Schema) Default(o *model.Object) *model.Object {
-	if !lacksDefault(o.Value, s.defaults) {
+	if !mayLackDefault(o.Value, s.defaults) {
 		return o
 	}
 	data, ok := Unstructured(o)
@@ -23,8 +23,8 @@ func (s *Schema) Default(o *model.Object) *model.Object {
 	return WithSpec(o, data["spec"])
 }
 
-// lacksDefault saves most objects the conversion that the library needs.
-func lacksDefault(v model.Value, s *structural.Structural) bool {
+// mayLackDefault is a quick test that spares most objects the conversion to unstructured data.
+func mayLackDefault(v model.Value, s *structural.Structural) bool {
 	switch {
 	case s == nil:
 		return false
@@ -32,14 +32,14 @@ func lacksDefault(v model.Value, s *structural.Structural) bool {
 		return s.Default.Object != nil
 	}
 	for key, field := range s.Properties {
-		if lacksDefault(v.Find(key), &field) {
+		if mayLackDefault(v.Find(key), &field) {
 			return true
 		}
 	}
 	if s.AdditionalProperties != nil && !v.Blank() {
 		return true
 	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return lacksDefault(item, s.Items) })
+	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return mayLackDefault(item, s.Items) })
 }
 
 // onlyDefaults keeps the branches of a schema that lead to a default.

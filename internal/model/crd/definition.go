@@ -29,21 +29,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// definition validates against one version of a CRD, in the steps of the API server.
+// definition validates objects against one version of a CRD, in the same steps as the API server.
 type definition struct {
-	source  *model.Object
+	crd     *model.Object
 	schema  *structural.Structural
 	openAPI validation.SchemaValidator
-	// rules compiles the CEL rules, which is slow, when the first object changes.
-	rules func() *cel.Validator
-	// replicas is the field behind the scale subresource, "" without one.
-	replicas string
+	// celValidator compiles the CEL rules on first use, because that is slow.
+	celValidator func() *cel.Validator
+	// replicasPath is the field behind the scale subresource, if the CRD has one.
+	replicasPath string
 }
 
-func fromDefinition(source *model.Object, version string) (*Schema, error) {
+// schemaFromCRD compiles one version of a CRD. If the CRD does not serve that version, the schema
+// rejects every object.
+func schemaFromCRD(source *model.Object, version string) (*Schema, error) {
 	var served []string
 	for _, v := range source.Find("spec", "versions").Items() {
-		if on, said := poolspec.Bool(v.Find("served")); said && !on {
+		if isServed, isSet := poolspec.Bool(v.Find("served")); isSet && !isServed {
 			continue
 		}
 		if v.Find("name").Text() == version {
@@ -51,7 +53,7 @@ func fromDefinition(source *model.Object, version string) (*Schema, error) {
 		}
 		served = append(served, v.Find("name").Text())
 	}
-	return &Schema{check: func(_, _ *model.Object) []Violation {
+	return &Schema{validate: func(_, _ *model.Object) []Violation {
 		return []Violation{{"apiVersion", fmt.Sprintf("the CRD does not serve %s; use %s", version, strings.Join(served, " or "))}}
 	}}, nil
 }
@@ -61,7 +63,7 @@ func compileVersion(source *model.Object, version model.Value) (*Schema, error) 
 	if err != nil {
 		return nil, err
 	}
-	d := &definition{source: source, replicas: strings.TrimPrefix(version.Find("subresources", "scale", "specReplicasPath").Text(), ".")}
+	d := &definition{crd: source, replicasPath: strings.TrimPrefix(version.Find("subresources", "scale", "specReplicasPath").Text(), ".")}
 	if d.schema, err = structural.NewStructural(props); err != nil {
 		return nil, err
 	}
@@ -71,9 +73,9 @@ func compileVersion(source *model.Object, version model.Value) (*Schema, error) 
 	if d.openAPI, _, err = validation.NewSchemaValidator(props); err != nil {
 		return nil, err
 	}
-	d.rules = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, true, celconfig.PerCallLimit) })
+	d.celValidator = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, true, celconfig.PerCallLimit) })
 	spec := &structural.Structural{Properties: map[string]structural.Structural{"spec": d.schema.Properties["spec"]}}
-	return &Schema{defaults: onlyDefaults(spec), check: d.check, full: d.schema}, nil
+	return &Schema{defaults: onlyDefaults(spec), validate: d.check, complete: d.schema}, nil
 }
 
 func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
@@ -96,7 +98,8 @@ func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
 	return out, apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, out, nil)
 }
 
-// decode returns an object as validation sees it, nil if there is none.
+// decode returns the object as the API server validates it, without unknown fields. It returns nil for
+// nil.
 func (d *definition) decode(o *model.Object) map[string]any {
 	if o == nil {
 		return nil
@@ -107,39 +110,49 @@ func (d *definition) decode(o *model.Object) map[string]any {
 	return data
 }
 
+// check returns the violations of an update, or of a creation if old is nil. On an update, validation
+// ratcheting accepts invalid values that do not change.
 func (d *definition) check(o, old *model.Object) []Violation {
-	ctx, now, before := context.Background(), d.decode(o), d.decode(old)
-	if now == nil {
+	ctx := context.Background()
+	after := d.decode(o)
+	before := d.decode(old)
+	if after == nil {
 		return nil
 	}
+
 	var errs field.ErrorList
 	var oldSelf any
 	var options []cel.Option
 	if before == nil {
-		errs = validation.ValidateCustomResource(nil, now, d.openAPI)
+		errs = validation.ValidateCustomResource(nil, after, d.openAPI)
 	} else {
-		pair := common.NewCorrelatedObject(now, before, &celmodel.Structural{Structural: d.schema})
-		errs = validation.ValidateCustomResourceUpdate(nil, now, before, d.openAPI, validation.WithRatcheting(pair))
-		oldSelf, options = before, []cel.Option{cel.WithRatcheting(pair)}
+		pair := common.NewCorrelatedObject(after, before, &celmodel.Structural{Structural: d.schema})
+		errs = validation.ValidateCustomResourceUpdate(nil, after, before, d.openAPI, validation.WithRatcheting(pair))
+		oldSelf = before
+		options = []cel.Option{cel.WithRatcheting(pair)}
 	}
-	errs = append(errs, objectmeta.Validate(ctx, nil, now, d.schema, false)...)
+
+	errs = append(errs, objectmeta.Validate(ctx, nil, after, d.schema, false)...)
+	// Duplicate list items count only if the old object had none.
 	if len(listtype.ValidateListSetsAndMaps(nil, d.schema, before)) == 0 {
-		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, now)...)
+		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, after)...)
 	}
 	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return filledByWebhook(o, e) })
 
-	// The server skips CEL after a schema error. Here that error may turn out not to count,
-	// so the rules run anyway, and only their failures to evaluate are dropped.
-	failed, _ := d.rules().Validate(ctx, nil, d.schema, now, oldSelf, celconfig.RuntimeCELCostBudget, options...)
-	malformed := len(errs) > 0
-	for _, e := range failed {
-		if !malformed || !strings.Contains(e.Detail, "evaluating rule") && !strings.Contains(e.Detail, "no such overload") {
+	// The API server skips CEL after a schema error. Here the caller may discard that error, so the
+	// rules run anyway. Only the failures that a malformed value causes in them are dropped.
+	celErrors, _ := d.celValidator().Validate(ctx, nil, d.schema, after, oldSelf, celconfig.RuntimeCELCostBudget, options...)
+	hasSchemaError := len(errs) > 0
+	for _, e := range celErrors {
+		failedToEvaluate := strings.Contains(e.Detail, "evaluating rule") || strings.Contains(e.Detail, "no such overload")
+		if !hasSchemaError || !failedToEvaluate {
 			errs = append(errs, e)
 		}
 	}
+
 	out := lists.Map(errs, func(e *field.Error) Violation { return Violation{Locate(o, e.Field), d.message(e, o, old)} })
-	if n, _ := o.Follow(d.replicas).Int(); n < 0 {
-		out = append(out, Violation{d.replicas, "must be at least 0"})
+	if n, _ := o.Follow(d.replicasPath).Int(); n < 0 {
+		out = append(out, Violation{d.replicasPath, "must be at least 0"})
 	}
 	return out
 }
@@ -150,7 +163,7 @@ func filledByWebhook(o *model.Object, e *field.Error) bool {
 	return e.Type == field.ErrorTypeRequired && e.Field == "spec.selector" && (o.Kind == "MachineDeployment" || o.Kind == "MachineSet")
 }
 
-// message words an error without the rejected value.
+// message returns the text of an error without the rejected value, which may be secret.
 func (d *definition) message(e *field.Error, objects ...*model.Object) string {
 	text := e.Detail
 	if _, rest, ok := strings.Cut(text, " in body "); ok {
@@ -159,18 +172,19 @@ func (d *definition) message(e *field.Error, objects ...*model.Object) string {
 	switch {
 	case text == "":
 		return strings.ToLower(e.Type.String())
-	case e.Type == field.ErrorTypeNotSupported, strings.HasPrefix(text, "should match '"), d.source.Mentions(text):
-		return text // it comes from the CRD alone
+	case e.Type == field.ErrorTypeNotSupported, strings.HasPrefix(text, "should match '"), d.crd.Mentions(text):
+		return text // This text comes from the CRD alone.
 	}
 	return mask.Objects(text, objects...)
 }
 
-// UnknownFields lists the fields of the spec that the CRD does not have; none without a CRD.
+// UnknownFields returns the fields of the spec that the CRD does not define. Without a CRD, it returns
+// nil.
 func (s *Schema) UnknownFields(o *model.Object) []string {
-	if s.full == nil {
+	if s.complete == nil {
 		return nil
 	}
 	data, _ := Unstructured(o)
-	paths := pruning.PruneWithOptions(data, s.full, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
-	return lists.Pick(paths, func(path string) (string, bool) { return Locate(o, path), within(path, "spec") })
+	paths := pruning.PruneWithOptions(data, s.complete, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
+	return lists.Pick(paths, func(path string) (string, bool) { return Locate(o, path), isAtOrBelow(path, "spec") })
 }

@@ -12,25 +12,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Unstructured converts an object for Kubernetes' libraries, without its status. ok is
-// false for what JSON cannot hold; other rules report that.
+// Unstructured converts an object for Kubernetes' libraries, without its status. ok is false if JSON
+// cannot hold the object, which other rules report.
 func Unstructured(o *model.Object) (data map[string]any, ok bool) {
 	plain, err := poolspec.Plain(o.Value)
 	if data, ok = plain.(map[string]any); err != nil || !ok {
 		return nil, false
 	}
 	delete(data, "status")
-	data["apiVersion"], data["kind"] = o.APIVersion, o.Kind // items of a list omit them
+
+	// The items of a list omit these fields.
+	data["apiVersion"] = o.APIVersion
+	data["kind"] = o.Kind
 	return data, true
 }
 
-// WithSpec returns a copy of the object with another spec. What stays keeps its position
-// and spelling; what is new gets the position of its parent.
+// WithSpec returns a copy of the object with another spec. Unchanged values keep their position and
+// spelling, and new values get the position of their parent.
 func WithSpec(o *model.Object, spec any) *model.Object {
 	root := o.Node()
 	for i := 0; i < len(root.Content); i += 2 {
 		if root.Content[i].Value == "spec" {
-			root.Content[i+1] = rewrite(root.Content[i+1], o.Find("spec"), spec)
+			root.Content[i+1] = nodeFor(root.Content[i+1], o.Find("spec"), spec)
 		}
 	}
 	out := *o
@@ -38,44 +41,47 @@ func WithSpec(o *model.Object, spec any) *model.Object {
 	return &out
 }
 
-// rewrite makes a node for data. n and v are what was written there.
-func rewrite(n *yaml.Node, v model.Value, data any) *yaml.Node {
-	out := &yaml.Node{Kind: yaml.ScalarNode, Line: n.Line, Column: n.Column}
+// nodeFor builds the YAML node for data. oldNode and oldValue are what the manifest has at that path;
+// for a new field they are its parent's node and an absent value.
+func nodeFor(oldNode *yaml.Node, oldValue model.Value, data any) *yaml.Node {
+	out := &yaml.Node{Kind: yaml.ScalarNode, Line: oldNode.Line, Column: oldNode.Column}
 	switch data := data.(type) {
 	case map[string]any:
 		out.Kind = yaml.MappingNode
-		for i := 0; v.IsMap() && i < len(n.Content); i += 2 {
-			key := n.Content[i]
+		for i := 0; oldValue.IsMap() && i < len(oldNode.Content); i += 2 {
+			key := oldNode.Content[i]
 			if field, ok := data[key.Value]; ok {
-				out.Content = append(out.Content, key, rewrite(n.Content[i+1], v.Find(key.Value), field))
+				out.Content = append(out.Content, key, nodeFor(oldNode.Content[i+1], oldValue.Find(key.Value), field))
 			}
 		}
 		for _, key := range slices.Sorted(maps.Keys(data)) {
-			if !v.Find(key).Present() {
-				out.Content = append(out.Content, rewrite(n, model.Value{}, key), rewrite(n, model.Value{}, data[key]))
+			if !oldValue.Find(key).Present() {
+				out.Content = append(out.Content, nodeFor(oldNode, model.Value{}, key), nodeFor(oldNode, model.Value{}, data[key]))
 			}
 		}
 		return out
 	case []any:
 		out.Kind = yaml.SequenceNode
-		items := v.Items()
+		items := oldValue.Items()
 		for i, item := range data {
 			if i < len(items) {
-				out.Content = append(out.Content, rewrite(n.Content[i], items[i], item))
+				out.Content = append(out.Content, nodeFor(oldNode.Content[i], items[i], item))
 			} else {
-				out.Content = append(out.Content, rewrite(n, model.Value{}, item))
+				out.Content = append(out.Content, nodeFor(oldNode, model.Value{}, item))
 			}
 		}
 		return out
 	case string:
-		out.Value, out.Style = data, yaml.DoubleQuotedStyle
+		out.Value = data
+		out.Style = yaml.DoubleQuotedStyle
 	case nil:
 		out.Value = "null"
 	default:
 		out.Value = fmt.Sprint(data)
 	}
-	if was, err := poolspec.Plain(v); err == nil && v.IsScalar() && was == data {
-		return n
+
+	if oldData, err := poolspec.Plain(oldValue); err == nil && oldValue.IsScalar() && oldData == data {
+		return oldNode
 	}
 	return out
 }
@@ -108,17 +114,18 @@ func Equal(a, b model.Value) bool {
 	return true
 }
 
-// Opaque reports whether a field, or anything in it, has a value that is not known yet.
+// HasUnknownValue reports whether a field, or anything in it, has a variable or placeholder instead of
+// its real value.
 func Opaque(o *model.Object, path string) bool {
 	if o == nil {
 		return false
 	}
 	return anyScalar(o.Follow(path), poolspec.OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return (p.Use == model.Named || p.Use == model.Dropped) && within(p.Field, path)
+		return (p.Use == model.Named || p.Use == model.Dropped) && isAtOrBelow(p.Field, path)
 	})
 }
 
-func within(path, parent string) bool {
+func isAtOrBelow(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)
 	return ok && (parent == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
 }

@@ -6,38 +6,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// In Cluster API's v1beta2, references name an apiGroup where those of v1beta1 name an
-// apiVersion. This file is about manifests that change their own apiVersion and keep the rest.
+// References between objects have an apiVersion in Cluster API's v1beta1, and an apiGroup in v1beta2.
+// This file handles manifests that were moved to v1beta2 without converting their references.
 
 const (
-	oldPlaneReference = "spec.machineTemplate.infrastructureRef"
-	planeReference    = "spec.machineTemplate.spec.infrastructureRef"
+	v1beta1ControlPlaneRef = "spec.machineTemplate.infrastructureRef"
+	v1beta2ControlPlaneRef = "spec.machineTemplate.spec.infrastructureRef"
 )
 
 var poolReferences = []string{"spec.template.spec.bootstrap.configRef", "spec.template.spec.infrastructureRef"}
 
-// references lists them by kind.
-var references = map[string][]string{
+var referencePathsByKind = map[string][]string{
 	"Cluster":             {"spec.controlPlaneRef", "spec.infrastructureRef"},
-	"KubeadmControlPlane": {planeReference, oldPlaneReference},
+	"KubeadmControlPlane": {v1beta2ControlPlaneRef, v1beta1ControlPlaneRef},
 	"Machine":             {"spec.bootstrap.configRef", "spec.infrastructureRef"},
 	"MachineDeployment":   poolReferences,
 	"MachinePool":         poolReferences,
 	"MachineSet":          poolReferences,
 }
 
-// oldReferences finds the references of a v1beta2 object that its CRD refuses for their form.
-func oldReferences(o *model.Object) []string {
+// unconvertedReferences returns the paths of the v1beta1 references in a v1beta2 object, which its CRD
+// refuses.
+func unconvertedReferences(o *model.Object) []string {
 	if !strings.HasSuffix(o.APIVersion, "cluster.x-k8s.io/v1beta2") {
 		return nil
 	}
 	var out []string
-	for _, field := range references[o.Kind] {
+	for _, field := range referencePathsByKind[o.Kind] {
 		ref := o.Follow(field)
 		switch {
 		case !ref.IsMap():
-		case field == oldPlaneReference:
-			if !o.Follow(planeReference).Exists() {
+		case field == v1beta1ControlPlaneRef:
+			if !o.Follow(v1beta2ControlPlaneRef).Exists() {
 				out = append(out, field)
 			}
 		case ref.Find("apiVersion").Exists() && !ref.Find("apiGroup").Exists():
@@ -49,20 +49,20 @@ func oldReferences(o *model.Object) []string {
 
 func referenceViolations(o *model.Object) []Violation {
 	var out []Violation
-	for _, field := range oldReferences(o) {
+	for _, field := range unconvertedReferences(o) {
 		message := "v1beta2 requires apiGroup: write it in place of apiVersion, without the version"
-		if field == oldPlaneReference {
-			message = "v1beta2 requires " + planeReference + ", with apiGroup in place of apiVersion"
+		if field == v1beta1ControlPlaneRef {
+			message = "v1beta2 requires " + v1beta2ControlPlaneRef + ", with apiGroup in place of apiVersion"
 		}
 		out = append(out, Violation{field, message})
 	}
 	return out
 }
 
-// WithCurrentReferences gives the references of v1beta1 in a v1beta2 object the form that a
-// cluster stores. It returns the object itself if it has none.
+// WithCurrentReferences converts the v1beta1 references in a v1beta2 object to the form that a cluster
+// stores. It returns the same object if there are none.
 func WithCurrentReferences(o *model.Object) *model.Object {
-	fields := oldReferences(o)
+	fields := unconvertedReferences(o)
 	if len(fields) == 0 {
 		return o
 	}
@@ -70,6 +70,7 @@ func WithCurrentReferences(o *model.Object) *model.Object {
 	if !ok {
 		return o
 	}
+
 	for _, field := range fields {
 		var parent map[string]any
 		ref := data
@@ -77,17 +78,21 @@ func WithCurrentReferences(o *model.Object) *model.Object {
 			parent = ref
 			ref, _ = ref[key].(map[string]any)
 		}
+
 		if apiVersion, ok := ref["apiVersion"].(string); ok {
 			ref["apiGroup"] = model.GroupOf(apiVersion)
 		}
 		delete(ref, "apiVersion")
 		delete(ref, "namespace")
-		if field == oldPlaneReference {
+
+		// In v1beta2, this reference has also moved below machineTemplate.spec.
+		if field == v1beta1ControlPlaneRef {
 			spec, ok := parent["spec"].(map[string]any)
 			if !ok {
 				spec = map[string]any{}
 			}
-			spec["infrastructureRef"], parent["spec"] = ref, spec
+			spec["infrastructureRef"] = ref
+			parent["spec"] = spec
 			delete(parent, "infrastructureRef")
 		}
 	}

@@ -15,8 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// The tables have a paragraph for each version of a kind, and in it a line for each field:
-// its path and a Constraint. The supplement overrides the generated table.
+// These tables stand in for CRDs that the input lacks. Each has a paragraph for each version of a kind,
+// and in it a line for each field: its path and a Constraint as JSON. The supplement overrides the
+// generated table.
 var (
 	//go:embed table.txt
 	generatedTable string
@@ -30,7 +31,7 @@ type Constraint struct {
 	Default any    `json:"default,omitempty"`
 	// Immutable fields cannot change while they are set.
 	Immutable bool `json:"immutable,omitempty"`
-	// Permanent fields cannot be removed while their parent stays.
+	// Permanent fields cannot be removed, except together with their parent.
 	Permanent bool     `json:"permanent,omitempty"`
 	Enum      []string `json:"enum,omitempty"`
 	Pattern   string   `json:"pattern,omitempty"`
@@ -39,7 +40,7 @@ type Constraint struct {
 	Maximum   *int     `json:"maximum,omitempty"`
 }
 
-// Steps of a path that stand for every entry of a list and of a map.
+// These path segments mean every item of a list and every key of a map.
 const (
 	eachItem = "[]"
 	eachKey  = "*"
@@ -50,11 +51,12 @@ type tableField struct {
 	Constraint
 	children map[string]*tableField
 	pattern  *regexp.Regexp
-	// matched caches the pattern's answers: fleets repeat their values.
+	// matched caches the results of the pattern, because many objects repeat the same values.
 	matched map[string]bool
 }
 
-func builtin(apiVersion, kind string) *Schema {
+// builtinSchema returns the schema that the tables give for a kind.
+func builtinSchema(apiVersion, kind string) *Schema {
 	root := &tableField{}
 	for _, table := range []string{generatedTable, supplementTable} {
 		_, rows, _ := strings.Cut(table, "\n"+apiVersion+" "+kind+"\n")
@@ -64,21 +66,21 @@ func builtin(apiVersion, kind string) *Schema {
 			if path == "#" {
 				continue
 			}
-			if err := json.Unmarshal([]byte(constraint), &root.at(path).Constraint); err != nil {
+			if err := json.Unmarshal([]byte(constraint), &root.findOrAdd(path).Constraint); err != nil {
 				panic(fmt.Sprintf("built-in table, %s %s: %v", kind, path, err))
 			}
 		}
 	}
-	return &Schema{defaults: onlyDefaults(root.structural()), check: func(o, old *model.Object) []Violation {
+	return &Schema{defaults: onlyDefaults(root.structural()), validate: func(o, old *model.Object) []Violation {
 		var before model.Value
 		if old != nil {
 			before = old.Value
 		}
-		return root.check(append(crossField(o, before), referenceViolations(o)...), o.Value, before)
+		return root.check(append(crossFieldViolations(o, before), referenceViolations(o)...), o.Value, before)
 	}}
 }
 
-func (f *tableField) at(path string) *tableField {
+func (f *tableField) findOrAdd(path string) *tableField {
 	for step := range strings.SplitSeq(strings.ReplaceAll(path, eachItem, "."+eachItem), ".") {
 		if f.children == nil {
 			f.children = map[string]*tableField{}
@@ -91,6 +93,7 @@ func (f *tableField) at(path string) *tableField {
 	return f
 }
 
+// structural returns the defaults at and below the field as a structural schema.
 func (f *tableField) structural() *structural.Structural {
 	s := &structural.Structural{Properties: map[string]structural.Structural{}}
 	s.Default.Object = f.Default
@@ -107,6 +110,7 @@ func (f *tableField) structural() *structural.Structural {
 	return s
 }
 
+// check appends the violations of v and its children. old is the value before the change.
 func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	if f == nil || !v.Exists() {
 		return out
@@ -121,8 +125,8 @@ func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 		}
 		out = child.check(out, field, old.Find(key))
 	}
-	for key, was := range old.Fields() {
-		if child := f.children[key]; child != nil && child.Permanent && was.Exists() && !v.Find(key).Exists() {
+	for key, oldField := range old.Fields() {
+		if child := f.children[key]; child != nil && child.Permanent && oldField.Exists() && !v.Find(key).Exists() {
 			out = append(out, Violation{v.Get(key).Path(), "cannot be removed"})
 		}
 	}
@@ -132,6 +136,7 @@ func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	return out
 }
 
+// problem returns the message for the first constraint that v itself violates, or "".
 func (f *tableField) problem(v, old model.Value) string {
 	text := v.Text()
 	n, integer := v.Int()
@@ -144,7 +149,8 @@ func (f *tableField) problem(v, old model.Value) string {
 		return fmt.Sprintf("must be at least %d", *f.Minimum)
 	case integer && f.Maximum != nil && n > *f.Maximum:
 		return fmt.Sprintf("must be at most %d", *f.Maximum)
-	case text == "" || v.Tag() != "!!str": // a webhook may fill an empty string in
+	case text == "" || v.Tag() != "!!str":
+		// The remaining constraints are for strings. A webhook may fill in an empty one.
 	case len(f.Enum) > 0 && !slices.Contains(f.Enum, text):
 		return "must be one of " + strings.TrimPrefix(strings.Join(f.Enum, ", "), ", ")
 	case f.MaxLength > 0 && utf8.RuneCountInString(text) > f.MaxLength:
@@ -157,7 +163,8 @@ func (f *tableField) problem(v, old model.Value) string {
 
 func (f *tableField) matches(text string) bool {
 	if f.pattern == nil {
-		f.pattern, f.matched = regexp.MustCompile(f.Pattern), map[string]bool{}
+		f.pattern = regexp.MustCompile(f.Pattern)
+		f.matched = map[string]bool{}
 	}
 	if !f.matched[text] {
 		f.matched[text] = f.pattern.MatchString(text)
@@ -165,7 +172,7 @@ func (f *tableField) matches(text string) bool {
 	return f.matched[text]
 }
 
-// typeOf is the OpenAPI type of a value after kubectl has converted it to JSON.
+// typeOf returns the OpenAPI type of a value after kubectl has converted it to JSON.
 func typeOf(v model.Value) string {
 	switch {
 	case v.IsMap():

@@ -16,28 +16,28 @@ import (
 
 // Violation is one reason for which the API server rejects an object.
 type Violation struct {
-	// Field is a path that model.Value.Follow takes; empty for the whole object.
+	// Field is a path for model.Value.Follow. It is empty for the whole object.
 	Field string
 	// Message never holds a secret.
 	Message string
 }
 
-// Validate lists what a change makes invalid. Both sides must be defaulted; old is nil for
-// a creation.
+// Validate returns the violations that a change introduces, except in fields whose value is unknown.
+// Both objects must have their defaults. old is nil for a creation.
 func (s *Schema) Validate(o, old *model.Object) []Violation {
 	found := validateMetadata(o, old)
 	switch {
 	case old == nil:
-		found = append(found, s.check(o, nil)...)
+		found = append(found, s.validate(o, nil)...)
 	case old.APIVersion != o.APIVersion:
-		// Only a conversion webhook could line the fields up, so values that are stored
-		// already pass, as the server's ratcheting lets them.
-		found = append(found, lists.Filter(s.check(o, nil), func(v Violation) bool {
+		// Only a conversion webhook could match the fields of two API versions. So any value that the
+		// old spec has somewhere passes, as the API server's validation ratcheting would let it.
+		found = append(found, lists.Filter(s.validate(o, nil), func(v Violation) bool {
 			text := o.Follow(v.Field).Text()
 			return text == "" || !anyScalar(old.Find("spec"), func(stored string) bool { return stored == text })
 		})...)
 	case !Equal(old.Find("spec"), o.Find("spec")):
-		found = append(found, s.introduced(o, old)...)
+		found = append(found, s.introducedViolations(o, old)...)
 	}
 	found = slices.DeleteFunc(found, func(v Violation) bool { return Opaque(o, v.Field) || Opaque(old, v.Field) })
 	slices.SortFunc(found, func(a, b Violation) int {
@@ -48,27 +48,30 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// introduced leaves out what the base violates too: it was accepted, so the schema at hand
-// is not the whole truth. With a CRD and a stored object the server's ratcheting decides.
-func (s *Schema) introduced(o, old *model.Object) []Violation {
-	found := s.check(o, old)
-	if len(found) == 0 || s.full != nil && !old.Rendered() {
+// introducedViolations leaves out the violations that the old object has too: the cluster accepted that
+// object, so our schema must differ from the cluster's. With a real CRD and an object from a cluster,
+// validation ratcheting has already decided this.
+func (s *Schema) introducedViolations(o, old *model.Object) []Violation {
+	found := s.validate(o, old)
+	if len(found) == 0 || s.complete != nil && !old.Rendered() {
 		return found
 	}
+
+	// List items may move, so violations are compared without their indexes.
 	key := func(o *model.Object, v Violation) [3]string {
 		return [3]string{listIndex.ReplaceAllString(v.Field, "[]"), v.Message, o.Follow(v.Field).Text()}
 	}
-	known := map[[3]string]int{}
-	for _, v := range lists.Distinct(append(s.check(old, nil), s.check(old, old)...)) {
-		known[key(old, v)]++
+	oldCount := map[[3]string]int{}
+	for _, v := range lists.Distinct(append(s.validate(old, nil), s.validate(old, old)...)) {
+		oldCount[key(old, v)]++
 	}
 	return lists.Filter(lists.Distinct(found), func(v Violation) bool {
-		known[key(o, v)]--
-		return known[key(o, v)] < 0
+		oldCount[key(o, v)]--
+		return oldCount[key(o, v)] < 0
 	})
 }
 
-// validateMetadata checks the labels and annotations that change.
+// validateMetadata checks the labels and annotations that are new or changed.
 func validateMetadata(o, old *model.Object) []Violation {
 	var out []Violation
 	for _, field := range []string{"labels", "annotations"} {
@@ -93,19 +96,22 @@ func validateMetadata(o, old *model.Object) []Violation {
 	return out
 }
 
-// Locate translates a path as the API server writes it, where keys of maps are not quoted.
+// ToValuePath converts a path in an API server error to the format of model.Value.Path. The API server
+// does not quote keys that contain dots, so the longest key of the object that matches is taken.
 func Locate(o *model.Object, path string) string {
 	v, rest := o.Value, strings.TrimPrefix(path, "<nil>")
 	for rest = strings.TrimPrefix(rest, "."); rest != ""; rest = strings.TrimPrefix(rest, ".") {
-		var step string
+		var segment string
 		var next model.Value
 		if index := listIndex.FindString(rest); v.IsList() && index != "" && strings.HasPrefix(rest, index) {
-			step, next = index, v.Follow(index)
+			segment = index
+			next = v.Follow(index)
 		}
 		for key, field := range v.Fields() {
 			for _, form := range []string{key, "[" + key + "]"} {
-				if len(form) > len(step) && within(rest, form) {
-					step, next = form, field
+				if len(form) > len(segment) && isAtOrBelow(rest, form) {
+					segment = form
+					next = field
 				}
 			}
 		}
@@ -115,7 +121,8 @@ func Locate(o *model.Object, path string) string {
 			}
 			return tree.Join(v.Path(), rest)
 		}
-		v, rest = next, rest[len(step):]
+		v = next
+		rest = rest[len(segment):]
 	}
 	return v.Path()
 }

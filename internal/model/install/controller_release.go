@@ -8,10 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// KubeadmControlPlane is the name of the controller that the upgrade of a control plane depends on.
+// KubeadmControlPlane is the provider label of the kubeadm control plane controller.
 const KubeadmControlPlane = "control-plane-kubeadm"
 
-// releaseKinds are those that show the release of a provider.
+// releaseKinds are the kinds whose objects show which release of a provider is installed.
 var releaseKinds = []model.GroupKind{
 	DeploymentKind, inventoryKind,
 	{Group: operatorGroup, Kind: "BootstrapProvider"},
@@ -23,11 +23,12 @@ var releaseKinds = []model.GroupKind{
 // ProviderRelease is the release of a provider's controller.
 type ProviderRelease struct {
 	Release
-	// Assumed is true if it is that of the core controller, with which it is released.
+	// Assumed is true if the release is taken from the core controller, with which the kubeadm
+	// providers are released.
 	Assumed bool
 }
 
-// ReleaseOf asks the first side that shows a release of a controller.
+// ReleaseOf returns the release of a controller, from the first snapshot that shows one.
 func ReleaseOf(controller string, sides ...*model.Snapshot) ProviderRelease {
 	for _, side := range sides {
 		if oldest := oldestRelease(controller, side); !oldest.Version.IsZero() {
@@ -54,15 +55,15 @@ func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 				continue
 			}
 			if oldest.Version.IsZero() || version.Older(in.Version, oldest.Version, version.Plain) {
-				oldest = Release{Version: in.Version, Basis: o.Kind + " " + o.Name}
+				oldest = Release{Version: in.Version, Source: o.Kind + " " + o.Name}
 			}
 		}
 	}
 	return oldest
 }
 
-// controlPlaneVersion is zero unless the object is a KubeadmControlPlane, or a Cluster whose
-// topology may generate one.
+// controlPlaneVersion returns the Kubernetes version of a KubeadmControlPlane, or of a Cluster whose
+// topology may generate one. It is zero for other objects.
 func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
 	case model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}:
@@ -88,7 +89,8 @@ func NeedsControlPlaneRelease(o *model.Object) bool {
 	return false
 }
 
-// SameControlPlaneVersion reports whether two sides of an object ask for the same version.
+// SameControlPlaneVersion reports whether two versions of an object ask for the same control plane
+// version.
 func SameControlPlaneVersion(a, b *model.Object) bool {
 	return version.SameString(controlPlaneVersion(a), controlPlaneVersion(b))
 }
@@ -97,8 +99,8 @@ func SameControlPlaneVersion(a, b *model.Object) bool {
 // version, which its release may not support.
 func HasControlPlaneVersion(o *model.Object) bool { return !controlPlaneVersion(o).IsZero() }
 
-// ChangesMinor reports whether two sides of a pool, a control plane or a Cluster ask for different
-// minors of Kubernetes.
+// ChangesMinor reports whether two versions of a pool, control plane or Cluster ask for different
+// Kubernetes minors.
 func ChangesMinor(a, b *model.Object) bool {
 	if !strings.HasSuffix(a.Group(), "cluster.x-k8s.io") {
 		return false

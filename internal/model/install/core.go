@@ -16,34 +16,35 @@ var (
 	coreProviderKind = model.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
 	crdKind          = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
-	// firstWithPinField is the first release whose API has worker version pins.
+	// firstWithPinField is the first release whose API has worker version pins, which give a worker
+	// pool its own Kubernetes version.
 	firstWithPinField = version.Read("v1.15.0")
-	// firstThatMayHoldPins follows the minors whose controller is taken to ignore them.
-	firstThatMayHoldPins = version.Read("v1.16.0")
-	// firstWithChains is the first release with chained upgrades.
+	// firstThatMayHonorPins is the first release whose controller is not assumed to ignore pins.
+	firstThatMayHonorPins = version.Read("v1.16.0")
+	// firstWithChains is the first release with chained upgrades, which step through several minors.
 	firstWithChains = version.Read("v1.12.0")
 )
 
-// Release is the version of Cluster API's core controller, and the object that shows it.
-// The zero value means that nothing does.
+// Release is the version of a controller, and the object that shows it. The zero value means that the
+// version is unknown.
 type Release struct {
 	Version version.Version
-	// Basis is the object, as "Kind name".
-	Basis string
+	// Source is that object, as "Kind name".
+	Source string
 }
 
 // String names the release with its source.
 func (r Release) String() string {
-	return "Cluster API " + r.Version.String() + " (according to " + r.Basis + ")"
+	return "Cluster API " + r.Version.String() + " (according to " + r.Source + ")"
 }
 
 // LacksPinField reports whether the release is known to refuse or drop a worker version pin.
 func (r Release) LacksPinField() bool { return r.precedes(firstWithPinField) }
 
-// HoldsNoPin reports whether the release is known to upgrade a pinned pool with its Cluster.
-func (r Release) HoldsNoPin() bool { return r.precedes(firstThatMayHoldPins) }
+// IgnoresPins reports whether the release is known to upgrade a pinned pool together with its Cluster.
+func (r Release) HoldsNoPin() bool { return r.precedes(firstThatMayHonorPins) }
 
-// LacksChains reports whether the release is known to refuse a version that skips a minor,
+// LacksChainedUpgrades reports whether the release is known to refuse a version that skips a minor,
 // whatever the ClusterClass says.
 func (r Release) LacksChains() bool { return r.precedes(firstWithChains) }
 
@@ -51,9 +52,9 @@ func (r Release) precedes(first version.Version) bool {
 	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)
 }
 
-// CoreReleases finds the oldest and the newest release that the sides of a change show.
-// They differ if the change upgrades Cluster API: either may then see the other edits.
-// A side may be nil.
+// CoreReleases returns the oldest and the newest release of Cluster API's core controller in the
+// snapshots before and after a change. They differ if the change upgrades Cluster API, and then either
+// release may process its other edits. A snapshot may be nil.
 func CoreReleases(sides ...*model.Snapshot) (oldest, newest Release) {
 	for _, side := range sides {
 		for _, r := range coreReleases(side) {
@@ -68,7 +69,7 @@ func CoreReleases(sides ...*model.Snapshot) (oldest, newest Release) {
 	return oldest, newest
 }
 
-// coreReleases asks the most direct kind that names a release.
+// coreReleases returns the releases shown by the most reliable kind that shows any.
 func coreReleases(s *model.Snapshot) []Release {
 	if s == nil {
 		return nil
@@ -87,13 +88,13 @@ func coreReleases(s *model.Snapshot) []Release {
 	return nil
 }
 
-// CoreRelease is the release that one object shows, if any.
+// CoreRelease returns the release of the core controller that an object shows, if any.
 func CoreRelease(o *model.Object) Release {
 	v := coreVersion(o)
 	if v.IsZero() {
 		return Release{}
 	}
-	return Release{Version: v, Basis: o.Kind + " " + o.Name}
+	return Release{Version: v, Source: o.Kind + " " + o.Name}
 }
 
 func coreVersion(o *model.Object) version.Version {
@@ -110,8 +111,8 @@ func coreVersion(o *model.Object) version.Version {
 	return cmp.Or(in.Version, version.Read(o.Get("status", "installedVersion").Text()))
 }
 
-// crdVersion recognizes v1.15, the newest known minor, by a field that it introduced.
-// A live base has this CRD without permission to read Deployments.
+// crdVersion returns the release that the Cluster CRD shows by its label. Without one, it recognizes
+// v1.15 by a field that this minor introduced. The CRD helps where the user may not read Deployments.
 func crdVersion(crd *model.Object) version.Version {
 	if crd.Name != clusterCRD {
 		return version.Version{}

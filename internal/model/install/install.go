@@ -1,4 +1,5 @@
-// Package install recognizes the objects that install a controller of machines.
+// Package install recognizes the objects that install a controller of Cluster API, a provider or
+// HyperShift.
 package install
 
 import (
@@ -19,7 +20,7 @@ const (
 	providerLabel = "cluster.x-k8s.io/provider"
 )
 
-// DeploymentKind is that of a controller's own workload.
+// DeploymentKind is the kind of a controller's own workload.
 var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 var (
@@ -28,15 +29,17 @@ var (
 	inventoryKind    = model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}
 )
 
-// Installation is a controller as one object asks for it.
+// Installation is the version and the settings with which an object installs a controller.
 type Installation struct {
 	Controller *provider.Controller
 	Object     *model.Object
 	// Version is zero if the object does not name a release.
 	Version version.Version
-	// Build are the fields that choose the code to run, the most telling first.
+	// Build has the fields that select the code to run, such as the image. The most informative comes
+	// first.
 	Build []model.Value
-	// Settings are flags, feature gates and the variables that advisories name. They may be secret.
+	// Settings has the flags, the feature gates, and the environment variables that known upgrade
+	// problems (advisories) depend on. They may be secret.
 	Settings map[string]Setting
 }
 
@@ -46,16 +49,18 @@ type Setting struct {
 	At   model.Value
 }
 
-// Reads reports whether all objects of a kind are worth reading. Deployments are too many:
-// see Mentioned.
+// IsInstallerKind reports whether a kind exists to install controllers, so that all its objects are
+// worth reading. Deployments are too many for that, and are filtered with MentionsController.
 func Reads(gk model.GroupKind) bool {
 	return gk.Group == operatorGroup || gk == turtlesKind || gk == subscriptionKind || gk == inventoryKind
 }
 
-// Mentioned reports whether the text of a Deployment may be that of a controller.
+// MentionsController reports whether the text of a Deployment has the label, name or image of a known
+// controller.
 func Mentioned(text []byte) bool { return words.In(controllerWords(), text) }
 
-// MayDefine reports whether a text names a controller, or the API of an operator that installs one.
+// MayInstallController reports whether a text names a controller, or the API of an operator that
+// installs one.
 func MayDefine(text string) bool {
 	return words.In(controllerWords(), text) || words.In(operatorGroups, text)
 }
@@ -67,25 +72,26 @@ var controllerWords = sync.OnceValue(func() *words.Set {
 	patterns := []string{providerLabel}
 	for _, c := range provider.Controllers() {
 		namespace, name, _ := strings.Cut(c.Deployment, "/")
-		if !isDistinctive(name) {
+		if !isUniqueName(name) {
 			name = namespace
 		}
 		patterns = append(append(patterns, name), c.Images...)
 	}
-	var fixed []string
+	var literalPrefixes []string
 	for _, pattern := range patterns {
 		if word, _, _ := strings.Cut(pattern, "*"); word != "" {
-			fixed = append(fixed, word)
+			literalPrefixes = append(literalPrefixes, word)
 		}
 	}
-	return words.New(fixed...)
+	return words.New(literalPrefixes...)
 })
 
-// isDistinctive reports whether a Deployment's name identifies it in any namespace.
-func isDistinctive(name string) bool { return strings.Contains(name, "-") }
+// isUniqueName reports whether a Deployment's name identifies it in any namespace, unlike a single word
+// such as "operator".
+func isUniqueName(name string) bool { return strings.Contains(name, "-") }
 
-// DefaultObjects show the release of a controller in a default installation: its
-// Deployment, and clusterctl's record of it.
+// DefaultObjects returns the objects that show a controller's release in a default installation: its
+// Deployment, and clusterctl's inventory record.
 func DefaultObjects(c *provider.Controller) []model.Reference {
 	namespace, name, known := strings.Cut(c.Deployment, "/")
 	if !known {
@@ -100,7 +106,7 @@ func DefaultObjects(c *provider.Controller) []model.Reference {
 // Defines reports whether an object installs a controller of machines.
 func Defines(o *model.Object) bool { return controllerOf(o) != nil }
 
-// Of reads an object for which Defines is true, and is nil for any other.
+// Of returns the installation that an object describes, or nil if it installs no known controller.
 func Of(o *model.Object) *Installation {
 	c := controllerOf(o)
 	if c == nil {
@@ -109,11 +115,12 @@ func Of(o *model.Object) *Installation {
 	in := &Installation{Controller: c, Object: o, Settings: map[string]Setting{}}
 	switch o.GroupKind() {
 	case DeploymentKind:
-		in.readContainer(manager(o.Get("spec", "template", "spec", "containers")), "image")
+		in.readContainer(managerContainer(o.Get("spec", "template", "spec", "containers")), "image")
 	case subscriptionKind:
 		in.Build = []model.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
 	case inventoryKind:
-		in.Version, in.Build = version.Read(o.Get("version").Text()), []model.Value{o.Get("version")}
+		in.Version = version.Read(o.Get("version").Text())
+		in.Build = []model.Value{o.Get("version")}
 	default:
 		in.readProvider(o.Get("spec"))
 	}
@@ -123,7 +130,7 @@ func Of(o *model.Object) *Installation {
 func controllerOf(o *model.Object) *provider.Controller {
 	switch gk := o.GroupKind(); {
 	case gk == DeploymentKind:
-		return deployed(o)
+		return controllerOfDeployment(o)
 	case gk == turtlesKind:
 		return providerOfType(o.Get("spec", "type").Text(), cmp.Or(o.Get("spec", "name").Text(), o.Name))
 	case gk == inventoryKind:
@@ -158,9 +165,9 @@ func providerOfType(providerType, name string) *provider.Controller {
 	return provider.ControllerLabelled(prefix + name)
 }
 
-// deployed identifies a Deployment by its label, else by its name, else by its image.
-func deployed(o *model.Object) *provider.Controller {
-	repository, _ := splitImage(manager(o.Get("spec", "template", "spec", "containers")).Get("image").Text())
+// controllerOfDeployment identifies a Deployment by its label, else by its name, else by its image.
+func controllerOfDeployment(o *model.Object) *provider.Controller {
+	repository, _ := splitImage(managerContainer(o.Get("spec", "template", "spec", "containers")).Get("image").Text())
 	if label, labelled := o.Label(providerLabel); labelled {
 		// Azure Service Operator comes with the Azure provider and its label, but has its own versions.
 		if strings.Contains(repository, "azureserviceoperator") {
@@ -172,7 +179,7 @@ func deployed(o *model.Object) *provider.Controller {
 	}
 	for _, c := range provider.Controllers() {
 		namespace, name, _ := strings.Cut(c.Deployment, "/")
-		if name != "" && o.Name == name && (isDistinctive(name) || o.Namespace == namespace) {
+		if name != "" && o.Name == name && (isUniqueName(name) || o.Namespace == namespace) {
 			return c
 		}
 	}
@@ -184,8 +191,8 @@ func deployed(o *model.Object) *provider.Controller {
 	return nil
 }
 
-// manager is the container that runs the controller.
-func manager(containers model.Value) model.Value {
+// managerContainer returns the container that runs the controller.
+func managerContainer(containers model.Value) model.Value {
 	items := containers.Items()
 	for _, c := range items {
 		if name := c.Get("name").Text(); name == "manager" || name == "operator" {
@@ -207,11 +214,11 @@ func splitImage(image string) (repository, tag string) {
 	return repository, tag
 }
 
-// readProvider reads the operator's provider spec, which Turtles embeds.
+// readProvider reads the provider spec of the Cluster API Operator, which Rancher Turtles embeds.
 func (in *Installation) readProvider(spec model.Value) {
 	in.Version = version.Read(spec.Get("version").Text())
 	in.Build = []model.Value{spec.Get("version")}
-	in.readContainer(manager(spec.Get("deployment", "containers")), "imageUrl")
+	in.readContainer(managerContainer(spec.Get("deployment", "containers")), "imageUrl")
 	in.Build = append(in.Build, spec.Get("fetchConfig", "url"), spec.Get("fetchConfig", "oci"))
 	in.addSettings("", spec.Get("manager", "additionalArgs"))
 	in.addSettings("feature gate ", spec.Get("manager", "featureGates"))
@@ -225,7 +232,9 @@ func (in *Installation) readContainer(container model.Value, imageField string) 
 	if _, tag := splitImage(image.Text()); strings.Count(tag, ".") >= 2 && !version.Read(tag).IsZero() {
 		in.Version = version.Read(tag)
 	}
-	in.addSettings("", container.Get("args")) // a map in the operator's objects
+
+	// args is a map in the Cluster API Operator's objects, and a list in a Deployment.
+	in.addSettings("", container.Get("args"))
 	in.addArguments(slices.Concat(container.Get("command").Items(), container.Get("args").Items()))
 	for _, variable := range container.Get("env").Items() {
 		name := variable.Get("name").Text()
@@ -241,7 +250,8 @@ func (in *Installation) addSettings(prefix string, settings model.Value) {
 	}
 }
 
-// addArguments reads "--flag=value" and "--flag value" alike. Words before the first flag have no name.
+// addArguments records "--flag=value" and "--flag value" alike. Words before the first flag go under
+// the empty name.
 func (in *Installation) addArguments(arguments []model.Value) {
 	flag := ""
 	for _, argument := range arguments {

@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// auxiliaryGroups hold nothing but auxiliary kinds.
+// auxiliaryGroups are the API groups that have only auxiliary kinds, each with their purpose.
 var auxiliaryGroups = map[string]string{
 	"addons." + ClusterAPI:                       "an add-on",
 	"ipam." + ClusterAPI:                         "an IP pool",

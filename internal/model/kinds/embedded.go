@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
-// markers are in the apiVersion of every object that is machine-related by its kind.
-var markers = words.New(findMarkers()...)
+// apiVersionMarkers are in the apiVersion of every kind that can affect machines.
+var apiVersionMarkers = words.New(findMarkers()...)
 
 func findMarkers() []string {
 	out := []string{ClusterAPI + "/v", HyperShift + "/v"}
@@ -25,29 +25,31 @@ func findMarkers() []string {
 	return out
 }
 
-// Mentioned reports whether text that cannot be parsed, such as a template, names the API
-// of a machine-related kind. A match adds doubt; its absence proves nothing if the text
-// computes an apiVersion.
-func Mentioned(text string) bool { return words.In(markers, text) }
+// MentionsMachineAPI reports whether text that cannot be parsed, such as a template, names the API of a
+// kind that can affect machines. A false result proves nothing if the text computes an apiVersion.
+func Mentioned(text string) bool { return words.In(apiVersionMarkers, text) }
 
-// MayEmbed is a quick test of a manifest's text: without it, Embeds is false for any kind but Secret.
+// MayEmbed is a quick test of a manifest's text. If it is false, so is EmbedsMachineManifest, except
+// for a Secret.
 func MayEmbed(text []byte) bool {
-	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(markers, text)
+	return bytes.Count(text, []byte("apiVersion")) > 1 && words.In(apiVersionMarkers, text)
 }
 
-// Embeds reports whether an object carries the manifest of a pool, control plane, cluster,
-// class or template, as a value or as text. A reference to one has no spec, and does not count.
+// EmbedsMachineManifest reports whether an object contains the manifest of a pool, control plane,
+// cluster, class or template, as a value or as text. A mere reference has no spec, and does not count.
 func Embeds(o *model.Object) bool { return len(Embedded(o)) > 0 }
 
-// blueprints are the forms from which Weave GitOps writes a pull request. No controller applies them.
-var blueprints = []model.GroupKind{
+// weaveTemplateKinds are templates from which Weave GitOps writes a pull request. No controller applies
+// their manifests.
+var weaveTemplateKinds = []model.GroupKind{
 	{Group: "capi.weave.works", Kind: "CAPITemplate"},
 	{Group: "templates.weave.works", Kind: "GitOpsTemplate"},
 }
 
-// Embedded lists those manifests. A name that is filled in later is left empty.
+// EmbeddedManifests returns the group, kind and name of each such manifest. A templated name is left
+// empty.
 func Embedded(o *model.Object) []Link {
-	if o.Kind == "CustomResourceDefinition" || slices.Contains(blueprints, o.GroupKind()) {
+	if o.Kind == "CustomResourceDefinition" || slices.Contains(weaveTemplateKinds, o.GroupKind()) {
 		return nil
 	}
 	var out []Link
@@ -64,8 +66,8 @@ func Embedded(o *model.Object) []Link {
 	return out
 }
 
-// DecodeData decodes a value in the field data. It is not ok unless the object is a Secret
-// and the value is base64, which an encrypted one is not.
+// DecodeData decodes a value of a Secret's data. ok is false for other kinds, and for a value that is
+// not base64, such as an encrypted one.
 func DecodeData(o *model.Object, value model.Value) (text string, ok bool) {
 	if o.Kind != "Secret" {
 		return "", false
@@ -78,7 +80,8 @@ func appendManifests(out []Link, v model.Value) []Link {
 	if v.IsScalar() {
 		return append(out, ManifestsInText(v.Text())...)
 	}
-	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists() // as in a generate rule of Kyverno
+	// A generate rule of Kyverno has the spec below data.
+	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists()
 	if apiVersion, kind := v.Find("apiVersion").Text(), v.Find("kind").Text(); hasSpec && isMachineManifest(apiVersion, kind) {
 		out = append(out, manifestLink(apiVersion, kind, v.Find("metadata", "name").Text()))
 	}
@@ -107,49 +110,56 @@ var (
 	specField       = regexp.MustCompile(`\bspec["']?\s*:`)
 )
 
-// mapping is what the lines at one indentation say. In flow style, or in a script that
-// writes one manifest after another, it has several kinds.
-type mapping struct {
+// textMapping collects the fields of one YAML mapping, which is recognized by its indentation. It can
+// have several kinds in flow style, or in a script that writes one manifest after another.
+type textMapping struct {
 	indentation               int
 	apiVersions, kinds, names []string
 	hasSpec                   bool
-	// inMetadata is true while the lines below it are its metadata.
+	// inMetadata is true if the mapping's latest line is "metadata:".
 	inMetadata bool
 }
 
-// ManifestsInText is Embedded for one text.
+// ManifestsInText returns the machine manifests in a text that need not be valid YAML.
 func ManifestsInText(text string) []Link {
 	if !strings.Contains(text, "apiVersion") || !Mentioned(text) {
 		return nil
 	}
-	var open, all []*mapping
+
+	var enclosing, all []*textMapping
 	for line := range strings.Lines(text) {
 		content := strings.TrimLeft(line, " \t-")
 		indentation := len(line) - len(content)
 		switch {
 		case strings.HasPrefix(strings.TrimSpace(line), "---"):
-			open = nil
+			enclosing = nil
 			continue
 		case strings.TrimSpace(content) == "", strings.HasPrefix(content, "{{"), strings.HasPrefix(content, "{%"), content[0] == '#':
 			continue
 		}
-		keep := indentation
+
+		// Close the mappings that end before this line. A dash starts the next list item, so it also
+		// closes the mapping at the same indentation.
+		deepestOpen := indentation
 		if strings.Contains(line[:indentation], "-") {
-			keep-- // the next item of a list
+			deepestOpen--
 		}
-		for len(open) > 0 && open[len(open)-1].indentation > keep {
-			open = open[:len(open)-1]
+		for len(enclosing) > 0 && enclosing[len(enclosing)-1].indentation > deepestOpen {
+			enclosing = enclosing[:len(enclosing)-1]
 		}
-		if len(open) == 0 || open[len(open)-1].indentation < indentation {
-			m := &mapping{indentation: indentation}
-			open, all = append(open, m), append(all, m)
+		if len(enclosing) == 0 || enclosing[len(enclosing)-1].indentation < indentation {
+			m := &textMapping{indentation: indentation}
+			enclosing = append(enclosing, m)
+			all = append(all, m)
 		}
-		open[len(open)-1].add(content)
-		if name, isName := strings.CutPrefix(content, "name:"); isName && len(open) > 1 && open[len(open)-2].inMetadata {
-			owner := open[len(open)-2]
+
+		enclosing[len(enclosing)-1].addLine(content)
+		if name, isName := strings.CutPrefix(content, "name:"); isName && len(enclosing) > 1 && enclosing[len(enclosing)-2].inMetadata {
+			owner := enclosing[len(enclosing)-2]
 			owner.names = append(owner.names, strings.Trim(name, " \t\r\n\"'"))
 		}
 	}
+
 	var out []Link
 	for _, m := range all {
 		out = append(out, m.manifests()...)
@@ -157,8 +167,8 @@ func ManifestsInText(text string) []Link {
 	return out
 }
 
-// add takes a line, which in flow style may be a whole manifest.
-func (m *mapping) add(line string) {
+// addLine records the fields in a line, which in flow style may be a whole manifest.
+func (m *textMapping) addLine(line string) {
 	for _, match := range apiVersionField.FindAllStringSubmatch(line, -1) {
 		if Mentioned(match[1]) {
 			m.apiVersions = append(m.apiVersions, match[1])
@@ -171,16 +181,16 @@ func (m *mapping) add(line string) {
 	m.inMetadata = strings.TrimSpace(line) == "metadata:"
 }
 
-// maxKinds bounds the pairs of an apiVersion and a kind that one mapping is taken for.
-const maxKinds = 1000
+// maxKindCombinations limits the pairs of apiVersion and kind that are tried for one mapping.
+const maxKindCombinations = 1000
 
-func (m *mapping) manifests() []Link {
+func (m *textMapping) manifests() []Link {
 	if !m.hasSpec {
 		return nil
 	}
 	apiVersions, kinds := lists.Set(m.apiVersions), lists.Set(m.kinds)
-	if len(apiVersions)*len(kinds) > maxKinds {
-		return []Link{{}} // it may be anything
+	if len(apiVersions)*len(kinds) > maxKindCombinations {
+		return []Link{{}} // The empty link matches any object.
 	}
 	name := ""
 	if len(m.names) == 1 && len(m.kinds) == 1 {

@@ -11,8 +11,8 @@ import (
 // providers, it is not below Cluster API's.
 const AgentProvider = "capi-provider.agent-install.openshift.io"
 
-// hostProviders has the kinds that stand for a physical server, with the providers that put
-// machines on them. The kinds of a provider begin with its name.
+// hostProviders maps each kind that represents a physical server to the providers that put machines on
+// it. The kinds of a provider begin with its name.
 var hostProviders = map[model.GroupKind][]string{
 	{Group: "metal3.io", Kind: "BareMetalHost"}:          {"Metal3", "Agent"},
 	{Group: "agent-install.openshift.io", Kind: "Agent"}: {"Agent"},
@@ -21,7 +21,7 @@ var hostProviders = map[model.GroupKind][]string{
 // IsHost reports whether objects of a kind stand for the servers of a bare-metal provider.
 func IsHost(gk model.GroupKind) bool { return len(hostProviders[gk]) > 0 }
 
-// usesHosts reports whether an object belongs or refers to a provider that puts machines on hosts of a kind.
+// usesHosts reports whether an object belongs or refers to a provider that uses the kind of host.
 func usesHosts(o *model.Object, host model.GroupKind) bool {
 	if !InAPI(o.Group()) {
 		return false

@@ -4,14 +4,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Inputs finds the objects that machines depend on although no pool refers to them as such: the
-// servers of a bare-metal provider, what makes a Secret for nodes, and what a product names.
+// IndirectInputs recognizes objects that machines depend on, although no pool refers to them directly:
+//   - the servers of a bare-metal provider
+//   - a SealedSecret or ExternalSecret whose Secret reaches the nodes of a NodePool
+//   - objects named by a product that is built on Cluster API, such as k0rdent or Rancher
 type Inputs struct {
-	// hosts has the kinds of hosts whose provider is in use.
-	hosts       map[model.GroupKind]bool
-	nodeContent map[model.Reference]bool
-	// ofProducts has the links of products by the name that they hold.
-	ofProducts map[string][]productLink
+	hostKindInUse      map[model.GroupKind]bool
+	nodeContent        map[model.Reference]bool
+	productLinksByName map[string][]productLink
 }
 
 type productLink struct {
@@ -19,15 +19,14 @@ type productLink struct {
 	from model.Reference
 }
 
-// HostsMachines is the relation of a BareMetalHost or Agent.
-const HostsMachines = "a machine may run on it"
+const hostReason = "a machine may run on it"
 
-// NewInputs collects what some objects depend on.
-func NewInputs(users []*model.Object) *Inputs {
-	in := &Inputs{hosts: map[model.GroupKind]bool{}, nodeContent: map[model.Reference]bool{}, ofProducts: map[string][]productLink{}}
-	for _, o := range users {
+// NewIndirectInputs collects what the objects depend on.
+func NewInputs(objects []*model.Object) *Inputs {
+	in := &Inputs{hostKindInUse: map[model.GroupKind]bool{}, nodeContent: map[model.Reference]bool{}, productLinksByName: map[string][]productLink{}}
+	for _, o := range objects {
 		for host := range hostProviders {
-			in.hosts[host] = in.hosts[host] || usesHosts(o, host)
+			in.hostKindInUse[host] = in.hostKindInUse[host] || usesHosts(o, host)
 		}
 		if o.Group() == HyperShift {
 			for _, ref := range NodeContent(o) {
@@ -36,7 +35,7 @@ func NewInputs(users []*model.Object) *Inputs {
 		}
 		if RoleOf(o.GroupKind()) == Product {
 			for _, link := range productInputs(o) {
-				in.ofProducts[link.Name] = append(in.ofProducts[link.Name], productLink{link, o.Reference()})
+				in.productLinksByName[link.Name] = append(in.productLinksByName[link.Name], productLink{link, o.Reference()})
 			}
 		}
 	}
@@ -46,7 +45,7 @@ func NewInputs(users []*model.Object) *Inputs {
 // HostKinds lists the kinds of hosts whose provider is in use.
 func (in *Inputs) HostKinds() []model.GroupKind {
 	var out []model.GroupKind
-	for gk, used := range in.hosts {
+	for gk, used := range in.hostKindInUse {
 		if used {
 			out = append(out, gk)
 		}
@@ -54,18 +53,18 @@ func (in *Inputs) HostKinds() []model.GroupKind {
 	return out
 }
 
-// Relation says why an object is machine-related, "" if it is none of these inputs. Made is the
-// Secret that a controller makes of the object, or else the object itself.
-func (in *Inputs) Relation(ref, made model.Reference) string {
-	if in.hosts[ref.GroupKind] {
-		return HostsMachines
+// WhyMachineRelated says why an object can affect machines, or returns "" if it is none of these
+// inputs. resulting is the Secret that a controller creates from the object, or else the object itself.
+func (in *Inputs) Relation(ref, resulting model.Reference) string {
+	if in.hostKindInUse[ref.GroupKind] {
+		return hostReason
 	}
-	if made != ref && in.nodeContent[made] {
-		return "it makes Secret " + made.Name + ", whose content reaches the nodes of a NodePool"
+	if resulting != ref && in.nodeContent[resulting] {
+		return "it makes Secret " + resulting.Name + ", whose content reaches the nodes of a NodePool"
 	}
-	for _, link := range in.ofProducts[made.Name] {
-		inReach := made.Namespace == link.from.Namespace || made.Namespace == ""
-		if inReach && link.Names(made) && link.from != ref {
+	for _, link := range in.productLinksByName[resulting.Name] {
+		isVisibleToProduct := resulting.Namespace == link.from.Namespace || resulting.Namespace == ""
+		if isVisibleToProduct && link.Names(resulting) && link.from != ref {
 			return link.from.Kind + " " + link.from.Name + " names it"
 		}
 	}

@@ -1,5 +1,5 @@
-// Package kinds says what an object has to do with machines. Every other package asks
-// here, so that reading, rendering and the gate agree.
+// Package kinds classifies objects by how they relate to machines. All other packages use it, so that
+// reading, rendering and the gate agree.
 package kinds
 
 import (
@@ -15,7 +15,7 @@ const (
 	HyperShift = "hypershift.openshift.io"
 )
 
-// Role is what objects of a kind are to machines.
+// Role says how the objects of a kind relate to machines.
 type Role int
 
 // The roles.
@@ -44,16 +44,17 @@ const (
 	Auxiliary
 	// Unclassified is any other kind of Cluster API, a provider or HyperShift.
 	Unclassified
-	// Product kinds are turned into objects of Cluster API by a controller: see Manager.
+	// Product kinds belong to a product such as Rancher, which turns them into Cluster API objects.
 	Product
-	// NodeManager kinds manage nodes without Cluster API: see Manager.
+	// NodeManager kinds manage nodes without Cluster API, as Karpenter's do.
 	NodeManager
 )
 
-// RoleOf classifies a kind. The contracts of Cluster API fix how a provider's kinds end.
+// RoleOf classifies a kind. A provider's kinds are recognized by their suffixes, which Cluster API's
+// contracts prescribe.
 func RoleOf(gk model.GroupKind) Role {
 	if !InAPI(gk.Group) {
-		return foreignRole(gk)
+		return managerRole(gk)
 	}
 	if role, listed := coreRoles[gk]; listed {
 		return role
@@ -64,8 +65,8 @@ func RoleOf(gk model.GroupKind) Role {
 	return RoleOfPart(gk)
 }
 
-// RoleOfPart is the role that the name of a kind shows, in any API group. It is for kinds that
-// are known to be a provider's, as those of a Part are.
+// RoleOfPart classifies a kind by its name, in any API group. Use it for kinds that are known to be a
+// provider's, such as that of a Part.
 func RoleOfPart(gk model.GroupKind) Role {
 	switch role, listed := coreRoles[gk]; {
 	case listed:
@@ -101,7 +102,8 @@ func InAPI(group string) bool {
 	return group == ClusterAPI || group == HyperShift || strings.HasSuffix(group, "."+ClusterAPI)
 }
 
-// Describes reports whether a kind is in an API group that describes clusters or machines.
+// InMachineDescribingGroup reports whether a kind is in a machine API group other than the auxiliary
+// ones, such as that of add-ons.
 func Describes(gk model.GroupKind) bool {
 	return InAPI(gk.Group) && auxiliaryGroups[gk.Group] == ""
 }
@@ -109,8 +111,8 @@ func Describes(gk model.GroupKind) bool {
 // IsTemplate reports whether machines or clusters are created from objects of the kind.
 func IsTemplate(gk model.GroupKind) bool { return RoleOf(gk) == Template }
 
-// HasVerdict reports whether the rules answer for objects of the kind themselves: pools,
-// control planes and clusters.
+// HasVerdict reports whether reports say for objects of the kind whether they roll. That is so for
+// pools, control planes and clusters.
 func HasVerdict(gk model.GroupKind) bool {
 	return slices.Contains([]Role{Cluster, ControlPlane, Pool}, RoleOf(gk))
 }
@@ -118,13 +120,14 @@ func HasVerdict(gk model.GroupKind) bool {
 // OwnsMachines reports whether Machines are deleted with an object of the kind.
 func OwnsMachines(gk model.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk) == Machine }
 
-// MachineRelated reports whether an object is machine-related by its kind or its content.
-// Others become so when a pool, or a unit that is not rendered, refers to them.
+// MachineRelated reports whether an object can affect machines, by its kind or by the manifests that it
+// embeds. Other objects can too, if a pool or unrendered input refers to them.
 func MachineRelated(o *model.Object) bool {
 	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
 }
 
-// ShapesMachines is MachineRelated without the auxiliary kinds, and with those of the setting machineKinds.
+// ShapesMachines is like MachineRelated, but excludes auxiliary kinds such as health checks, and
+// includes the kinds of the user's setting machineKinds.
 func ShapesMachines(o *model.Object, machineKinds []Link) bool {
 	if RoleOf(o.GroupKind()) == Auxiliary {
 		return false
@@ -132,7 +135,8 @@ func ShapesMachines(o *model.Object, machineKinds []Link) bool {
 	return MachineRelated(o) || AnyHasKind(machineKinds, o.GroupKind())
 }
 
-// MayDescribe is for a selector, which may name the group, the kind or both.
+// MaySelectMachineKind reports whether a selector, such as a patch's target, may match a kind that
+// describes machines. The group or the kind may be empty.
 func MayDescribe(group, kind string) bool {
 	if group != "" {
 		return Describes(model.GroupKind{Group: group})

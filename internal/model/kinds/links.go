@@ -8,22 +8,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Link names the objects that a configuration reads. An empty field matches anything, so a
-// selector stands for every object of its kind.
+// Link is a pattern for the objects that a configuration refers to. An empty field matches anything, so
+// a label selector becomes a Link without a name.
 type Link struct{ Group, Kind, Name string }
 
-// HasKind reports whether the link may name objects of a kind.
+// HasKind reports whether the link matches the kind.
 func (l Link) HasKind(gk model.GroupKind) bool {
-	return matches(l.Group, gk.Group) && matches(l.Kind, gk.Kind)
+	return matchesOrEmpty(l.Group, gk.Group) && matchesOrEmpty(l.Kind, gk.Kind)
 }
 
-// Names reports whether the link may name an object. The namespace is left aside, since
-// tools disagree on its default.
+// Names reports whether the link matches an object. It ignores the namespace, since tools disagree on
+// its default.
 func (l Link) Names(ref model.Reference) bool {
-	return l.HasKind(ref.GroupKind) && matches(l.Name, ref.Name)
+	return l.HasKind(ref.GroupKind) && matchesOrEmpty(l.Name, ref.Name)
 }
 
-// AnyHasKind reports whether one of the links may name objects of a kind.
+// AnyHasKind reports whether any of the links matches the kind.
 func AnyHasKind(links []Link, gk model.GroupKind) bool {
 	return slices.ContainsFunc(links, func(l Link) bool { return l.HasKind(gk) })
 }
@@ -60,10 +60,10 @@ func IsNodeConfig(o *model.Object) bool {
 	return strings.Contains(o.Find("data", "config").Text()+o.Find("data", "tuning").Text(), ".openshift.io/v")
 }
 
-func matches(wanted, is string) bool { return wanted == "" || wanted == is }
+func matchesOrEmpty(pattern, value string) bool { return pattern == "" || pattern == value }
 
-// linkKinds are the fields whose references do not say their kind.
-var linkKinds = map[string]string{
+// impliedKinds has the kind for each field whose references do not state one.
+var impliedKinds = map[string]string{
 	"configMapKeyRef": "ConfigMap",
 	"secretKeyRef":    "Secret",
 	"inputsFrom":      "ResourceSetInputProvider",
@@ -72,16 +72,18 @@ var linkKinds = map[string]string{
 // orderingFields name objects that are waited for, and not read.
 var orderingFields = []string{"dependsOn", "dependencies", "healthChecks"}
 
-// Links lists what the configuration of a tool that is not rendered refers to, and the kinds
-// that it defines.
+// Links returns the objects that a configuration refers to, and the kinds that it defines. It is for
+// tools whose output cannot be rendered here, such as Crossplane and kro.
 func Links(config model.Value) []Link {
 	return slices.Concat(definedKinds(config), references("", config))
 }
 
-// definedKinds reads a Crossplane Composition or a kro ResourceGraphDefinition.
+// definedKinds returns the kinds that a Crossplane Composition or a kro ResourceGraphDefinition
+// defines.
 func definedKinds(spec model.Value) []Link {
 	if group := model.RefKind(spec.Find("compositeTypeRef")).Group; group != "" {
-		return []Link{{Group: group}} // a claim has another kind in the same group
+		// A claim has another kind in the same group, so the whole group matches.
+		return []Link{{Group: group}}
 	}
 	if schema := spec.Find("schema"); schema.Find("kind").Text() != "" {
 		return []Link{{Group: cmp.Or(schema.Find("group").Text(), "kro.run"), Kind: schema.Find("kind").Text()}}
@@ -89,9 +91,10 @@ func definedKinds(spec model.Value) []Link {
 	return nil
 }
 
+// references returns a link for each value below v that has a kind, and a name or selector.
 func references(field string, v model.Value) []Link {
 	var out []Link
-	kind, name := cmp.Or(v.Find("kind").Text(), linkKinds[field]), v.Find("name").Text()
+	kind, name := cmp.Or(v.Find("kind").Text(), impliedKinds[field]), v.Find("name").Text()
 	if kind != "" && (name != "" || v.Find("selector").Exists()) {
 		out = append(out, Link{Group: model.RefKind(v).Group, Kind: kind, Name: name})
 	}

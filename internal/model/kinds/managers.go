@@ -7,11 +7,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// manager is a controller outside of Cluster API and HyperShift whose objects decide about nodes.
+// manager is a controller outside Cluster API and HyperShift whose objects create or replace nodes.
 type manager struct {
 	name string
 	role Role
-	// group may begin with a dot, and then stands for every group that ends in it.
+	// group is an API group. With a leading dot, it matches every group with that suffix.
 	group string
 	// kinds is empty if all kinds of the group count.
 	kinds []string
@@ -62,7 +62,7 @@ func managerOf(gk model.GroupKind) manager {
 	return manager{}
 }
 
-func foreignRole(gk model.GroupKind) Role { return managerOf(gk).role }
+func managerRole(gk model.GroupKind) Role { return managerOf(gk).role }
 
 // Manager names the controller of a Product or NodeManager kind, and is empty for others.
 func Manager(gk model.GroupKind) string { return managerOf(gk).name }

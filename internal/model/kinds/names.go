@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// MayBeMachineKind reports whether a kind of that name is machine-related in some API group.
-// It is for a template that computes its apiVersion. The names of bootstrap kinds say too little.
+// MayBeMachineKind reports whether a kind of that name can affect machines in some API group. It is for
+// a template that computes its apiVersion. Bootstrap kinds cannot be recognized by name.
 func MayBeMachineKind(kind string) bool {
 	switch {
 	case MayDescribe("", kind):

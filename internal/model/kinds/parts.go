@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Part is an object that a Cluster, ClusterClass, control plane or pool refers to for its
-// machines. Cluster API accepts any API group there.
+// Part is a template, bootstrap configuration or infrastructure object that a Cluster, ClusterClass,
+// control plane or pool refers to. Cluster API accepts any API group in such a reference.
 type Part struct {
 	model.Reference
-	// Role follows from the place of the reference.
+	// Role follows from the field that holds the reference.
 	Role Role
 	// At is the reference as it is written.
 	At model.Value
@@ -28,7 +28,7 @@ var machineTemplatePaths = [][]string{
 	{"infrastructureRef"},
 }
 
-// HasParts reports whether Parts may find any for objects of a kind.
+// HasParts reports whether objects of the kind can refer to parts.
 func HasParts(gk model.GroupKind) bool {
 	if strings.HasSuffix(gk.Kind, "ControlPlane") {
 		return gk.Group != HyperShift
@@ -36,21 +36,22 @@ func HasParts(gk model.GroupKind) bool {
 	return gk.Group == ClusterAPI && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)
 }
 
-// providerGroups begin the API groups of providers, also of those that are not below Cluster API's.
-var providerGroups = []string{"infrastructure.", "bootstrap.", "controlplane.", AgentProvider}
+// providerGroupPrefixes also match providers whose API groups are not below Cluster API's.
+var providerGroupPrefixes = []string{"infrastructure.", "bootstrap.", "controlplane.", AgentProvider}
 
-// LooksLikePart reports whether a kind is named as only those of providers are. Readers keep such
-// kinds before they have seen a reference to one.
+// LooksLikePart reports whether a kind has a name that only providers use. The readers of the input
+// keep such objects even before they have seen a reference to one.
 func LooksLikePart(gk model.GroupKind) bool {
 	if strings.HasSuffix(gk.Kind, "MachineTemplate") {
 		return true
 	}
 
-	ofProvider := slices.ContainsFunc(providerGroups, func(prefix string) bool { return strings.HasPrefix(gk.Group, prefix) })
+	ofProvider := slices.ContainsFunc(providerGroupPrefixes, func(prefix string) bool { return strings.HasPrefix(gk.Group, prefix) })
 	return ofProvider && RoleOfPart(gk) != Unclassified
 }
 
-// MayBePart is wider than LooksLikePart: it also holds for the CephCluster of an add-on.
+// MayBePart is a wider test than LooksLikePart. It is also true for kinds such as an add-on's
+// CephCluster.
 func MayBePart(gk model.GroupKind) bool {
 	suffixes := []string{"Cluster", "ControlPlane", "MachinePool", "ClusterTemplate", "ControlPlaneTemplate", "MachinePoolTemplate", "ConfigTemplate", "BootstrapTemplate"}
 	for _, suffix := range suffixes {
@@ -61,12 +62,12 @@ func MayBePart(gk model.GroupKind) bool {
 	return LooksLikePart(gk)
 }
 
-// OwnGroup reports whether a provider has an API group outside Cluster API's. A reference without
-// a group names nothing.
+// HasForeignGroup reports whether the part's API group is valid, and outside those of Cluster API and
+// HyperShift.
 func (p Part) OwnGroup() bool { return strings.Contains(p.Group, ".") && !InAPI(p.Group) }
 
-// Parts lists those of an object, which may be nil. They are in its own namespace, whatever the
-// reference says: v1beta2 has no such field.
+// Parts returns the parts that an object refers to, or nil for a nil object. They are always in the
+// object's namespace, because references in v1beta2 have no namespace.
 func Parts(o *model.Object) []Part {
 	if o == nil || !HasParts(o.GroupKind()) {
 		return nil
@@ -98,7 +99,7 @@ type partList struct {
 	parts     []Part
 }
 
-// add skips an incomplete reference, and a second one to the same object.
+// add records a reference, unless it is incomplete or a duplicate.
 func (l *partList) add(role Role, at model.Value) {
 	name := at.Find("name").Text()
 	if name == "" {
@@ -119,27 +120,27 @@ func (l *partList) addControlPlane(spec model.Value) {
 	}
 }
 
-// addClass reads the places of v1beta2 and of v1beta1.
+// addClass records the templates of a ClusterClass, in the fields of both v1beta2 and v1beta1.
 func (l *partList) addClass(spec model.Value) {
-	slots := []model.Value{spec.Find("infrastructure"), spec.Find("controlPlane"), spec.Find("controlPlane", "machineInfrastructure")}
+	templateHolders := []model.Value{spec.Find("infrastructure"), spec.Find("controlPlane"), spec.Find("controlPlane", "machineInfrastructure")}
 	workers := slices.Concat(spec.Find("workers", "machineDeployments").Items(), spec.Find("workers", "machinePools").Items())
 	for _, worker := range workers {
-		slots = append(slots, worker.Find("infrastructure"), worker.Find("bootstrap"))
-		slots = append(slots, worker.Find("template", "infrastructure"), worker.Find("template", "bootstrap"))
+		templateHolders = append(templateHolders, worker.Find("infrastructure"), worker.Find("bootstrap"))
+		templateHolders = append(templateHolders, worker.Find("template", "infrastructure"), worker.Find("template", "bootstrap"))
 	}
 
-	for _, slot := range slots {
-		l.add(Template, slot.Find("templateRef"))
-		l.add(Template, slot.Find("ref"))
+	for _, holder := range templateHolders {
+		l.add(Template, holder.Find("templateRef"))
+		l.add(Template, holder.Find("ref"))
 	}
 }
 
-// Names reports whether an object is among some parts.
+// Names reports whether the object is one of the parts.
 func Names(parts []Part, ref model.Reference) bool {
 	return slices.ContainsFunc(parts, func(p Part) bool { return p.Reference == ref })
 }
 
-// Referrers lists the objects of some snapshots that may have parts. A snapshot may be nil.
+// ObjectsWithParts returns the objects whose kind can refer to parts. A snapshot may be nil.
 func Referrers(snapshots ...*model.Snapshot) []*model.Object {
 	var out []*model.Object
 	for _, s := range snapshots {
@@ -155,8 +156,8 @@ func Referrers(snapshots ...*model.Snapshot) []*model.Object {
 	return out
 }
 
-// Required is what some objects need in order to keep and make machines: their parts, and the
-// CRDs of those.
+// Required indexes the objects without which machines cannot be created or kept: the parts of some
+// objects, and the CRDs of those parts.
 type Required struct {
 	roles map[model.Reference]Role
 	// byCRD has the parts by the name of their CRD.
@@ -178,16 +179,17 @@ func NewRequired(objects []*model.Object) *Required {
 	return r
 }
 
-// crdName is the name that Cluster API's contract prescribes. Readers drop the spec of most CRDs.
+// crdName returns the CRD name that Cluster API's contract prescribes for a kind. The name is all there
+// is to match, because the spec of most CRDs is dropped on reading.
 func crdName(gk model.GroupKind) string {
 	plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: gk.Kind})
 	return plural.Resource + "." + gk.Group
 }
 
-// RoleOf is Unrelated for an object that is no part.
+// RoleOf returns the role of a part, or Unrelated for any other object.
 func (r *Required) RoleOf(ref model.Reference) Role { return r.roles[ref] }
 
-// DefinedBy lists the parts whose kind an object defines, if it is a CRD.
+// DefinedBy returns the parts whose kind the CRD defines. It returns nil if ref is not a CRD.
 func (r *Required) DefinedBy(ref model.Reference) []model.Reference {
 	if ref.Kind != "CustomResourceDefinition" {
 		return nil

@@ -21,7 +21,8 @@ var DataHolders = []model.GroupKind{secret, configMap, sealedSecret, externalSec
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
 func MakesSecret(gk model.GroupKind) bool { return gk == sealedSecret || gk == externalSecret }
 
-// SecretOf names the Secret that a controller makes of an object, or else the object itself.
+// SecretOf returns the Secret that a controller creates from a SealedSecret or ExternalSecret. For
+// another kind, it returns the object itself.
 func SecretOf(o *model.Object) model.Reference {
 	ref := o.Reference()
 	if MakesSecret(ref.GroupKind) {
@@ -38,8 +39,8 @@ func SecretOutlives(o *model.Object) bool {
 	return MakesSecret(o.GroupKind()) && (cmp.Or(policy, "Owner") != "Owner" || keeps == "true")
 }
 
-// fillerPrefixes begin the annotations with which a controller adds keys to an object.
-var fillerPrefixes = []string{
+// injectorAnnotationPrefixes begin the annotations that ask a controller to add keys to an object.
+var injectorAnnotationPrefixes = []string{
 	"kubernetes.io/service-account.", "sealedsecrets.bitnami.com/managed", "sealedsecrets.bitnami.com/patch",
 	"reflector.v1.k8s.emberstack.com/reflects", "replicator.v1.mittwald.de/replicate-from", "secret-generator.v1.mittwald.de/",
 	"service.beta.openshift.io/inject-cabundle",
@@ -49,7 +50,7 @@ var fillerPrefixes = []string{
 // complete is false if there may be more.
 func DataKeys(o *model.Object) (keys []string, complete bool) {
 	var maps []model.Value
-	complete = !isFilledIn(o)
+	complete = !mayGetMoreKeys(o)
 	switch o.GroupKind() {
 	case externalSecret:
 		keys, complete = externalKeys(o.Find("spec"))
@@ -69,21 +70,21 @@ func DataKeys(o *model.Object) (keys []string, complete bool) {
 	if slices.ContainsFunc(keys, model.HoldsPlaceholder) {
 		return keys, false
 	}
-	// An object without any key is there for something else to fill.
+	// An object without any key is assumed to be filled by something else.
 	return keys, complete && len(keys) > 0
 }
 
-func isFilledIn(o *model.Object) bool {
+func mayGetMoreKeys(o *model.Object) bool {
 	for key := range o.Find("metadata", "annotations").Fields() {
-		if slices.ContainsFunc(fillerPrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
+		if slices.ContainsFunc(injectorAnnotationPrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
 			return true
 		}
 	}
-	// A variable without a value takes its key along.
+	// With a duplicate key, or one that was dropped for its unset variable, the list is unreliable.
 	return len(o.Duplicates) > 0 || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped })
 }
 
-// externalKeys reads the spec of an ExternalSecret.
+// externalKeys returns the keys of the Secret that an ExternalSecret creates.
 func externalKeys(spec model.Value) (keys []string, complete bool) {
 	template := spec.Find("target", "template")
 	for key := range template.Find("data").Fields() {

@@ -122,14 +122,14 @@ func (b binary) checkFlags(t *testing.T, previous binary) {
 		if k.owner != b.Component || strings.HasPrefix(k.name, "windows-") {
 			continue
 		}
-		if !reached(previous.minor, r.removed) {
+		if !hasHappenedBy(previous.minor, r.removed) {
 			names = append(names, k.name)
 		}
 	}
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		refused := !slices.Contains(b.flags, name) && strings.Contains(b.run(t, "--"+name+"=1", "--help"), "unknown flag: --"+name)
-		assert.Equal(t, refused, !flags()[key{b.Component, name}].existsIn(b.minor), "is --%s refused?", name)
+		assert.Equal(t, refused, !flags()[tableKey{b.Component, name}].existsIn(b.minor), "is --%s refused?", name)
 	}
 }
 
@@ -138,7 +138,7 @@ var typesOfForms = map[string]string{"boolean": "( |$)", "integer": "(int|int32|
 
 func (b binary) checkForms(t *testing.T) {
 	for _, name := range b.flags {
-		f := forms()[name]
+		f := formatByFlag()[name]
 		if f == nil || typesOfForms[f.Form] == "" {
 			continue
 		}
@@ -153,9 +153,9 @@ func (b binary) checkPlugins(t *testing.T) {
 
 func (b binary) checkGates(t *testing.T, previous binary) {
 	assert.Subset(t, gates().namesIn(b.gateOwner(), b.minor), b.gates)
-	rows := map[string]row{}
+	rows := map[string]nameHistory{}
 	for _, name := range previous.gates {
-		rows[name] = row{}
+		rows[name] = nameHistory{}
 	}
 	for k, r := range gates() {
 		if k.owner == b.gateOwner() {
@@ -163,30 +163,30 @@ func (b binary) checkGates(t *testing.T, previous binary) {
 		}
 	}
 	for _, name := range b.gates {
-		assert.False(t, reached(b.minor, rows[name].removed) || reached(b.minor, rows[name].locked), "--help lists %s", name)
+		assert.False(t, hasHappenedBy(b.minor, rows[name].removed) || hasHappenedBy(b.minor, rows[name].locked), "--help lists %s", name)
 	}
 	// kube-controller-manager has every shared gate, and reads them before it prints its version.
 	if b.Component != ControllerManager {
 		return
 	}
-	maps.DeleteFunc(rows, func(name string, r row) bool {
-		return slices.Contains(b.gates, name) || reached(previous.minor, r.removed)
+	maps.DeleteFunc(rows, func(name string, r nameHistory) bool {
+		return slices.Contains(b.gates, name) || hasHappenedBy(previous.minor, r.removed)
 	})
 	unknown, locked := b.tryGates(t, rows)
 	for name, r := range rows {
 		// A row may give an earlier minor than the one that added its gate.
-		existed := b.minor == Newest || slices.Contains(previous.gates, name) || reached(b.minor, r.locked)
-		removed := reached(b.minor, r.removed)
+		existed := b.minor == Newest || slices.Contains(previous.gates, name) || hasHappenedBy(b.minor, r.locked)
+		removed := hasHappenedBy(b.minor, r.removed)
 		if existed || removed {
 			assert.Equal(t, slices.Contains(unknown, name), removed, "is %s removed?", name)
 		}
-		assert.Equal(t, slices.Contains(locked, name), !removed && reached(b.minor, r.locked), "is %s locked to %t?", name, r.lockedTo)
+		assert.Equal(t, slices.Contains(locked, name), !removed && hasHappenedBy(b.minor, r.locked), "is %s locked to %t?", name, r.lockedTo)
 	}
 }
 
 // tryGates gives each gate the value that its lock refuses. Some releases name only the first
 // gate that they refuse.
-func (b binary) tryGates(t *testing.T, rows map[string]row) (unknown, locked []string) {
+func (b binary) tryGates(t *testing.T, rows map[string]nameHistory) (unknown, locked []string) {
 	t.Helper()
 	for {
 		var entries []string

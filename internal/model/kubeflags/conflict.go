@@ -19,71 +19,73 @@ const (
 	UnknownRule = "rollout/unknown-argument"
 )
 
-// Argument is a flag without its dashes. Gates, also kubeadm's, are the value of feature-gates.
+// Argument is a command-line flag of a Kubernetes component, without its dashes. Feature gates,
+// including kubeadm's, are the value of the flag feature-gates.
 type Argument struct {
 	Name, Value string
-	// Field is where it is written. It is only passed on.
+	// Field is the path of the argument in its manifest. It is only copied into a Conflict.
 	Field string
-	// Key is set if it stands for this field of a KubeletConfiguration.
-	Key string
+	// KubeletConfigField is set if the argument was converted from this field of a
+	// KubeletConfiguration.
+	KubeletConfigField string
 }
 
-// Flag is the name as the components read it.
+// Flag returns the name with its underscores replaced, as the components read it.
 func (a Argument) Flag() string { return normalizeFlag(a.Name) }
 
-// normalizeFlag does as the components do: they take an underscore for a dash.
 func normalizeFlag(name string) string { return strings.ReplaceAll(name, "_", "-") }
 
-// Written is the name as the user wrote it.
-func (a Argument) Written() string { return cmp.Or(a.Key, "--"+a.Name) }
+// Written returns the flag or field as the user wrote it.
+func (a Argument) Written() string { return cmp.Or(a.KubeletConfigField, "--"+a.Name) }
 
-// Conflict is something that a component refuses. Its text holds names, and never a value
-// that could be a secret.
+// Conflict is an argument that makes a component exit at startup. Its text holds names, and never a
+// value that could be a secret.
 type Conflict struct {
 	Component Component
 	// Rule is the id of the rule that reports it.
 	Rule string
 	// Name is that of the flag, gate, plugin, label or cloud provider, and Field where it is written.
 	Name, Field string
-	// Since is the first minor that refuses it for this reason; 0 if all older ones do too.
+	// Since is the first Kubernetes minor that refuses the argument, or 0 if all do.
 	Since int
-	// Instead says what to do, as an instruction.
+	// Advice tells the user what to do.
 	Instead string
 
-	setting, clause string
-	// value is set if that is what is refused.
+	// setting names the refused flag, gate or label, and problem completes "kubelet ..." to a sentence.
+	setting, problem string
+	// value is set if the component refuses the value and not the name.
 	value string
 }
 
 // ValueHas reports whether a refused value contains a text.
 func (c Conflict) ValueHas(text string) bool { return c.value != "" && strings.Contains(c.value, text) }
 
-// Setting names what is refused with its component, whatever the reason is.
+// Setting names the component and what it refuses, without the reason.
 func (c Conflict) Setting() string { return string(c.Component) + " " + c.setting }
 
-// String is the conflict as a clause.
-func (c Conflict) String() string { return string(c.Component) + " " + c.clause }
+// String describes the conflict, as in "kubelet has no flag --x since v1.27".
+func (c Conflict) String() string { return string(c.Component) + " " + c.problem }
 
-// Conflicts lists what a component of Kubernetes v1.minor refuses among its arguments.
-// Above Newest, what was refused stays refused, and a name that the tables lack may be new.
+// Conflicts returns the arguments that a component of Kubernetes v1.minor refuses. For a minor above
+// Newest, removed names stay refused, but an unlisted name is assumed to be new.
 func Conflicts(c Component, arguments []Argument, minor int) []Conflict {
-	s := startup{component: c, minor: minor, arguments: slices.Clone(arguments)}
+	s := commandLine{component: c, minor: minor, arguments: slices.Clone(arguments)}
 	for i, a := range arguments {
 		s.arguments[i].Name = a.Flag()
 	}
 
-	return slices.Concat(s.flagConflicts(), s.formConflicts(), s.gateConflicts(), s.pluginConflicts(), s.labelConflicts(), s.cloudConflicts())
+	return slices.Concat(s.flagConflicts(), s.formatConflicts(), s.gateConflicts(), s.pluginConflicts(), s.labelConflicts(), s.cloudConflicts())
 }
 
-// startup is one component with its arguments.
-type startup struct {
+// commandLine is a component of one Kubernetes minor, with the arguments that it is started with.
+type commandLine struct {
 	component Component
 	minor     int
 	arguments []Argument
 }
 
-// last finds the argument that counts for a flag with a single value.
-func (s startup) last(flag string) (Argument, bool) {
+// lastArgument returns the last use of a flag, which overrides earlier ones.
+func (s commandLine) lastArgument(flag string) (Argument, bool) {
 	for _, a := range slices.Backward(s.arguments) {
 		if a.Name == flag {
 			return a, true
@@ -93,7 +95,7 @@ func (s startup) last(flag string) (Argument, bool) {
 }
 
 // entries splits the values of a flag into their NAME=VALUE items. The last value of a name wins.
-func (s startup) entries(flag string) []Argument {
+func (s commandLine) entries(flag string) []Argument {
 	var out []Argument
 	index := map[string]int{}
 	for _, a := range s.arguments {
@@ -114,18 +116,18 @@ func (s startup) entries(flag string) []Argument {
 	return out
 }
 
-func (s startup) flagConflicts() []Conflict {
+func (s commandLine) flagConflicts() []Conflict {
 	if s.component == Kubeadm {
-		return nil // only its gates are configured
+		return nil // Only the feature gates of kubeadm are configurable.
 	}
 
 	var out []Conflict
 	for _, a := range s.arguments {
-		if a.Key != "" {
-			continue // the kubelet ignores a field that it does not know
+		if a.KubeletConfigField != "" {
+			continue // The kubelet ignores unknown fields of its configuration.
 		}
 
-		c, refused := s.lookUp(flagNames, a)
+		c, refused := s.nameConflict(flagNames, a)
 		if !refused {
 			c, refused = s.spaceConflict(a)
 		}
@@ -136,85 +138,88 @@ func (s startup) flagConflicts() []Conflict {
 	return out
 }
 
-// spaceConflict finds a flag with its value after a space. No shell splits it, so the component
-// takes both for the name. The value is not quoted: it may be a secret.
-func (s startup) spaceConflict(a Argument) (_ Conflict, refused bool) {
+// spaceConflict detects "--flag value" in a single argument. No shell splits it, so the component takes
+// both words for the name. The message omits the value, which may be a secret.
+func (s commandLine) spaceConflict(a Argument) (_ Conflict, refused bool) {
 	name, _, hasSpace := strings.Cut(strings.TrimSpace(a.Name), " ")
-	if _, listed := flags()[key{s.component, name}]; !hasSpace || !listed {
+	if _, listed := flags()[tableKey{s.component, name}]; !hasSpace || !listed {
 		return Conflict{}, false
 	}
 
 	c := Conflict{Component: s.component, Rule: UnknownRule, Name: name, Field: a.Field, setting: "--" + name}
-	c.clause = "gets " + c.setting + " and its value as one word"
+	c.problem = "gets " + c.setting + " and its value as one word"
 	c.Instead = "put = between them instead of a space"
 	return c, true
 }
 
-// vocabulary is a kind of names with its table.
-type vocabulary struct {
+// nameKind describes one kind of name: flags, feature gates or admission plugins.
+type nameKind struct {
 	table func() table
 	// noun and prefix go before a name in a message.
 	noun, prefix string
 	// removalRule reports a removed name, and removalAdvice applies if its row has none.
 	removalRule, removalAdvice string
-	// shared is true if the four components have the same names.
-	shared bool
+	// sharedByComponents is true if all components but kubeadm accept the same names.
+	sharedByComponents bool
 }
 
 var (
-	flagNames   = vocabulary{table: flags, noun: "flag", prefix: "--", removalRule: Rule, removalAdvice: "remove it: nothing replaces it"}
-	gateNames   = vocabulary{table: gates, noun: "feature gate", removalRule: Rule, removalAdvice: "remove it", shared: true}
-	pluginNames = vocabulary{table: plugins, noun: "admission plugin", removalRule: ValueRule, removalAdvice: "remove it"}
+	flagNames   = nameKind{table: flags, noun: "flag", prefix: "--", removalRule: Rule, removalAdvice: "remove it: nothing replaces it"}
+	gateNames   = nameKind{table: gates, noun: "feature gate", removalRule: Rule, removalAdvice: "remove it", sharedByComponents: true}
+	pluginNames = nameKind{table: plugins, noun: "admission plugin", removalRule: ValueRule, removalAdvice: "remove it"}
 )
 
-// lookUp reports whether the component lacks a name: no longer, not yet, or in every minor.
-func (s startup) lookUp(v vocabulary, a Argument) (_ Conflict, refused bool) {
+// nameConflict returns a conflict if the component does not know the name in this minor: it was
+// removed, is added later, or never existed.
+func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refused bool) {
 	owner := s.component
-	if v.shared {
+	if kind.sharedByComponents {
 		owner = s.component.gateOwner()
 	}
-	r, listed := v.table()[key{owner, a.Name}]
-	if listed && r.existsIn(s.minor) {
+	history, listed := kind.table()[tableKey{owner, a.Name}]
+	if listed && history.existsIn(s.minor) {
 		return Conflict{}, false
 	}
 
-	c := Conflict{Component: s.component, Rule: UnknownRule, Name: a.Name, Field: a.Field, setting: v.prefix + a.Name}
-	c.clause = "has no " + v.noun + " " + c.setting
+	c := Conflict{Component: s.component, Rule: UnknownRule, Name: a.Name, Field: a.Field, setting: kind.prefix + a.Name}
+	c.problem = "has no " + kind.noun + " " + c.setting
 	switch {
-	case reached(s.minor, r.removed):
-		c.Rule = v.removalRule
-		c.Since = r.removed
-		c.clause += fmt.Sprintf(" since v1.%d", r.removed)
-		c.Instead = cmp.Or(r.instead, v.removalAdvice)
+	case hasHappenedBy(s.minor, history.removed):
+		c.Rule = kind.removalRule
+		c.Since = history.removed
+		c.problem += fmt.Sprintf(" since v1.%d", history.removed)
+		c.Instead = cmp.Or(history.advice, kind.removalAdvice)
 	case s.minor < Oldest, !plainName.MatchString(withoutTemplates(a.Name)):
+		// The tables are incomplete for this minor, or the name is not literal.
 		return Conflict{}, false
 	case listed:
-		c.clause += fmt.Sprintf(" before v1.%d", r.added)
+		c.problem += fmt.Sprintf(" before v1.%d", history.added)
 		c.Instead = "remove it until then"
 	default:
-		advice, looksMistaken := s.correction(v, owner, a.Name)
+		advice, looksMistaken := s.guessCorrection(kind, owner, a.Name)
 		if s.minor > Newest {
 			if !looksMistaken {
 				return Conflict{}, false
 			}
-			c.clause += fmt.Sprintf(" in v1.%d, the newest known minor", Newest)
+			c.problem += fmt.Sprintf(" in v1.%d, the newest known minor", Newest)
 		}
 		c.Instead = advice
 	}
 	return c, true
 }
 
-// correction guesses what an unknown name was meant to be.
-func (s startup) correction(v vocabulary, owner Component, name string) (advice string, found bool) {
+// guessCorrection returns advice for an unknown name. found is true if the name looks like a mistake
+// for a known one.
+func (s commandLine) guessCorrection(kind nameKind, owner Component, name string) (advice string, found bool) {
 	if strings.HasPrefix(name, "-") {
 		return "write it without the dashes", true
 	}
 	for _, other := range Components() {
-		if r, listed := v.table()[key{other, name}]; listed && r.existsIn(s.minor) {
+		if history, listed := kind.table()[tableKey{other, name}]; listed && history.existsIn(s.minor) {
 			return "move it to " + string(other), true
 		}
 	}
-	if meant, found := model.Nearest(name, v.table().namesIn(owner, s.minor)); found {
+	if meant, found := model.Nearest(name, kind.table().namesIn(owner, s.minor)); found {
 		return "write " + meant + " if you meant that", true
 	}
 	return "remove it", false

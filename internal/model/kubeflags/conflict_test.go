@@ -117,10 +117,10 @@ func TestValuesThatAreNotJudged(t *testing.T) {
 }
 
 func TestFormsAreValid(t *testing.T) {
-	for name, f := range forms() {
+	for name, f := range formatByFlag() {
 		assert.True(t, IsFlag(name), name)
 		assert.NotEmpty(t, f.Source, name)
-		assert.NotEqual(t, refusers[f.Form] == nil, len(f.OneOf) == 0, "%s needs a form or oneOf", name)
+		assert.NotEqual(t, refusesByFormat[f.Form] == nil, len(f.OneOf) == 0, "%s needs a form or oneOf", name)
 	}
 }
 

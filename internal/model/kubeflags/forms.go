@@ -16,19 +16,19 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// This file finds values that a component cannot parse. A script may replace a marker in a
-// value before the component starts, so each form judges only what cannot be one.
+// This file finds flag values that a component cannot parse. A script may replace a marker such as
+// NODE_IP before the component starts, so a value is refused only if it cannot be such a marker.
 
-// form is a row of forms.yaml.
-type form struct {
-	// Form names one of refusers. Without one, the value is one of OneOf.
+// valueFormat is a row of forms.yaml: the format that the values of some flags must have.
+type valueFormat struct {
+	// Form is a key of refusesByFormat. If it is empty, the value must be in OneOf.
 	Form  string   `json:"form"`
 	OneOf []string `json:"oneOf"`
-	// Flags have the form in every component that has them.
+	// Flags are the flags with this format, in every component that has them.
 	Flags []string `json:"flags"`
 	// Since is the first minor that always parses the value, if older ones may ignore it.
 	Since int `json:"since"`
-	// Want says in words what is accepted.
+	// Want describes the accepted values to the user.
 	Want   string `json:"want"`
 	Source string `json:"source"`
 }
@@ -36,13 +36,13 @@ type form struct {
 //go:embed forms.yaml
 var formsText []byte
 
-var forms = sync.OnceValue(func() map[string]*form {
-	var rows []*form
+var formatByFlag = sync.OnceValue(func() map[string]*valueFormat {
+	var rows []*valueFormat
 	if err := yaml.UnmarshalStrict(formsText, &rows); err != nil {
 		panic(fmt.Errorf("forms.yaml: %w", err)) // the file is embedded, and the tests load it
 	}
 
-	byFlag := map[string]*form{}
+	byFlag := map[string]*valueFormat{}
 	for _, row := range rows {
 		for _, name := range row.Flags {
 			byFlag[name] = row
@@ -52,67 +52,67 @@ var forms = sync.OnceValue(func() map[string]*form {
 })
 
 var (
-	// literal has no variable, quote or space, which a shell or systemd would take out.
-	literal = regexp.MustCompile(`^[\w.,<=%:/-]+$`)
-	number  = regexp.MustCompile(`^[0-9][0-9A-Za-z.%]*$`)
-	// word is not in capitals, as markers are.
-	word = regexp.MustCompile(`^[A-Za-z0-9.-]*[a-z][A-Za-z0-9.-]*$`)
+	// literalValue has no variable, quote or space that a shell or systemd would process.
+	literalValue    = regexp.MustCompile(`^[\w.,<=%:/-]+$`)
+	startsWithDigit = regexp.MustCompile(`^[0-9][0-9A-Za-z.%]*$`)
+	// lowercaseWord has a lowercase letter, so it is not a marker.
+	lowercaseWord = regexp.MustCompile(`^[A-Za-z0-9.-]*[a-z][A-Za-z0-9.-]*$`)
 )
 
-// formConflicts judges the value that counts for each flag.
-func (s startup) formConflicts() []Conflict {
+// formatConflicts checks the format of each flag's effective value.
+func (s commandLine) formatConflicts() []Conflict {
 	var out []Conflict
 	for _, a := range s.arguments {
-		f := forms()[a.Name]
+		f := formatByFlag()[a.Name]
 		if f == nil || s.minor < f.Since {
 			continue
 		}
-		if !s.judgesValue(a) {
+		if !s.isEffectiveLiteral(a) {
 			continue
 		}
-		if f.Form == "boolean" && a.Key != "" {
-			continue // a KubeletConfiguration is YAML 1.1, in which yes and no are booleans
+		if f.Form == "boolean" && a.KubeletConfigField != "" {
+			continue // A KubeletConfiguration is YAML 1.1, in which yes and no are booleans.
 		}
 		if !f.refuses(a.Value) {
 			continue
 		}
 
 		c := Conflict{Component: s.component, Rule: ValueRule, Field: a.Field, setting: "--" + a.Name + " value", value: a.Value}
-		c.Name = cmp.Or(a.Key, a.Name)
-		c.clause = "refuses the value of " + a.Written()
+		c.Name = cmp.Or(a.KubeletConfigField, a.Name)
+		c.problem = "refuses the value of " + a.Written()
 		c.Instead = "write " + f.accepted()
 		out = append(out, c)
 	}
 	return out
 }
 
-// judgesValue reports whether the component gets this value as it is written.
-func (s startup) judgesValue(a Argument) bool {
-	if last, _ := s.last(a.Name); a != last {
+// isEffectiveLiteral reports whether the component parses this value exactly as it is written.
+func (s commandLine) isEffectiveLiteral(a Argument) bool {
+	if last, _ := s.lastArgument(a.Name); a != last {
 		return false
 	}
-	if r, listed := flags()[key{s.component, a.Name}]; !listed || !r.existsIn(s.minor) {
-		return false // the flag itself is refused
+	if r, listed := flags()[tableKey{s.component, a.Name}]; !listed || !r.existsIn(s.minor) {
+		return false // The flag itself is refused.
 	}
-	return literal.MatchString(withoutTemplates(a.Value))
+	return literalValue.MatchString(withoutTemplates(a.Value))
 }
 
-func (f *form) accepted() string {
+func (f *valueFormat) accepted() string {
 	if f.Form == "" {
 		return "one of " + strings.Join(f.OneOf, ", ")
 	}
 	return f.Want
 }
 
-func (f *form) refuses(value string) bool {
+func (f *valueFormat) refuses(value string) bool {
 	if f.Form == "" {
-		return (word.MatchString(value) || number.MatchString(value)) && !slices.Contains(f.OneOf, value)
+		return (lowercaseWord.MatchString(value) || startsWithDigit.MatchString(value)) && !slices.Contains(f.OneOf, value)
 	}
-	return refusers[f.Form](value)
+	return refusesByFormat[f.Form](value)
 }
 
-// refusers report whether it is certain that a value does not have a form.
-var refusers = map[string]func(string) bool{
+// refusesByFormat has a function for each format that reports whether a value is certainly invalid.
+var refusesByFormat = map[string]func(string) bool{
 	"boolean":    refusesBoolean,
 	"integer":    refusesInteger,
 	"duration":   refusesDuration,
@@ -133,17 +133,17 @@ func refusesBoolean(value string) bool {
 
 func refusesInteger(value string) bool {
 	_, err := strconv.ParseInt(value, 0, 64)
-	return err != nil && number.MatchString(value)
+	return err != nil && startsWithDigit.MatchString(value)
 }
 
 func refusesDuration(value string) bool {
 	_, err := time.ParseDuration(value)
-	return err != nil && number.MatchString(value)
+	return err != nil && startsWithDigit.MatchString(value)
 }
 
 func refusesQuantity(value string) bool {
 	_, err := resource.ParseQuantity(value)
-	return err != nil && number.MatchString(value)
+	return err != nil && startsWithDigit.MatchString(value)
 }
 
 var evictionSignals = []string{
@@ -157,7 +157,7 @@ func refusesThreshold(item string) bool {
 	case !hasOperator:
 		return strings.Contains(item, "=")
 	case !slices.Contains(evictionSignals, signal):
-		return word.MatchString(signal)
+		return lowercaseWord.MatchString(signal)
 	}
 	return !strings.HasSuffix(threshold, "%") && refusesQuantity(threshold)
 }
@@ -165,7 +165,7 @@ func refusesThreshold(item string) bool {
 func refusesResource(item string) bool {
 	name, quantity, hasValue := strings.Cut(item, "=")
 	if !slices.Contains([]string{"cpu", "memory", "ephemeral-storage", "pid"}, name) {
-		return hasValue && word.MatchString(name)
+		return hasValue && lowercaseWord.MatchString(name)
 	}
 	return refusesQuantity(quantity)
 }
@@ -175,10 +175,10 @@ func refusesTaint(item string) bool {
 	if !hasEffect {
 		return strings.Contains(item, "=")
 	}
-	return word.MatchString(effect) && !slices.Contains([]string{"NoSchedule", "PreferNoSchedule", "NoExecute"}, effect)
+	return lowercaseWord.MatchString(effect) && !slices.Contains([]string{"NoSchedule", "PreferNoSchedule", "NoExecute"}, effect)
 }
 
-// refusesCipher also knows the names that OpenSSL has for the suites.
+// refusesCipher also catches OpenSSL's names for cipher suites, which Go does not accept.
 func refusesCipher(name string) bool {
 	_, err := cliflag.TLSCipherSuites([]string{name})
 	return err != nil && strings.Contains(name, "SHA")

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// featureGates lists the gates that the arguments set, by name.
-func (s startup) featureGates() []Argument {
+// featureGates returns the feature gates that the arguments set, sorted by name.
+func (s commandLine) featureGates() []Argument {
 	var out []Argument
 	for _, gate := range s.entries("feature-gates") {
 		gate.Name = strings.TrimPrefix(gate.Name, "kube:")
@@ -18,73 +18,76 @@ func (s startup) featureGates() []Argument {
 	return out
 }
 
-// mayDisable reports whether the arguments turn a gate off, or leave its value open.
-func (s startup) mayDisable(name string) bool {
+// mayDisable reports whether the arguments turn a feature gate off, or may do so through a variable.
+func (s commandLine) mayDisable(name string) bool {
 	return slices.ContainsFunc(s.featureGates(), func(gate Argument) bool {
 		on, _ := strconv.ParseBool(gate.Value)
 		return strings.Contains(gate.Name, unresolved) || gate.Name == name && !on
 	})
 }
 
-func (s startup) gateConflicts() []Conflict {
+func (s commandLine) gateConflicts() []Conflict {
 	var out []Conflict
 	for _, gate := range s.featureGates() {
-		r := gates()[key{s.component.gateOwner(), gate.Name}]
-		c, refused := s.lookUp(gateNames, gate)
+		history := gates()[tableKey{s.component.gateOwner(), gate.Name}]
+		c, refused := s.nameConflict(gateNames, gate)
 		if !refused {
-			c, refused = s.lockConflict(gate, r)
+			c, refused = s.lockConflict(gate, history)
 		}
 		if !refused {
-			c, refused = s.missingValue(gate)
+			c, refused = s.missingValueConflict(gate)
 		}
 		if !refused {
 			continue
 		}
 
-		if c.Rule == Rule && r.instead == "" {
-			c.Instead += r.lockNote()
+		if c.Rule == Rule && history.advice == "" {
+			c.Instead += history.lockNote()
 		}
 		out = append(out, c)
 	}
 	return out
 }
 
-func (s startup) lockConflict(gate Argument, r row) (_ Conflict, refused bool) {
-	on, err := strconv.ParseBool(gate.Value) // fails on a variable that was not substituted
-	if err != nil || on == r.lockedTo || !reached(s.minor, r.locked) {
+// lockConflict returns a conflict if a locked feature gate is set to the other value.
+func (s commandLine) lockConflict(gate Argument, history nameHistory) (_ Conflict, refused bool) {
+	// A variable that was not substituted does not parse.
+	on, err := strconv.ParseBool(gate.Value)
+	if err != nil || on == history.lockedTo || !hasHappenedBy(s.minor, history.locked) {
 		return Conflict{}, false
 	}
-	if _, emulates := s.last("emulated-version"); emulates {
-		return Conflict{}, false // the older minor may not have the lock yet
+	if _, emulates := s.lastArgument("emulated-version"); emulates {
+		return Conflict{}, false // The emulated minor may not have the lock yet.
 	}
 
-	c := Conflict{Component: s.component, Rule: Rule, Name: gate.Name, Field: gate.Field, Since: r.locked, Instead: r.instead, setting: gate.Name}
-	c.clause = fmt.Sprintf("accepts only %s=%t", gate.Name, r.lockedTo)
+	c := Conflict{Component: s.component, Rule: Rule, Name: gate.Name, Field: gate.Field, Since: history.locked, Instead: history.advice, setting: gate.Name}
+	c.problem = fmt.Sprintf("accepts only %s=%t", gate.Name, history.lockedTo)
 	if c.Instead == "" {
 		c.Instead = gateNames.removalAdvice
 	}
 	return c, true
 }
 
-// missingValue finds a gate that is neither on nor off. Unlike a flag, it does not default to true.
-func (s startup) missingValue(gate Argument) (_ Conflict, refused bool) {
-	_, listed := gates()[key{s.component.gateOwner(), gate.Name}]
+// missingValueConflict returns a conflict for a feature gate without a value. Unlike a flag, a gate
+// does not default to true.
+func (s commandLine) missingValueConflict(gate Argument) (_ Conflict, refused bool) {
+	_, listed := gates()[tableKey{s.component.gateOwner(), gate.Name}]
 	if !listed || gate.Value != "" || s.component == Kubeadm {
 		return Conflict{}, false
 	}
 
 	c := Conflict{Component: s.component, Rule: ValueRule, Name: gate.Name, Field: gate.Field, setting: gate.Name}
-	c.clause = "refuses the feature gate " + gate.Name + " without a value"
+	c.problem = "refuses the feature gate " + gate.Name + " without a value"
 	c.Instead = "write " + gate.Name + "=true or " + gate.Name + "=false"
 	return c, true
 }
 
-// lockNote says what removing a gate from the arguments leaves.
-func (r row) lockNote() string {
+// lockNote tells the user which state a locked feature keeps once its gate is removed.
+func (history nameHistory) lockNote() string {
 	switch {
-	case r.locked == 0:
+	case history.locked == 0:
 		return ""
-	case r.lockedTo:
+	case history.lockedTo:
 		return ": the feature is always on"
 	}
 	return ": the feature is always off"

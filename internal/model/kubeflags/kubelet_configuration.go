@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// kubeletFields are the fields of a KubeletConfiguration that are judged, with their flags.
-// One without a flag keeps its name.
+// kubeletFields maps the checked fields of a KubeletConfiguration to their flags. A field without a
+// flag maps to its own name.
 var kubeletFields = map[string]string{
 	"containerLogMaxFiles":            "container-log-max-files",
 	"containerLogMaxSize":             "container-log-max-size",
@@ -50,8 +50,8 @@ func KubeletFields() iter.Seq2[string, string] { return maps.All(kubeletFields) 
 func OfKubeletConfiguration(config map[string]any) []Argument {
 	var out []Argument
 	for _, field := range slices.Sorted(maps.Keys(config)) {
-		name, judged := kubeletFields[field]
-		if !judged || config[field] == nil {
+		name, isChecked := kubeletFields[field]
+		if !isChecked || config[field] == nil {
 			continue
 		}
 
@@ -61,16 +61,16 @@ func OfKubeletConfiguration(config map[string]any) []Argument {
 		}
 		// Each gate is an argument of its own, since each may come from another patch.
 		for _, item := range items {
-			out = append(out, Argument{Name: name, Value: item, Key: field})
+			out = append(out, Argument{Name: name, Value: item, KubeletConfigField: field})
 		}
 	}
 	return out
 }
 
-// flagItems writes a value as the items that a flag separates by commas.
+// flagItems converts a field's value to the comma-separated items of its flag.
 func flagItems(flag string, value any) []string {
 	separator := "="
-	if f := forms()[flag]; f != nil && f.Form == "thresholds" {
+	if f := formatByFlag()[flag]; f != nil && f.Form == "thresholds" {
 		separator = "<"
 	}
 

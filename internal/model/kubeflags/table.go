@@ -19,7 +19,8 @@ const (
 	Newest = 37
 )
 
-// Covers is also true below Oldest: the tables list some of what those minors removed.
+// Covers reports whether the tables apply to a version. That includes versions below Oldest, for which
+// they list some removals.
 func Covers(v version.Version) bool { return v.Major() == 1 && v.Minor() <= Newest }
 
 // Component is a program of Kubernetes.
@@ -39,7 +40,7 @@ func Components() []Component {
 	return []Component{APIServer, ControllerManager, Scheduler, Kubelet, Kubeadm}
 }
 
-// gateOwner is the first column of gates.txt for a component.
+// gateOwner returns the name under which gates.txt lists the component's feature gates.
 func (c Component) gateOwner() Component {
 	if c == Kubeadm {
 		return Kubeadm
@@ -60,24 +61,26 @@ var (
 	plugins = sync.OnceValue(func() table { return mustRead(pluginsText, false) })
 )
 
-type key struct {
+type tableKey struct {
 	owner Component
 	name  string
 }
 
-// row is the history of a flag, a gate or a plugin. A minor is 0 if that has not happened, or,
-// for added, if it is not later than Oldest.
-type row struct {
+// nameHistory has the Kubernetes minors in which a flag, feature gate or admission plugin was added,
+// locked and removed. A minor is 0 if the event has not happened, or if the name was added by Oldest.
+type nameHistory struct {
 	added, locked, removed int
 	lockedTo               bool
-	instead                string
+	advice                 string
 }
 
-func (r row) existsIn(minor int) bool { return minor >= r.added && !reached(minor, r.removed) }
+func (r nameHistory) existsIn(minor int) bool {
+	return minor >= r.added && !hasHappenedBy(minor, r.removed)
+}
 
-type table map[key]row
+type table map[tableKey]nameHistory
 
-// namesIn lists what an owner has in a minor.
+// namesIn returns the names that a component has in a minor, sorted.
 func (t table) namesIn(owner Component, minor int) []string {
 	var names []string
 	for k, r := range t {
@@ -100,18 +103,19 @@ func mustRead(text string, withLocks bool) table {
 		if err != nil {
 			panic(fmt.Errorf("%q: %w", line, err)) // the files are embedded, and the tests load them
 		}
-		out[key{Component(columns[0]), columns[1]}] = r
+		out[tableKey{Component(columns[0]), columns[1]}] = r
 	}
 	return out
 }
 
-func readRow(columns []string, withLocks bool) (r row, err error) {
-	removed := 3
+// readRow parses the columns: component, name, added, [locked, locked to,] removed, advice.
+func readRow(columns []string, withLocks bool) (r nameHistory, err error) {
+	removedColumn := 3
 	if withLocks {
-		removed = 5
+		removedColumn = 5
 	}
-	if len(columns) <= removed {
-		return r, fmt.Errorf("want %d columns", removed+1)
+	if len(columns) <= removedColumn {
+		return r, fmt.Errorf("want %d columns", removedColumn+1)
 	}
 
 	if r.added, err = readMinor(columns[2]); err != nil {
@@ -125,8 +129,8 @@ func readRow(columns []string, withLocks bool) (r row, err error) {
 			return r, err
 		}
 	}
-	r.instead = strings.Join(columns[removed+1:], " ")
-	r.removed, err = readMinor(columns[removed])
+	r.advice = strings.Join(columns[removedColumn+1:], " ")
+	r.removed, err = readMinor(columns[removedColumn])
 	return r, err
 }
 
@@ -137,5 +141,5 @@ func readMinor(text string) (int, error) {
 	return strconv.Atoi(strings.TrimPrefix(text, "1."))
 }
 
-// reached reports whether a minor has what happened in another one.
-func reached(minor, event int) bool { return event != 0 && minor >= event }
+// hasHappenedBy reports whether an event has happened by a minor. An eventMinor of 0 means never.
+func hasHappenedBy(minor, eventMinor int) bool { return eventMinor != 0 && minor >= eventMinor }

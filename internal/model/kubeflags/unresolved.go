@@ -6,28 +6,30 @@ import (
 	"strings"
 )
 
-// This file tells the text that a component gets from text that a later step replaces.
+// This file recognizes the parts of an argument that a template engine or shell replaces before the
+// component starts.
 
-// unresolved stands for the latter.
+// unresolved replaces each such part, so that it is never taken for a real name or value.
 const unresolved = "$"
 
-// The stand-ins for inputs that rendering lacks: a name that a chart computes from a hidden
-// value, and the start of what an ApplicationSet takes from outside.
+// Rendering leaves these placeholders for inputs that it cannot read: hiddenName for a name that a
+// chart computes from an encrypted value, and outsideData at the start of an ApplicationSet's external
+// data.
 const (
 	hiddenName  = "hidden"
 	outsideData = "opaque0"
 )
 
 var (
-	// expression is a variable, a command, a Jinja expression, a reference to a secret, or what
-	// a snapshot or a build has instead of a value. It may hold commas of its own.
+	// expression matches a variable, a command, a Jinja expression, a reference to a secret, or one of
+	// our checksums and placeholders. It may contain commas.
 	expression = regexp.MustCompile(`\$\{[^}]*\}|\$\([^)]*\)|\{\{.*?\}\}|<[^>]*>|ENC\[[^\]]*\]|rollout-pin\.dev/[a-z-]+:[^,]*|` + outsideData)
-	// plainName can be judged and printed: it is neither a template nor a stray value.
+	// plainName matches a literal name, which is safe to check and to print.
 	plainName = regexp.MustCompile(`^-{0,2}[A-Za-z][\w.-]{0,79}$`)
 )
 
-// withoutTemplates replaces what a later step fills in. With a Jinja statement, any part of
-// the text may be left out.
+// withoutTemplates replaces each expression by unresolved. A Jinja statement makes the whole text
+// unresolved, because it can omit any part.
 func withoutTemplates(text string) string {
 	if text == hiddenName || strings.Contains(text, "{%") {
 		return unresolved
@@ -38,8 +40,8 @@ func withoutTemplates(text string) string {
 	return expression.ReplaceAllLiteralString(text, unresolved)
 }
 
-// IsOpen reports whether a later step fills in a name that would be judged: that of the flag,
-// or that of a gate or plugin in its value.
+// HasUnresolvedName reports whether an expression hides a name that would be checked: that of the flag,
+// or that of a feature gate or plugin in its value.
 func (a Argument) IsOpen() bool {
 	if strings.Contains(withoutTemplates(a.Name), unresolved) {
 		return true
@@ -56,9 +58,9 @@ func (a Argument) IsOpen() bool {
 	return false
 }
 
-// WithStandIns replaces what a later step fills in by a word. It is not whole if that step may add
-// or remove lines.
-func WithStandIns(text string) (_ string, whole bool) {
+// ReplaceExpressions replaces each expression by a plain word, so that the text can be parsed.
+// keepsStructure is false if an expression fills a whole line, and may thus add or remove lines.
+func WithStandIns(text string) (_ string, keepsStructure bool) {
 	text = withoutTemplates(text)
 	for line := range strings.Lines(text) {
 		if strings.TrimSpace(line) == unresolved {

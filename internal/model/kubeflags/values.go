@@ -15,7 +15,7 @@ var pluginFlags = []string{"enable-admission-plugins", "disable-admission-plugin
 
 // pluginConflicts follows AdmissionOptions.Validate in k8s.io/apiserver, which also refuses to
 // disable a plugin that it does not know.
-func (s startup) pluginConflicts() []Conflict {
+func (s commandLine) pluginConflicts() []Conflict {
 	if s.component != APIServer {
 		return nil
 	}
@@ -23,7 +23,7 @@ func (s startup) pluginConflicts() []Conflict {
 	var out []Conflict
 	for _, flag := range pluginFlags {
 		for _, plugin := range s.entries(flag) {
-			if c, refused := s.lookUp(pluginNames, plugin); refused {
+			if c, refused := s.nameConflict(pluginNames, plugin); refused {
 				out = append(out, c)
 			}
 		}
@@ -53,7 +53,7 @@ const (
 var plainText = regexp.MustCompile(`^[A-Za-z0-9][\w./:@+-]*[A-Za-z0-9]$`)
 
 // labelConflicts follows ValidateKubeletFlags in cmd/kubelet/app/options.
-func (s startup) labelConflicts() []Conflict {
+func (s commandLine) labelConflicts() []Conflict {
 	if s.component != Kubelet || s.minor < firstWithReservedLabels {
 		return nil
 	}
@@ -63,13 +63,13 @@ func (s startup) labelConflicts() []Conflict {
 		c := Conflict{Component: Kubelet, Rule: ValueRule, Name: label.Name, Field: label.Field, setting: "label " + label.Name}
 		switch {
 		case isReserved(label.Name):
-			c.clause = "refuses the reserved label " + label.Name + " in --node-labels"
+			c.problem = "refuses the reserved label " + label.Name + " in --node-labels"
 			c.Instead = "use a label in node.kubernetes.io or in your own domain"
 			if strings.HasPrefix(label.Name, "node-role.kubernetes.io/") || inDomains(label.Name, "node-restriction.kubernetes.io") {
 				c.Instead = roleAdvice
 			}
 		case plainText.MatchString(label.Name) && hasInvalidCharacters(label.Value):
-			c.clause = "refuses the value of the label " + label.Name + " in --node-labels"
+			c.problem = "refuses the value of the label " + label.Name + " in --node-labels"
 			c.Instead = "use only letters, digits, '-', '_' and '.'"
 		default:
 			continue
@@ -95,29 +95,29 @@ func inDomains(label string, domains ...string) bool {
 	})
 }
 
-// hasInvalidCharacters leaves the length out: Clusters that share a verdict differ in the
-// length of their names, which a patch may copy into a label.
+// hasInvalidCharacters checks a label value, but not its length. Similar Clusters share one result
+// although their names differ in length, and a patch may copy the name into a label.
 func hasInvalidCharacters(labelValue string) bool {
 	return strings.ContainsAny(labelValue, "/:@+") && plainText.MatchString(labelValue)
 }
 
-// inTreeProviders has the first minor without each cloud provider, from the imports of
-// pkg/cloudprovider/providers. Any other name went before Oldest, or never existed.
+// inTreeProviders has the first minor without each in-tree cloud provider, from the imports of
+// pkg/cloudprovider/providers. Any other name was removed before Oldest, or never existed.
 var inTreeProviders = map[string]int{"openstack": 26, "aws": 27, "azure": 30, "vsphere": 30, "gce": 31}
 
-// firstWithProvidersDisabled turns the gate DisableCloudProviders on by default. It is also the
-// first minor in which kube-apiserver validates --cloud-provider.
+// firstWithProvidersDisabled is the minor that turns the gate DisableCloudProviders on by default. It
+// is also the first in which kube-apiserver validates --cloud-provider.
 const firstWithProvidersDisabled = 29
 
 var providerName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,29}$`)
 
-func (s startup) cloudConflicts() []Conflict {
-	flag, given := s.last("cloud-provider")
+func (s commandLine) cloudConflicts() []Conflict {
+	flag, given := s.lastArgument("cloud-provider")
 	if !given || flag.Value == "external" || !providerName.MatchString(withoutTemplates(flag.Value)) {
 		return nil
 	}
-	if r, listed := flags()[key{s.component, flag.Name}]; !listed || !r.existsIn(s.minor) {
-		return nil // the flag itself is refused
+	if r, listed := flags()[tableKey{s.component, flag.Name}]; !listed || !r.existsIn(s.minor) {
+		return nil // The flag itself is refused.
 	}
 	since := s.firstToRefuse(flag.Value)
 	if s.minor < since {
@@ -125,9 +125,9 @@ func (s startup) cloudConflicts() []Conflict {
 	}
 
 	c := Conflict{Component: s.component, Rule: ValueRule, Name: flag.Name, Field: flag.Field, Since: since, setting: "--cloud-provider=" + flag.Value}
-	c.clause = "refuses " + c.setting
+	c.problem = "refuses " + c.setting
 	if _, existed := inTreeProviders[flag.Value]; existed {
-		c.clause += fmt.Sprintf(" since v1.%d", since)
+		c.problem += fmt.Sprintf(" since v1.%d", since)
 	}
 	c.Instead = "set it to external, and run the cloud's cloud-controller-manager"
 	if s.component == APIServer {
@@ -136,8 +136,8 @@ func (s startup) cloudConflicts() []Conflict {
 	return []Conflict{c}
 }
 
-// firstToRefuse is the first minor in which the component exits on a cloud provider.
-func (s startup) firstToRefuse(provider string) int {
+// firstToRefuse returns the first minor in which the component exits on an in-tree cloud provider.
+func (s commandLine) firstToRefuse(provider string) int {
 	removed := max(inTreeProviders[provider], Oldest)
 	keptByGates := s.mayDisable("DisableCloudProviders")
 	if s.component == APIServer {

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
-// Reading is what one attempt to read the pools gave.
+// Poll is the result of one attempt to read the pools.
 type Reading struct {
 	// Failed is true if a cluster could not be read.
 	Failed bool
@@ -22,11 +22,11 @@ type Reading struct {
 	// At is the time of the last successful read, zero if there was none.
 	At    time.Time
 	Pools []pool.Status
-	// Findings counts those that are not suppressed.
+	// Findings counts the findings that are not suppressed.
 	Findings map[Finding]int
 }
 
-// Finding is a class of findings.
+// FindingClass groups the findings of one rule and severity.
 type Finding struct{ Rule, Severity string }
 
 // Definition describes a gauge.
@@ -45,7 +45,8 @@ func define(name, help string, labels []string) *prometheus.Desc {
 	return prometheus.NewDesc(name, help, labels, nil)
 }
 
-// poolGauge avoids the labels namespace and cluster, which scrape jobs set to their own.
+// poolGauge defines a gauge with the labels that identify a pool. It avoids the names namespace and
+// cluster, which scrape jobs set themselves.
 func poolGauge(name, help string, labels ...string) *prometheus.Desc {
 	identity := []string{"context", "kind", "pool_namespace", "pool", "pool_cluster"}
 	return define("rollout_pin_pool_"+name, help, append(identity, labels...))
@@ -65,10 +66,10 @@ var (
 	lastRead   = define("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil)
 )
 
-// ContentType is that of the text which Write gives.
+// ContentType returns the media type of the output of Write.
 func ContentType() string { return string(expfmt.NewFormat(expfmt.TypeTextPlain)) }
 
-// Write prints the gauges of a reading, sorted.
+// Write prints the gauges of a poll, sorted.
 func Write(w io.Writer, r Reading) error {
 	registry := prometheus.NewRegistry()
 	if err := registry.Register(collector(r)); err != nil {
@@ -88,7 +89,7 @@ func Write(w io.Writer, r Reading) error {
 
 type collector Reading
 
-// Describe announces nothing: the series differ from one reading to the next.
+// Describe announces nothing, because the series differ from one poll to the next.
 func (collector) Describe(chan<- *prometheus.Desc) {}
 
 func (c collector) Collect(out chan<- prometheus.Metric) {
@@ -138,12 +139,12 @@ func gauge(desc *prometheus.Desc, value float64, labels ...string) prometheus.Me
 	return m
 }
 
-// word matches conventional reasons. Some controllers put a sentence or a name into
+// conventionalReason matches conventional reasons. Some controllers put a sentence or a name into
 // theirs, which would make the number of series grow without bound.
-var word = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,63}$`)
+var conventionalReason = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,63}$`)
 
 func boundedReason(reason string) string {
-	if reason != "" && !word.MatchString(reason) {
+	if reason != "" && !conventionalReason.MatchString(reason) {
 		return "Other"
 	}
 	return reason

@@ -12,29 +12,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Applied is the manifest that was last applied to a stored object, as far as the object tells.
+// Applied is the manifest that was last applied to an object in a cluster, as far as it can be
+// recovered.
 type Applied struct {
 	// Manifest is in the shape of model.Value.Plain.
 	Manifest any
-	// Doubtful are the paths of fields that differ from the next manifest, and that may be defaults
-	// or the edits of others. Manifest has them as the next one does.
+	// Doubtful has the paths of fields that differ from the next manifest, but may be defaults or
+	// somebody else's edits. In Manifest, these fields have the next manifest's values.
 	Doubtful []string
 }
 
-// AppliedTo recovers the manifest of whoever wrote an annotation of a stored object. Where the API
-// server has only normalized a value of next, which may be absent, the result has that value.
+// AppliedTo recovers the manifest that was last applied to a stored object. The applier is the field
+// manager that owns the given annotation.
+//
+// next is the manifest that will be applied, and may be absent. Where the API server has only
+// normalized one of its values, the result has next's spelling, so that it shows no change.
 func AppliedTo(stored *model.Object, annotation string, next model.Value) Applied {
-	var at owners
+	var owners fieldOwners
 	serverSide := false
 	for _, m := range stored.Find("metadata", "managedFields").Items() {
 		fields := m.Find("fieldsV1")
 		switch {
-		case m.Find("apiVersion").Text() != stored.APIVersion: // its paths mean other fields
+		case m.Find("apiVersion").Text() != stored.APIVersion:
+			// The paths of another API version may mean other fields.
 		case fields.Find("f:metadata", "f:annotations", "f:"+annotation).Present():
-			at.applier = append(at.applier, fields)
+			owners.applier = append(owners.applier, fields)
 			serverSide = serverSide || m.Find("operation").Text() == "Apply"
 		default:
-			at.others = append(at.others, fields)
+			owners.others = append(owners.others, fields)
 		}
 	}
 
@@ -43,28 +48,30 @@ func AppliedTo(stored *model.Object, annotation string, next model.Value) Applie
 	}
 
 	r := &recovery{serverSide: serverSide, verbatim: stored.Kind == "ConfigMap"}
-	at.unknown = len(at.applier) == 0
-	manifest := r.mapping(stored.Value, next, at)
+	owners.unknown = len(owners.applier) == 0
+	manifest := r.recoverMap(stored.Value, next, owners)
 	return Applied{Manifest: manifest, Doubtful: r.doubtful}
 }
 
-// owners are the parts of fieldsV1 sets at one place of an object.
-type owners struct {
+// fieldOwners has the parts of the managedFields sets (fieldsV1) that describe one field of an object,
+// split into the applier's and those of other managers.
+type fieldOwners struct {
 	applier, others []model.Value
-	// unknown is true where no set tells single fields apart: without managedFields, and inside
-	// a list or map that is owned as a whole.
+	// unknown is true if the sets do not show single fields: without managedFields, and inside an
+	// atomic list or map.
 	unknown bool
 }
 
-// enter descends to the member of each set that matches.
-func (o owners) enter(matches func(member string) bool) owners {
+// descend returns the owners of the child whose key in the sets matches. An empty set of the applier
+// marks an atomic value.
+func (o fieldOwners) descend(matches func(member string) bool) fieldOwners {
 	if o.unknown {
 		return o
 	}
 	if slices.ContainsFunc(o.applier, model.Value.Blank) {
-		return owners{unknown: true}
+		return fieldOwners{unknown: true}
 	}
-	return owners{applier: members(o.applier, matches), others: members(o.others, matches)}
+	return fieldOwners{applier: members(o.applier, matches), others: members(o.others, matches)}
 }
 
 func members(sets []model.Value, matches func(string) bool) []model.Value {
@@ -79,110 +86,112 @@ func members(sets []model.Value, matches func(string) bool) []model.Value {
 	return out
 }
 
-func (o owners) field(key string) owners {
+func (o fieldOwners) field(key string) fieldOwners {
 	want := "f:" + key
-	return o.enter(func(member string) bool { return member == want })
+	return o.descend(func(member string) bool { return member == want })
 }
 
-func (o owners) item(stored model.Value) owners {
-	return o.enter(func(member string) bool { return member == "v:"+asJSON(stored) || identifies(member, stored) })
+func (o fieldOwners) item(stored model.Value) fieldOwners {
+	return o.descend(func(member string) bool { return member == "v:"+asJSON(stored) || identifies(member, stored) })
 }
 
-// foreign reports whether the applier certainly does not own the place.
-func (o owners) foreign() bool { return !o.unknown && len(o.applier) == 0 }
+func (o fieldOwners) notOwnedByApplier() bool { return !o.unknown && len(o.applier) == 0 }
 
-// recovery walks a stored object beside the next manifest.
+// recovery rebuilds the applied manifest by walking the stored object and the next manifest together.
 type recovery struct {
-	// serverSide is true if the applier owns only what it wrote. One that creates and patches
-	// also owns the defaults.
+	// serverSide is true for server-side apply, where the applier owns only what it wrote. A manager
+	// that creates and patches also owns the defaults.
 	serverSide bool
 	// verbatim is true for a kind that has no defaults, and whose values are stored as they are.
 	verbatim bool
 	doubtful []string
 }
 
-func (r *recovery) value(stored, next model.Value, at owners) any {
+func (r *recovery) recoverValue(stored, next model.Value, owners fieldOwners) any {
 	switch {
 	case stored.IsMap() && next.IsMap():
-		return r.mapping(stored, next, at)
+		return r.recoverMap(stored, next, owners)
 	case r.sameValue(stored, next):
 		return plain(next)
-	case at.foreign() && len(at.others) > 0:
+	case owners.notOwnedByApplier() && len(owners.others) > 0:
 		// Somebody has taken the field over, so the applied value is lost.
 		r.doubtful = append(r.doubtful, stored.Path())
 		return plain(next)
 	case stored.IsList() && next.IsList():
-		return r.list(stored, next, at)
+		return r.recoverList(stored, next, owners)
 	}
 	return plain(stored)
 }
 
-func (r *recovery) mapping(stored, next model.Value, at owners) map[string]any {
+func (r *recovery) recoverMap(stored, next model.Value, owners fieldOwners) map[string]any {
 	out := map[string]any{}
-	for key, wanted := range next.Fields() {
-		if have := stored.Get(key); have.Present() {
-			out[key] = r.value(have, wanted, at.field(key))
-		} else if r.dropped(wanted, at.field(key)) {
-			out[key] = plain(wanted)
+	for key, desired := range next.Fields() {
+		if storedField := stored.Get(key); storedField.Present() {
+			out[key] = r.recoverValue(storedField, desired, owners.field(key))
+		} else if r.mayHaveBeenOmitted(desired, owners.field(key)) {
+			out[key] = plain(desired)
 		}
 	}
 
-	for key, have := range stored.Fields() {
-		if !next.Get(key).Present() && r.wasApplied(have, at.field(key)) {
-			out[key] = plain(have)
+	for key, storedField := range stored.Fields() {
+		if !next.Get(key).Present() && r.wasApplied(storedField, owners.field(key)) {
+			out[key] = plain(storedField)
 		}
 	}
 	return out
 }
 
-// list leaves out the items that others have added.
-func (r *recovery) list(stored, next model.Value, at owners) []any {
-	wanted := next.Items()
+// recoverList leaves out the items that other managers have added.
+func (r *recovery) recoverList(stored, next model.Value, owners fieldOwners) []any {
+	desired := next.Items()
 	out := []any{}
-	for _, have := range stored.Items() {
-		item := at.item(have)
+	for _, storedField := range stored.Items() {
+		item := owners.item(storedField)
 		switch {
-		case item.foreign():
-		case len(out) < len(wanted):
-			out = append(out, r.value(have, wanted[len(out)], item))
+		case item.notOwnedByApplier():
+		case len(out) < len(desired):
+			out = append(out, r.recoverValue(storedField, desired[len(out)], item))
 		default:
-			out = append(out, plain(have))
+			out = append(out, plain(storedField))
 		}
 	}
 	return out
 }
 
-// dropped reports whether the API server may have left out a field that was applied.
-func (r *recovery) dropped(wanted model.Value, at owners) bool {
-	if len(at.applier) > 0 {
+// mayHaveBeenOmitted reports whether a field that the stored object lacks may have been applied all the
+// same, because the API server omits empty values.
+func (r *recovery) mayHaveBeenOmitted(desired model.Value, owners fieldOwners) bool {
+	if len(owners.applier) > 0 {
 		return true
 	}
-	switch asJSON(wanted) {
+	switch asJSON(desired) {
 	case "null", "{}", "[]":
 		return true
 	case `""`, "0", "false":
-		certainlyNew := r.serverSide && at.foreign()
+		certainlyNew := r.serverSide && owners.notOwnedByApplier()
 		return !r.verbatim && !certainlyNew
 	}
 	return false
 }
 
-// wasApplied reports whether a stored field that the next manifest lacks was certainly in the last.
-func (r *recovery) wasApplied(have model.Value, at owners) bool {
-	path := have.Path()
+// wasApplied reports whether a stored field that the next manifest lacks was certainly in the last
+// manifest. It records the field as doubtful if that cannot be told.
+func (r *recovery) wasApplied(storedField model.Value, owners fieldOwners) bool {
+	path := storedField.Path()
 	switch {
-	case at.foreign(), path == "status":
+	case owners.notOwnedByApplier(), path == "status":
 		return false
-	case strings.HasPrefix(path, "metadata."): // it has no defaults, but anybody adds to it
-		return !at.unknown
-	case r.verbatim, r.serverSide && !at.unknown:
+	case strings.HasPrefix(path, "metadata."):
+		// Metadata has no defaults, but any controller may add to it.
+		return !owners.unknown
+	case r.verbatim, r.serverSide && !owners.unknown:
 		return true
 	}
 	r.doubtful = append(r.doubtful, path)
 	return false
 }
 
-// sameValue also accepts the canonical form of a quantity or a duration.
+// sameValue reports whether stored equals next, or is its canonical form as a quantity or duration.
 func (r *recovery) sameValue(stored, next model.Value) bool {
 	if asJSON(stored) == asJSON(next) {
 		return true
@@ -198,7 +207,7 @@ func (r *recovery) sameValue(stored, next model.Value) bool {
 }
 
 func plain(v model.Value) any {
-	data, _ := poolspec.Plain(v) // admission reports what JSON cannot hold
+	data, _ := poolspec.Plain(v) // The admission rules report values that JSON cannot hold.
 	return data
 }
 

@@ -4,14 +4,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Entry descends into the stored entry of a list in which a field, the key, tells entries apart.
-// Inside a list that is owned as a whole, it is not certain who wrote what.
+// Entry returns the ownership of one item of a list, whose items are identified by the field key.
+// Inside an atomic list, the result is not Certain.
 func (f Fields) Entry(key string, stored model.Value) Fields {
 	out := Fields{Certain: f.Certain}
 	for _, r := range f.records {
 		var found model.Value
 		if r.IsMap() && r.Blank() {
-			found, out.Certain = r, false
+			found = r
+			out.Certain = false
 		}
 		for name, set := range r.Fields() {
 			if identifies(name, stored) {

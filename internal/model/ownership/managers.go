@@ -8,16 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Role says whether the writes of a field manager are deliveries of manifests.
+// Role says whether a field manager applies the object's manifests.
 type Role int
 
 const (
 	// Other managers may be controllers, scripts or people.
 	Other Role = iota
-	// Applier delivers the object: no other manager has a better claim to that.
+	// Applier is the manager that most likely applies the manifests.
 	Applier
-	// Manual is kubectl edit or a console, whoever uses the scale subresource, and any command of kubectl on an
-	// object that another program delivers.
+	// Manual is kubectl edit, a console, a user of the scale subresource, or any kubectl command on an
+	// object that another program applies.
 	Manual
 )
 
@@ -30,72 +30,74 @@ type Manager struct {
 	Time time.Time
 }
 
-// restoringTools can put back an earlier release without a commit. Each is the start of a manager's name.
-var restoringTools = []string{"helm", "terraform-provider-helm", "fleetagent", "argocd"}
+// rollbackTools can restore an earlier release without a commit. Each is the prefix of a manager's
+// name.
+var rollbackTools = []string{"helm", "terraform-provider-helm", "fleetagent", "argocd"}
 
 // CanRollBack reports whether the manager can write earlier values without a commit that has them.
 func (m Manager) CanRollBack() bool {
-	return isKubectl(m.Name) || isConsole(m.Name) || isRestoringTool(m.Name)
+	return isKubectl(m.Name) || isConsole(m.Name) || isRollbackTool(m.Name)
 }
 
-// isConsole goes by the start of the user agent, which the API server takes for the manager's
-// name. That of every browser is Mozilla.
+// isConsole reports whether the manager is a web console or k9s. The API server names a manager after
+// its user agent, which starts with Mozilla in every browser.
 func isConsole(manager string) bool { return manager == "Mozilla" || manager == "k9s" }
 
 func isKubectl(manager string) bool { return strings.HasPrefix(manager, "kubectl") }
 
-func isRestoringTool(manager string) bool {
-	return slices.ContainsFunc(restoringTools, func(tool string) bool { return strings.HasPrefix(manager, tool) })
+func isRollbackTool(manager string) bool {
+	return slices.ContainsFunc(rollbackTools, func(tool string) bool { return strings.HasPrefix(manager, tool) })
 }
 
-// claim is how strongly an entry of managedFields suggests that its manager delivers the object.
-type claim int
+// applierRank says how strongly an entry of managedFields suggests that its manager applies the
+// manifests.
+type applierRank int
 
-// The claims, from the weakest to the strongest.
+// The ranks, from the weakest to the strongest.
 const (
-	noClaim claim = iota
-	// updates is any program that writes the object.
-	updates
-	appliesWithKubectl
-	appliesServerSide
-	isDeliveryTool
+	rankNone applierRank = iota
+	rankAnyWriter
+	rankKubectlApply
+	rankServerSideApply
+	rankGitOpsTool
 )
 
-func claimOf(entry model.Value) claim {
-	manager := name(entry)
+func rankOf(entry model.Value) applierRank {
+	manager := managerName(entry)
 	applies := entry.Find("operation").Text() == "Apply" || manager == "kubectl-client-side-apply"
 	hasContent := writesSpec(entry) || entry.Find("fieldsV1", "f:data").Present()
 
 	switch {
 	case entry.Find("subresource").Exists():
-		return noClaim
-	case manager == "kustomize-controller", isRestoringTool(manager):
-		return isDeliveryTool
+		return rankNone
+	case manager == "kustomize-controller", isRollbackTool(manager):
+		return rankGitOpsTool
 	case isKubectl(manager) && applies && hasContent:
-		return appliesWithKubectl
+		return rankKubectlApply
 	case isKubectl(manager):
-		return noClaim
-	case manager == "capi-topology": // on a Cluster it applies only two references
-		return updates
+		return rankNone
+	case manager == "capi-topology":
+		// On a Cluster, the topology controller applies only two references.
+		return rankAnyWriter
 	case applies && hasContent:
-		return appliesServerSide
+		return rankServerSideApply
 	}
-	return updates
+	return rankAnyWriter
 }
 
 // Managers lists the field managers of a stored object.
 func Managers(stored *model.Object) []Manager {
 	entries := stored.Find("metadata", "managedFields").Items()
-	best := updates
+	best := rankAnyWriter
 	for _, entry := range entries {
-		best = max(best, claimOf(entry))
+		best = max(best, rankOf(entry))
 	}
 
 	managers := make([]Manager, len(entries))
 	for i, entry := range entries {
 		managers[i] = Manager{
 			Fields: Fields{records: []model.Value{entry.Find("fieldsV1")}, Certain: true},
-			Name:   name(entry),
+			Name:   managerName(entry),
 			Role:   roleOf(entry, best),
 			Time:   entry.Find("time").Time(),
 		}
@@ -103,14 +105,14 @@ func Managers(stored *model.Object) []Manager {
 	return managers
 }
 
-// roleOf takes the best claim that any manager of the object has.
-func roleOf(entry model.Value, best claim) Role {
+// roleOf classifies an entry, given the highest rank among all entries of the object.
+func roleOf(entry model.Value, best applierRank) Role {
 	switch {
-	case entry.Find("subresource").Text() == "scale", name(entry) == "kubectl-edit", isConsole(name(entry)):
+	case entry.Find("subresource").Text() == "scale", managerName(entry) == "kubectl-edit", isConsole(managerName(entry)):
 		return Manual
-	case claimOf(entry) == best:
+	case rankOf(entry) == best:
 		return Applier
-	case isKubectl(name(entry)) && best > appliesWithKubectl:
+	case isKubectl(managerName(entry)) && best > rankKubectlApply:
 		return Manual
 	}
 	return Other

@@ -15,12 +15,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Fields is what the applier owns at one place of an object.
+// Fields says which fields at and below one path of an object are owned by its applier, the tool that
+// applies its manifests.
 type Fields struct {
-	// records are parts of the last applied manifest, or of fieldsV1 sets.
+	// records has the parts for this path of the last applied manifest, and of the managedFields sets.
 	records []model.Value
-	// Certain is false when the object does not show who applies it. Then whatever any
-	// manager wrote counts as owned, and everything does if no manager is recorded.
+	// Certain is false if the object does not show who applies it. Then whatever any manager wrote
+	// counts as owned, and everything does if no manager is recorded.
 	Certain bool
 }
 
@@ -28,8 +29,8 @@ type Fields struct {
 // applies as updates.
 var patchingAppliers = []string{"kubectl-client-side-apply", "argocd-controller", "argocd-application-controller", "helm", "helm-controller", "terraform-provider-helm"}
 
-// Of reads the ownership of a stored object. Records of another API version are useless,
-// unless convert, which may be nil, brings the last applied manifest to the object's.
+// Of returns the ownership of an object from a cluster. It is unknown if the records have another API
+// version than the object. convert, which may be nil, can convert the last applied manifest.
 func Of(stored *model.Object, convert func(applied, like *model.Object) *model.Object) Fields {
 	var f Fields
 	if applied := lastApplied(stored); applied != nil {
@@ -41,15 +42,20 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 		}
 		f.records = append(f.records, applied.Value)
 	}
+
 	managers := stored.Find("metadata", "managedFields").Items()
 	owners := appliers(managers)
-	if stored.Kind == "Cluster" { // the topology controller applies only its two references
-		owners = lists.Filter(owners, func(m model.Value) bool { return name(m) != "capi-topology" })
+	if stored.Kind == "Cluster" {
+		// The topology controller applies only two references of a Cluster.
+		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "capi-topology" })
 	}
-	if len(f.records) > 0 { // the annotation says the same more precisely
-		owners = lists.Filter(owners, func(m model.Value) bool { return name(m) != "kubectl-client-side-apply" })
+	if len(f.records) > 0 {
+		// The last-applied annotation is more precise than this manager's entry.
+		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "kubectl-client-side-apply" })
 	}
-	if f.Certain = len(owners)+len(f.records) > 0; !f.Certain {
+
+	f.Certain = len(owners)+len(f.records) > 0
+	if !f.Certain {
 		owners = lists.Filter(managers, writesSpec)
 	}
 	for _, m := range owners {
@@ -70,20 +76,21 @@ func lastApplied(o *model.Object) *model.Object {
 	return model.NewObject(&node, o.Origin)
 }
 
-func name(manager model.Value) string { return manager.Find("manager").Text() }
+func managerName(manager model.Value) string { return manager.Find("manager").Text() }
 
 func writesSpec(manager model.Value) bool { return manager.Find("fieldsV1", "f:spec").Present() }
 
-// appliers selects the managers that deliver manifests. Flux takes over what kubectl
-// wrote, so it removes that too.
+// appliers returns the managers that apply manifests. Flux takes over the fields that kubectl wrote, so
+// under Flux those managers count too.
 func appliers(managers []model.Value) []model.Value {
-	flux := slices.ContainsFunc(managers, func(m model.Value) bool { return name(m) == "kustomize-controller" })
+	hasFlux := slices.ContainsFunc(managers, func(m model.Value) bool { return managerName(m) == "kustomize-controller" })
 	return lists.Filter(managers, func(m model.Value) bool {
 		if m.Find("subresource").Exists() {
 			return false
 		}
-		applies := m.Find("operation").Text() == "Apply" || slices.ContainsFunc(patchingAppliers, func(p string) bool { return strings.HasPrefix(name(m), p) })
-		return applies && writesSpec(m) || flux && (strings.HasPrefix(name(m), "kubectl") || name(m) == "before-first-apply")
+		applies := m.Find("operation").Text() == "Apply" || slices.ContainsFunc(patchingAppliers, func(p string) bool { return strings.HasPrefix(managerName(m), p) })
+		takenOverByFlux := hasFlux && (strings.HasPrefix(managerName(m), "kubectl") || managerName(m) == "before-first-apply")
+		return (applies && writesSpec(m)) || takenOverByFlux
 	})
 }
 
@@ -91,16 +98,16 @@ func appliers(managers []model.Value) []model.Value {
 func ServerSideManager(stored *model.Object) string {
 	for _, m := range appliers(stored.Find("metadata", "managedFields").Items()) {
 		if m.Find("operation").Text() == "Apply" {
-			return name(m)
+			return managerName(m)
 		}
 	}
 	return ""
 }
 
-// None owns nothing: every omitted field is retained.
+// None returns an ownership of no fields, so that every omitted field is retained.
 func None() Fields { return Fields{records: []model.Value{{}}} }
 
-// Get descends into a field.
+// Get returns the ownership of a nested field.
 func (f Fields) Get(keys ...string) Fields {
 	for _, key := range keys {
 		f.records = lists.Map(f.records, func(r model.Value) model.Value {
@@ -108,7 +115,7 @@ func (f Fields) Get(keys ...string) Fields {
 				return field
 			}
 			if r.IsMap() && r.Blank() && strings.Contains(r.Path(), "fieldsV1") {
-				return r // a leaf of a field set stands for an atomic map as a whole
+				return r // An empty field set means that the whole atomic map is owned.
 			}
 			return r.Find("f:" + key)
 		})
@@ -121,8 +128,8 @@ func (f Fields) Owned() bool {
 	return len(f.records) == 0 || slices.ContainsFunc(f.records, model.Value.Present)
 }
 
-// item descends into an entry of a list. keyed is true when the server merges the list by
-// key; otherwise an apply replaces it.
+// item returns the ownership of a list item. keyed is true if the API server merges the list by key,
+// and false if an apply replaces the list.
 func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
 	f.records = lists.Pick(f.records, func(r model.Value) (model.Value, bool) {
 		for key, set := range r.Fields() {
@@ -154,8 +161,8 @@ func identifies(key string, entry model.Value) bool {
 // Field is a stored field that the manifest omits and the applier never set.
 type Field struct {
 	model.Value
-	// InAtomicList is true inside a list that an apply replaces: the field only comes back
-	// if it is a default.
+	// InAtomicList is true inside a list that an apply replaces. Such a field survives only if it is a
+	// default.
 	InAtomicList bool
 }
 
@@ -166,17 +173,19 @@ func (f Fields) Unowned(stored, desired model.Value) []Field {
 	}
 	var out []Field
 	for key, v := range stored.Fields() {
-		switch now := desired.Find(key); {
-		case now.IsMap() || now.IsList():
-			out = append(out, f.Get(key).Unowned(v, now)...)
-		case !now.Present() && !f.Get(key).Owned():
+		switch desiredField := desired.Find(key); {
+		case desiredField.IsMap() || desiredField.IsList():
+			out = append(out, f.Get(key).Unowned(v, desiredField)...)
+		case !desiredField.Present() && !f.Get(key).Owned():
 			out = append(out, Field{Value: v})
 		}
 	}
-	was, now := stored.Items(), desired.Items()
-	for i := 0; i < len(was) && len(was) == len(now); i++ {
-		entry, keyed := f.item(i, was[i], now[i])
-		for _, field := range entry.Unowned(was[i], now[i]) {
+
+	// Items are compared by index, which is reliable only if the length does not change.
+	storedItems, desiredItems := stored.Items(), desired.Items()
+	for i := 0; i < len(storedItems) && len(storedItems) == len(desiredItems); i++ {
+		entry, keyed := f.item(i, storedItems[i], desiredItems[i])
+		for _, field := range entry.Unowned(storedItems[i], desiredItems[i]) {
 			field.InAtomicList = field.InAtomicList || !keyed
 			out = append(out, field)
 		}

@@ -2,9 +2,9 @@ package ownership
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Removes reports whether applying a manifest that omits a field certainly removes it. A field
-// of a stored object may never have been in the manifest. If both were exported from a
-// cluster, they are two versions of a manifest.
+// Removes reports whether applying a manifest that omits a field certainly removes the field from old.
+// An object in a cluster may have fields that no manifest ever had. If both objects were exported from
+// a cluster, they count as two versions of a manifest.
 func Removes(old, manifest *model.Object, keys ...string) bool {
 	if !Stored(old) || Stored(manifest) {
 		return true

@@ -1,5 +1,5 @@
-// Package patchvars finds the variables that the patches of a ClusterClass read. The answer
-// may hold too much, never too little: what cannot be followed reads every variable.
+// Package patchvars finds the variables that the patches of a ClusterClass read. It may report too
+// many, but never too few: a template that cannot be analyzed counts as reading every variable.
 package patchvars
 
 import (
@@ -9,10 +9,10 @@ import (
 
 // Read is one use of a variable.
 type Read struct {
-	// Path is dotted, such as builtin.cluster.name. Everything below it is read. It is empty
-	// for all variables at once.
+	// Path is dotted, such as builtin.cluster.name, and includes everything below it. The empty path
+	// means all variables.
 	Path string
-	// Copied is true if the value only goes into the output as it is, and decides nothing.
+	// Copied is true if the value is only copied into the output, and no condition or function uses it.
 	Copied bool
 }
 
@@ -24,7 +24,7 @@ func (r Read) Touches(path string) bool {
 	return r.Path == "" || r.Within(path) || strings.HasPrefix(path, r.Path+".")
 }
 
-// OfVariable is the read of valueFrom.variable, such as "disks[0].size".
+// OfVariable returns the read that a patch's valueFrom.variable makes, such as "disks[0].size".
 func OfVariable(variable string) Read {
 	path, _, _ := strings.Cut(variable, "[")
 	return Read{Path: path, Copied: true}
@@ -33,92 +33,98 @@ func OfVariable(variable string) Read {
 // OfTemplate lists the reads of a Go template. They count as copied only if the template is
 // nothing but text and variables.
 func OfTemplate(text string) []Read {
-	tree, defined := parse.New("tpl"), map[string]*parse.Tree{}
+	tree := parse.New("tpl")
+	defined := map[string]*parse.Tree{}
 	tree.Mode = parse.SkipFuncCheck
 	_, err := tree.Parse(text, "", "", defined)
 	if err != nil || len(defined) > 1 {
 		return []Read{{}}
 	}
-	f := finder{plain: true}
-	f.node(tree.Root, atRoot)
+
+	f := readCollector{onlyCopies: true}
+	f.visit(tree.Root, atRoot)
 	for i := range f.reads {
-		f.reads[i].Copied = f.plain
+		f.reads[i].Copied = f.onlyCopies
 	}
 	return f.reads
 }
 
-// dot says what "." stands for.
+// dot says what "." means at a point of the template.
 type dot int
 
 const (
+	// atRoot means that "." holds all variables.
 	atRoot dot = iota
-	// inValue is the body of with or range. The value comes from their pipeline, whose
-	// reads cover it. The same holds for a $variable.
+	// inValue is the body of with or range. There "." comes from their pipeline, whose reads already
+	// cover it. The same is true of a $variable.
 	inValue
 )
 
-type finder struct {
-	reads []Read
-	plain bool
+type readCollector struct {
+	reads      []Read
+	onlyCopies bool
 }
 
-func (f *finder) read(path []string) { f.reads = append(f.reads, Read{Path: strings.Join(path, ".")}) }
+func (f *readCollector) addRead(path []string) {
+	f.reads = append(f.reads, Read{Path: strings.Join(path, ".")})
+}
 
-func (f *finder) node(node parse.Node, d dot) {
+func (f *readCollector) visit(node parse.Node, d dot) {
 	switch n := node.(type) {
 	case *parse.TextNode, *parse.StringNode, *parse.NumberNode, *parse.BoolNode, *parse.NilNode, *parse.BreakNode, *parse.ContinueNode:
-	case *parse.IdentifierNode: // a function sees only its arguments
-		f.plain = false
+	case *parse.IdentifierNode:
+		// A function sees only its arguments, so it reads nothing itself.
+		f.onlyCopies = false
 	case *parse.ListNode:
 		for _, child := range n.Nodes {
-			f.node(child, d)
+			f.visit(child, d)
 		}
 	case *parse.ActionNode:
-		f.node(n.Pipe, d)
+		f.visit(n.Pipe, d)
 	case *parse.PipeNode:
-		f.pipeline(n, d)
+		f.visitPipeline(n, d)
 	case *parse.ChainNode:
-		f.node(n.Node, d)
+		f.visit(n.Node, d)
 	case *parse.FieldNode:
 		if d == atRoot {
-			f.read(n.Ident)
+			f.addRead(n.Ident)
 		}
 	case *parse.DotNode:
 		if d == atRoot {
-			f.read(nil)
+			f.addRead(nil)
 		}
 	case *parse.VariableNode:
 		if n.Ident[0] == "$" {
-			f.read(n.Ident[1:])
+			f.addRead(n.Ident[1:])
 		}
 	case *parse.IfNode:
-		f.branch(&n.BranchNode, d, d)
+		f.visitBranch(&n.BranchNode, d, d)
 	case *parse.WithNode:
-		f.branch(&n.BranchNode, d, inValue)
+		f.visitBranch(&n.BranchNode, d, inValue)
 	case *parse.RangeNode:
-		f.branch(&n.BranchNode, d, inValue)
+		f.visitBranch(&n.BranchNode, d, inValue)
 	default:
-		f.plain = false
-		f.read(nil)
+		f.onlyCopies = false
+		f.addRead(nil)
 	}
 }
 
-func (f *finder) pipeline(n *parse.PipeNode, d dot) {
+func (f *readCollector) visitPipeline(n *parse.PipeNode, d dot) {
 	if len(n.Decl) > 0 {
-		f.plain = false
+		f.onlyCopies = false
 	}
 	for _, command := range n.Cmds {
 		for _, argument := range command.Args {
-			f.node(argument, d)
+			f.visit(argument, d)
 		}
 	}
 }
 
-func (f *finder) branch(n *parse.BranchNode, outer, inner dot) {
-	f.plain = false
-	f.node(n.Pipe, outer)
-	f.node(n.List, inner)
+func (f *readCollector) visitBranch(n *parse.BranchNode, outer, inner dot) {
+	f.onlyCopies = false
+	f.visit(n.Pipe, outer)
+	f.visit(n.List, inner)
 	if n.ElseList != nil {
-		f.node(n.ElseList, outer)
+		f.visit(n.ElseList, outer)
 	}
 }

@@ -2,11 +2,12 @@ package pool
 
 import "maps"
 
-// Change is a pool at two moments. Before is nil for a new pool, and Now for one that is gone.
+// Change is the status of a pool in two successive polls. Before is nil for a new pool, and Now is nil
+// for a deleted one.
 type Change struct{ Before, Now *Status }
 
-// Diff lists the pools that are new or changed, in their order, and then those that are
-// gone. It needs every pool of both moments: filter its result, not its input.
+// Diff returns the pools that are new or changed, followed by the deleted ones. Pass all pools of both
+// polls and filter the result, or a filtered pool would look deleted.
 func Diff(before, now []Status) []Change {
 	old := make(map[ID]*Status, len(before))
 	for i := range before {
@@ -28,7 +29,7 @@ func Diff(before, now []Status) []Change {
 	return out
 }
 
-// Latest is the pool as it is, or as it was last.
+// Latest returns the current status, or the last one of a deleted pool.
 func (c Change) Latest() *Status {
 	if c.Now == nil {
 		return c.Before
@@ -36,7 +37,7 @@ func (c Change) Latest() *Status {
 	return c.Now
 }
 
-// Progressed reports whether the pool came or went, or its health, counts or cause differ.
+// Progressed reports whether the pool was created or deleted, or its health, counts or cause changed.
 func (c Change) Progressed() bool {
 	a, b := c.Before, c.Now
 	return a == nil || b == nil ||
@@ -48,7 +49,8 @@ func (c Change) Progressed() bool {
 		!SameCause(a.Cause, b.Cause)
 }
 
-// SameCause ignores the message, which can differ at every look, for example by a duration.
+// SameCause compares two causes without their messages, which can differ in every poll, for example by
+// a duration.
 func SameCause(a, b *Cause) bool {
 	if a == nil || b == nil {
 		return a == b

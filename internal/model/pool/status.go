@@ -1,5 +1,5 @@
-// Package pool has the record of a pool of any kind, from which every output is made, and
-// the difference between the records of two moments.
+// Package pool has the status of a pool of any kind, from which every output of explain and wait is
+// made, and compares the statuses of two polls.
 package pool
 
 import (
@@ -12,12 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ID identifies a pool, or a Cluster that has yet to get one.
+// ID identifies a pool, or a Cluster that has no pool yet.
 type ID struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Context is that of the kubeconfig, empty for files.
+	// Context is the kubeconfig context. It is empty for a pool that was read from a file.
 	Context string `json:"context,omitempty"`
 }
 
@@ -28,10 +28,11 @@ func IDOf(o *model.Object) ID {
 
 func (id ID) String() string { return id.Kind + " " + id.Namespace + "/" + id.Name }
 
-// IsNodePool is true for HyperShift's pools, whose state is that of their Secrets.
+// IsNodePool reports whether this is a HyperShift NodePool, whose Status.State describes its Secrets.
 func (id ID) IsNodePool() bool { return id.Kind == "NodePool" }
 
-// Status is the answer about a pool. Its JSON is an entry of a report's overview.
+// Status is the health of a pool, with its cause and advice. Its JSON is an entry of a report's
+// overview.
 type Status struct {
 	ID
 	Cluster string        `json:"cluster"`
@@ -39,7 +40,7 @@ type Status struct {
 	Since   time.Time     `json:"since,omitzero"`
 	State   string        `json:"state"`
 	Cause   *Cause        `json:"cause,omitempty"`
-	// Chain leads from the cause back to the pool. Also are failures beside it.
+	// Chain leads from the cause back to the pool. Also lists other failures.
 	Chain      []Cause  `json:"chain,omitempty"`
 	Also       []Cause  `json:"also,omitempty"`
 	Desired    *int     `json:"desired,omitempty"`
@@ -51,43 +52,45 @@ type Status struct {
 
 	// Summary gives the counts in a sentence.
 	Summary string `json:"-"`
-	// Pending, Rolling and Hold are those of the assessment.
+	// Pending is true while work remains, and Rolling while machines are replaced. Hold says why the
+	// pool waits by design, as when it is paused.
 	Pending bool            `json:"-"`
 	Rolling bool            `json:"-"`
 	Hold    health.HoldKind `json:"-"`
-	// Underway is a step that is not done although the pool may be Healthy, or nil.
+	// Underway is a step that is still in progress although the pool may be Healthy, or nil.
 	Underway *Cause `json:"-"`
 	// WantsWorkload is true if the cause may lie in the workload cluster, which was not read.
 	WantsWorkload bool `json:"-"`
-	// Due is when the answer can change although no object does, zero if no clock runs.
+	// Due is when the status can change through a timeout alone, or zero if it cannot.
 	Due time.Time `json:"-"`
-	// Observations are all that is abnormal in the pool's objects, if a report shows that.
+	// Observations lists everything abnormal in the pool's objects. It is set only if the report shows
+	// it.
 	Observations []health.Observation `json:"-"`
-	// Rollout is set only by commands that follow pools.
+	// Rollout is set only by the commands that watch pools.
 	Rollout Rollout `json:"-"`
 }
 
-// Rollout has the details of a rollout that are worth a line when they change.
+// Rollout has the details of a rollout for whose changes a watching command prints a line.
 type Rollout struct {
-	// Machines gives the counts and blockers in the words of the pool's kind.
+	// Machines describes the machine counts and what blocks the rollout.
 	Machines string
 	Blocked  bool
-	// SecretState is a NodePool's state for people, with the others that it may be.
+	// SecretState describes the state of a NodePool's Secrets, and the other states that it may be in.
 	SecretState string
-	// Payload is the hash that the nodes of a NodePool get.
+	// Payload is the hash of the Ignition payload that the nodes of a NodePool get.
 	Payload string
-	// Secrets says by name what happens to those of a NodePool.
+	// Secrets says what happens to each Secret of a NodePool, by name.
 	Secrets map[string]string
 }
 
-// Cause is what one object reports.
+// Cause is a failing condition of one object.
 type Cause struct {
 	// Object is "Kind/name".
 	Object    string `json:"object"`
 	Condition string `json:"condition,omitempty"`
 	Reason    string `json:"reason"`
 	Message   string `json:"message"`
-	// Summary and Brief tell a pool's cause in one plain sentence and in a few words, where it was recognized.
+	// Summary explains a recognized cause in one plain sentence, and Brief in a few words.
 	Summary string `json:"summary,omitempty"`
 	Brief   string `json:"brief,omitempty"`
 
@@ -98,7 +101,7 @@ type Cause struct {
 
 func (c Cause) String() string { return strings.TrimSuffix(c.Object+": "+c.Text, ": ") }
 
-// New makes the record of an assessed pool.
+// New returns the status of a pool from its health assessment.
 func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	s := Status{
 		ID: IDOf(o), Cluster: cluster, State: state,
@@ -109,7 +112,8 @@ func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	}
 	s.Observations = health.ObservationsOf(a)
 	if cause, ok := a.Cause(); ok {
-		s.Cause, s.Chain = new(newCause(cause)), lists.Map(a.Chain[1:], newCause)
+		s.Cause = new(newCause(cause))
+		s.Chain = lists.Map(a.Chain[1:], newCause)
 		gist := health.GistOf(a)
 		s.Cause.Summary = gist.Sentence
 		s.Cause.Brief = gist.Brief
@@ -125,10 +129,10 @@ func newCause(l health.Link) Cause {
 	return Cause{Object: l.Subject(), Condition: l.Type, Reason: l.Reason, Message: cmp.Or(l.Message, text), Text: text, Line: l.String()}
 }
 
-// Failing is true for a pool that needs somebody.
+// Failing reports whether the pool needs somebody to fix it.
 func (s Status) Failing() bool { return s.Health == health.Stuck || s.Health == health.Degraded }
 
-// Reason is that of the cause, empty without one.
+// Reason returns the reason of the cause, or "" if there is none.
 func (s Status) Reason() string {
 	if s.Cause == nil {
 		return ""
@@ -136,21 +140,26 @@ func (s Status) Reason() string {
 	return s.Cause.Reason
 }
 
-// Redacted is a copy without the secrets that a controller's words can hold.
+// Redacted returns a copy in which redact was applied to all text that may quote a controller.
 func (s Status) Redacted(redact func(string) string) Status {
-	cause := func(c Cause) Cause {
-		c.Message, c.Text, c.Line = redact(c.Message), redact(c.Text), redact(c.Line)
+	redactCause := func(c Cause) Cause {
+		c.Message = redact(c.Message)
+		c.Text = redact(c.Text)
+		c.Line = redact(c.Line)
 		c.Summary = redact(c.Summary)
 		c.Brief = redact(c.Brief)
 		return c
 	}
 	if s.Cause != nil {
-		s.Cause = new(cause(*s.Cause))
+		s.Cause = new(redactCause(*s.Cause))
 	}
 	if s.Underway != nil {
-		s.Underway = new(cause(*s.Underway))
+		s.Underway = new(redactCause(*s.Underway))
 	}
-	s.Chain, s.Also = lists.Map(s.Chain, cause), lists.Map(s.Also, cause)
-	s.WaitingFor, s.Advice, s.Notes = redact(s.WaitingFor), lists.Map(s.Advice, redact), lists.Map(s.Notes, redact)
+	s.Chain = lists.Map(s.Chain, redactCause)
+	s.Also = lists.Map(s.Also, redactCause)
+	s.WaitingFor = redact(s.WaitingFor)
+	s.Advice = lists.Map(s.Advice, redact)
+	s.Notes = lists.Map(s.Notes, redact)
 	return s
 }

@@ -1,9 +1,9 @@
-// Package poolname reads the names by which users and reports refer to pools, so that every
-// command accepts what another prints.
+// Package poolname parses the names by which users and reports refer to pools, so that every command
+// accepts what another prints.
 //
-// The words alone are ambiguous: in shop/web, shop may be a namespace or a Cluster, and web an
-// object or an entry of a topology. Parse gives the reading of kubectl. Resolve then takes the
-// first reading that fits a pool, so a name never selects more than its most exact meaning.
+// A name is ambiguous. In shop/web, shop may be a namespace or a Cluster, and web may be an object or
+// an entry of a Cluster's topology. Parse interprets it as kubectl would. Resolve then takes the most
+// exact interpretation that matches an existing pool.
 package poolname
 
 import (
@@ -12,31 +12,33 @@ import (
 	"strings"
 )
 
-// The kinds that stand for more than one kind of pool.
+// These kinds select several kinds of pool.
 const (
-	Cluster       = "cluster"
-	HostedCluster = "hostedcluster"
-	anyPlane      = "controlplane"
+	Cluster         = "cluster"
+	HostedCluster   = "hostedcluster"
+	anyControlPlane = "controlplane"
 )
 
-// planeEntry is the name of a control plane among the pools of its Cluster.
-const planeEntry = "control-plane"
+// controlPlaneEntry is the name of a control plane among the pools of its Cluster.
+const controlPlaneEntry = "control-plane"
 
-// Ref refers to a pool, to the pools of a cluster, or to every pool of a kind. Empty fields match any.
+// Ref refers to a pool, to the pools of a cluster, or to every pool of a kind. An empty field matches
+// anything.
 type Ref struct {
-	// Text is what the user wrote, without a kind that is a word of its own.
+	// Text is the argument that the user wrote. It lacks the kind if that was a separate argument.
 	Text string
 	// Kind is in lower case.
 	Kind                     string
 	Namespace, Cluster, Name string
-	// KindWord is the kind as Text has it. It could as well be a namespace: "clusters" is the
-	// usual one of NodePools.
+	// KindWord is the kind as it is spelled in Text. It may really be a namespace: NodePools usually
+	// live in "clusters".
 	KindWord string
-	// Exact is true if the fields have no other reading.
+	// Exact is true if no other interpretation may be tried.
 	Exact bool
 
-	// entry is true if Name is that of the pool within its Cluster.
-	entry bool
+	// isEntryName is true if Name is the pool's name in its Cluster's topology, and not that of an
+	// object.
+	isEntryName bool
 }
 
 // shortKinds are the short names that the kinds have in kubectl.
@@ -44,18 +46,19 @@ var shortKinds = map[string]string{
 	"np": "nodepool", "md": "machinedeployment", "mp": "machinepool", "kcp": "kubeadmcontrolplane", "cl": Cluster, "hc": HostedCluster,
 }
 
-// planeKind matches the kinds of all providers' control planes. A kind has no hyphen.
-var planeKind = regexp.MustCompile(`^[a-z0-9]*controlplane$`)
+// controlPlaneKindPattern matches the control plane kind of any provider. Unlike a name, a kind has no
+// hyphen.
+var controlPlaneKindPattern = regexp.MustCompile(`^[a-z0-9]*controlplane$`)
 
 // IsPlane reports whether a kind, in any case, is that of a control plane.
-func IsPlane(kind string) bool { return planeKind.MatchString(strings.ToLower(kind)) }
+func IsPlane(kind string) bool { return controlPlaneKindPattern.MatchString(strings.ToLower(kind)) }
 
-// KindNamed reads the name of a kind as kubectl does: short, singular or plural, with or
-// without group. The words for all kinds give "".
+// ParseKind parses a kind as kubectl does: short, singular or plural, with or without its group. The
+// words "pools" and "all" give the empty kind.
 func KindNamed(text string) (kind string, ok bool) {
 	kind, group, _ := strings.Cut(strings.ToLower(text), ".")
 	if group != "" && !strings.HasSuffix(group, ".io") {
-		return "", false // a file such as clusters.yaml, or a field
+		return "", false // This is a field, or a file such as clusters.yaml.
 	}
 	if long, short := shortKinds[kind]; short {
 		return long, true
@@ -69,9 +72,10 @@ func KindNamed(text string) (kind string, ok bool) {
 	return kind, known || IsPlane(kind)
 }
 
-// KindsNamed reads kinds with commas between them. Others are further kinds, as their objects spell them.
-func KindsNamed(text string, others ...string) (kinds []string, ok bool) {
-	if slices.Contains(others, text) {
+// ParseKinds parses a comma-separated list of kinds. It also accepts one of otherKinds, spelled
+// exactly.
+func KindsNamed(text string, otherKinds ...string) (kinds []string, ok bool) {
+	if slices.Contains(otherKinds, text) {
 		return []string{strings.ToLower(text)}, true
 	}
 	for word := range strings.SplitSeq(text, ",") {
@@ -84,9 +88,11 @@ func KindsNamed(text string, others ...string) (kinds []string, ok bool) {
 	return kinds, !strings.Contains(text, "/")
 }
 
-// Parse reads names of the form [KIND/][NAMESPACE/][CLUSTER/]NAME. KIND[,KIND...] may also be a word
-// of its own, which means all pools of the kind if no name follows. As the first word, it holds for
-// the names after it, as in kubectl. Later, it needs a capital, which no name has, and holds for one name.
+// Parse parses arguments of the form [KIND/][NAMESPACE/][CLUSTER/]NAME.
+//
+// KIND[,KIND...] may also be a separate argument. If no name follows, it selects all pools of that
+// kind. As the first argument, it applies to the names after it, as in kubectl. As a later argument, it
+// must have a capital letter, which no name has, and it applies only to the next name.
 func Parse(args []string, otherKinds ...string) []Ref {
 	words := splitWords(args)
 	isKinds := func(i int) bool {
@@ -99,7 +105,7 @@ func Parse(args []string, otherKinds ...string) []Ref {
 	for i, word := range words {
 		if !isKinds(i) {
 			for _, kind := range kinds {
-				out = append(out, parseBehind(kind, word))
+				out = append(out, parseWithKind(kind, word))
 			}
 			if i > 1 && isKinds(i-1) {
 				kinds = []string{""}
@@ -117,11 +123,11 @@ func Parse(args []string, otherKinds ...string) []Ref {
 	return out
 }
 
-// splitWords takes a quoted "MachineDeployment prod/web" apart.
+// splitWords splits a single argument such as "MachineDeployment prod/web" into its kind and name.
 func splitWords(args []string) []string {
 	var words []string
 	for _, arg := range args {
-		arg = strings.ReplaceAll(arg, "control plane", planeEntry)
+		arg = strings.ReplaceAll(arg, "control plane", controlPlaneEntry)
 		if kind, name, found := strings.Cut(arg, " "); found && kind != strings.ToLower(kind) {
 			words = append(words, kind, name)
 		} else {
@@ -131,10 +137,10 @@ func splitWords(args []string) []string {
 	return words
 }
 
-// ParseName reads one name that follows no kind.
-func ParseName(text string) Ref { return parseBehind("", text) }
+// ParseName parses a single name that no separate kind precedes.
+func ParseName(text string) Ref { return parseWithKind("", text) }
 
-func parseBehind(kind, text string) Ref {
+func parseWithKind(kind, text string) Ref {
 	r := Ref{Text: text, Kind: kind}
 	parts := strings.Split(text, "/")
 	if named, ok := KindNamed(parts[0]); ok && kind == "" && len(parts) > 1 {
@@ -142,11 +148,11 @@ func parseBehind(kind, text string) Ref {
 		r.KindWord = parts[0]
 		parts = parts[1:]
 	}
-	return r.at(parts)
+	return r.withPath(parts)
 }
 
-// at fills in [NAMESPACE/[CLUSTER/]]NAME.
-func (r Ref) at(parts []string) Ref {
+// withPath returns the Ref with its fields set from [NAMESPACE/[CLUSTER/]]NAME.
+func (r Ref) withPath(parts []string) Ref {
 	if len(parts) > 1 {
 		r.Namespace = parts[0]
 		parts = parts[1:]

@@ -2,7 +2,7 @@ package poolname
 
 import "strings"
 
-// The kinds of the objects that stand for their pool.
+// A user can name an object of these kinds to select the pool that it belongs to.
 const (
 	Machine = "Machine"
 	Secret  = "Secret"
@@ -11,7 +11,7 @@ const (
 // Part names a Machine or a Secret.
 type Part struct {
 	Kind, Namespace, Name string
-	// Words are the arguments that it was read from. They can also name pools, which wins:
+	// Words are the arguments that the part was parsed from. If they also name a pool, the pool wins:
 	// machines/web may be the pool web in the namespace machines.
 	Words []string
 }
@@ -22,7 +22,7 @@ var partKinds = map[string]string{
 	"secret": Secret, "secrets": Secret,
 }
 
-// Parts reads the arguments of the forms KIND/[NAMESPACE/]NAME and KIND [NAMESPACE/]NAME...
+// Parts parses the arguments of the forms KIND/[NAMESPACE/]NAME and KIND [NAMESPACE/]NAME...
 func Parts(args []string) []Part {
 	words := splitWords(args)
 
@@ -43,9 +43,9 @@ func Parts(args []string) []Part {
 
 func newPart(kind, name string, words ...string) Part {
 	part := Part{Kind: kind, Name: name, Words: words}
-	if namespace, own, qualified := strings.Cut(name, "/"); qualified {
+	if namespace, localName, qualified := strings.Cut(name, "/"); qualified {
 		part.Namespace = namespace
-		part.Name = own
+		part.Name = localName
 	}
 	return part
 }

@@ -9,16 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Pool is what a name can say about a pool.
+// Pool has the properties of a pool that a name can match.
 type Pool struct {
 	Kind, Namespace, Cluster string
 	// Name is empty if a controller has yet to generate it, or if only the topology is known.
 	Name string
-	// Entry is the name in the topology of the Cluster, if the pool is part of one.
+	// Entry is the pool's name in its Cluster's topology, if it has one.
 	Entry string
 }
 
-// Of describes the object of a pool in a cluster.
+// Of returns the Pool for an object that belongs to the named cluster.
 func Of(o *model.Object, cluster string) Pool {
 	deployment, _ := o.Label("topology.cluster.x-k8s.io/deployment-name")
 	pool, _ := o.Label("topology.cluster.x-k8s.io/pool-name")
@@ -28,7 +28,7 @@ func Of(o *model.Object, cluster string) Pool {
 // NamesCluster reports whether the name means all pools of a Cluster or HostedCluster.
 func (r Ref) NamesCluster() bool { return r.Kind == Cluster || r.Kind == HostedCluster }
 
-// Selects reports whether this reading of the name means a pool.
+// Selects reports whether the Ref matches the pool, without trying other interpretations.
 func (r Ref) Selects(p Pool) bool {
 	switch {
 	case !unsetOr(r.Namespace, p.Namespace), !unsetOr(r.Cluster, p.Cluster):
@@ -39,17 +39,18 @@ func (r Ref) Selects(p Pool) bool {
 		return unsetOr(r.Name, p.Cluster)
 	case !r.selectsKind(strings.ToLower(p.Kind)):
 		return false
-	case r.entry:
-		return p.isCalled(r.Name)
+	case r.isEntryName:
+		return p.hasEntryName(r.Name)
 	}
 	return unsetOr(r.Name, p.Name)
 }
 
 func unsetOr(wanted, actual string) bool { return wanted == "" || wanted == actual }
 
-// selectsKind knows that only the ClusterClass tells the kind of a topology's control plane.
+// selectsKind matches the kind. The generic kind "controlplane" matches that of any provider, because a
+// topology does not say which one its ClusterClass uses.
 func (r Ref) selectsKind(kind string) bool {
-	if r.Kind == anyPlane || kind == anyPlane {
+	if r.Kind == anyControlPlane || kind == anyControlPlane {
 		return r.Kind == "" || IsPlane(r.Kind) && IsPlane(kind)
 	}
 	return unsetOr(r.Kind, kind)
@@ -58,13 +59,13 @@ func (r Ref) selectsKind(kind string) bool {
 // randomSuffix ends the names that Cluster API generates by default. Its alphabet has no vowels.
 var randomSuffix = regexp.MustCompile(`-[bcdfghj-np-tv-xz24-9]{5}$`)
 
-// isCalled matches the name of a pool within its Cluster and, while the object is not known,
-// the name that Cluster API gives it.
-func (p Pool) isCalled(name string) bool {
+// hasEntryName reports whether name is the pool's name in its topology. While the pool's object is
+// unknown, the name that Cluster API would generate for it matches too.
+func (p Pool) hasEntryName(name string) bool {
 	entry := p.Entry
 	generated := p.Cluster + "-" + p.Entry
 	if IsPlane(p.Kind) {
-		entry = planeEntry
+		entry = controlPlaneEntry
 		generated = p.Cluster
 	}
 
@@ -77,32 +78,33 @@ func (p Pool) isCalled(name string) bool {
 	return name == generated || randomSuffix.ReplaceAllString(name, "") == generated
 }
 
-// Resolve returns the first reading that selects any of the pools. If there is none, it
-// returns the name as it is, and false.
+// Resolve returns the first interpretation that selects any of the pools. If there is none, it returns
+// r and false.
 func (r Ref) Resolve(pools []Pool) (Ref, bool) {
-	for _, reading := range r.readings() {
-		if slices.ContainsFunc(pools, reading.Selects) {
-			reading.Exact = true
-			return reading, true
+	for _, candidate := range r.interpretations() {
+		if slices.ContainsFunc(pools, candidate.Selects) {
+			candidate.Exact = true
+			return candidate, true
 		}
 	}
 	return r, false
 }
 
-// readings lists what the words may mean, the most exact first.
-func (r Ref) readings() []Ref {
+// interpretations lists what the name may mean, the most exact first.
+func (r Ref) interpretations() []Ref {
 	if r.Exact || r.Name == "" {
 		return []Ref{r}
 	}
 	if r.KindWord == "" {
-		return r.readingsOfPlace()
+		return r.pathInterpretations()
 	}
 
-	withoutKind := Ref{Text: r.Text}.at(strings.Split(r.Text, "/"))
-	return slices.Concat([]Ref{withoutKind}, r.readingsOfPlace(), withoutKind.readingsOfPlace())
+	withoutKind := Ref{Text: r.Text}.withPath(strings.Split(r.Text, "/"))
+	return slices.Concat([]Ref{withoutKind}, r.pathInterpretations(), withoutKind.pathInterpretations())
 }
 
-func (r Ref) readingsOfPlace() []Ref {
+// pathInterpretations lists what the segments after the kind may mean.
+func (r Ref) pathInterpretations() []Ref {
 	if r.NamesCluster() {
 		return []Ref{r}
 	}
@@ -111,7 +113,8 @@ func (r Ref) readingsOfPlace() []Ref {
 		return out
 	}
 
-	if r.Namespace != "" { // CLUSTER/POOL
+	if r.Namespace != "" {
+		// The first segment may be a Cluster: CLUSTER/POOL.
 		inCluster := r
 		inCluster.Cluster = r.Namespace
 		inCluster.Namespace = ""
@@ -119,25 +122,28 @@ func (r Ref) readingsOfPlace() []Ref {
 	}
 
 	switch {
-	case r.Kind == "": // [NAMESPACE/]CLUSTER
-		whole := r
-		whole.Kind = Cluster
-		out = append(out, whole)
-	case IsPlane(r.Kind): // ControlPlane/[NAMESPACE/]CLUSTER
-		plane := r.asEntry()
-		plane.Cluster = r.Name
-		plane.Name = planeEntry
-		out = append(out, plane)
+	case r.Kind == "":
+		// The name may be a whole Cluster: [NAMESPACE/]CLUSTER.
+		wholeCluster := r
+		wholeCluster.Kind = Cluster
+		out = append(out, wholeCluster)
+	case IsPlane(r.Kind):
+		// A control plane may be named by its Cluster: ControlPlane/[NAMESPACE/]CLUSTER.
+		controlPlane := r.asEntry()
+		controlPlane.Cluster = r.Name
+		controlPlane.Name = controlPlaneEntry
+		out = append(out, controlPlane)
 	}
 	return out
 }
 
 func (r Ref) asEntry() Ref {
-	r.entry = true
+	r.isEntryName = true
 	return r
 }
 
-// Namespaces lists where the pools are that a name would select without its namespace, sorted.
+// Namespaces returns the sorted namespaces of the pools that the name selects. If it selects none, its
+// namespace is ignored.
 func (r Ref) Namespaces(pools []Pool) []string {
 	found, ok := r.Resolve(pools)
 	if !ok {

@@ -1,5 +1,5 @@
-// Package poolspec reads the pause, strategy and size of a pool, for every kind and API
-// version. It reads fields as Kubernetes does, and its answers keep their positions.
+// Package poolspec reads the pause, rollout strategy and size of a pool, for every kind and API
+// version. It interprets values as Kubernetes does, and returns them with their positions.
 package poolspec
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"

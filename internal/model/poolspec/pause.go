@@ -10,12 +10,12 @@ import (
 // PausedAnnotation stops the reconciliation of the Cluster API object that has it, whatever its value.
 const PausedAnnotation = "cluster.x-k8s.io/paused"
 
-// Pause is what keeps a controller from acting. The zero value is no pause.
+// Pause describes why a controller does not reconcile an object. The zero value means no pause.
 type Pause struct {
-	// Object asks for the pause, in Field.
+	// Object is the paused object, and Field is its field or annotation that sets the pause.
 	Object *model.Object
 	Field  model.Value
-	// Until is zero if somebody has to end the pause.
+	// Until is when the pause ends by itself, or zero if it does not.
 	Until time.Time
 }
 
@@ -34,7 +34,7 @@ func PauseOf(pool, cluster *model.Object, now time.Time) Pause {
 	return ClusterPause(cluster)
 }
 
-// OwnPause is the pause that a Cluster API object asks for itself.
+// OwnPause returns the pause that a Cluster API object sets on itself.
 func OwnPause(o *model.Object) Pause {
 	if o == nil {
 		return Pause{}
@@ -48,14 +48,15 @@ func OwnPause(o *model.Object) Pause {
 	return Pause{}
 }
 
-// ClusterPause is the pause of all objects of a Cluster. The Cluster's annotation does not reach them.
+// ClusterPause returns the pause that a Cluster sets on all its objects. Only spec.paused does that;
+// the annotation pauses the Cluster alone.
 func ClusterPause(cluster *model.Object) Pause { return specPaused(cluster) }
 
-// TopologyPause is what keeps an edit of a Cluster's topology from its pools. The topology
-// controller reconciles the Cluster itself, so the annotation counts too.
+// TopologyPause returns the pause that keeps an edit of a Cluster's topology from reaching its pools.
+// The topology controller reconciles the Cluster itself, so the annotation counts too.
 func TopologyPause(cluster *model.Object) Pause { return OwnPause(cluster) }
 
-// PauseAnnotation finds the annotation on an object, or on an entry of a topology.
+// PauseAnnotation returns the paused annotation of an object, or of an entry of a topology.
 func PauseAnnotation(holder model.Value) model.Value { return annotation(holder, PausedAnnotation) }
 
 // PausedUntil reads the pause of a NodePool or HostedCluster. HyperShift ignores a text that is

@@ -2,8 +2,8 @@ package poolspec
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Plain decodes a value as the API server gets it. model.Value.Plain, on which stored digests
-// rest, takes y and n for strings.
+// Plain decodes a value as the API server receives it. Unlike model.Value.Plain, it takes y and n for
+// booleans. That method cannot change, because stored digests depend on it.
 func Plain(v model.Value) (any, error) {
 	switch {
 	case v.IsMap():

@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Bool reads a boolean as Kubernetes does. Its YAML 1.1 has more words for one than
-// model.Value.Bool knows, unless they are quoted.
+// Bool reads a boolean as Kubernetes does. Unlike model.Value.Bool, it accepts the unquoted words of
+// YAML 1.1, such as yes and off.
 func Bool(v model.Value) (value, ok bool) {
 	switch v.Text() {
 	case "true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y", "Y":
@@ -32,7 +32,7 @@ func IsFalse(v model.Value) bool {
 	return ok && !value
 }
 
-// Text is a scalar as the API server returns it: "true" for yes, and "8" for 010.
+// Text returns a scalar as the API server would: "true" for yes, and "8" for 010.
 func Text(v model.Value) string {
 	if value, ok := Bool(v); ok {
 		return strconv.FormatBool(value)
@@ -43,11 +43,12 @@ func Text(v model.Value) string {
 	return v.Text()
 }
 
-// Encrypted is true for the ciphertext of SOPS, and for what a chart computes from it.
+// Encrypted reports whether the text is SOPS ciphertext, or the placeholder for a value that a chart
+// computes from one.
 func Encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 
-// OpaqueText reports whether a later step replaces the text: a variable, a SOPS ciphertext,
-// an Argo CD Vault placeholder, or the checksum in a snapshot.
+// IsUnknownText reports whether the text stands in for a real value: a variable, SOPS ciphertext, an
+// Argo CD Vault placeholder, or a checksum from the snapshot command.
 func OpaqueText(text string) bool {
 	if model.HoldsPlaceholder(text) || Encrypted(text) {
 		return true

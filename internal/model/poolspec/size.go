@@ -13,11 +13,11 @@ const (
 	ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
 )
 
-// Size is what a pool says about its number of machines. Each field may be absent or encrypted.
+// Size has the fields that set a pool's number of machines. Each may be absent or encrypted.
 type Size struct {
 	// Replicas has a path even if it is absent.
 	Replicas model.Value
-	// Min and Max are the limits of the cluster autoscaler. Number reads them.
+	// Min and Max are the limits of the cluster autoscaler. Read them with Number.
 	Min, Max model.Value
 	// ManagedBy names another controller that sets the replicas.
 	ManagedBy model.Value
@@ -26,21 +26,22 @@ type Size struct {
 // SizeOf reads the size of a pool, a control plane or a MachineSet.
 func SizeOf(pool *model.Object) Size { return SizeIn(pool.Value) }
 
-// SizeIn is SizeOf for an object, or for an entry of a topology.
-func SizeIn(holder model.Value) Size {
+// SizeIn is like SizeOf, but also accepts an entry of a topology.
+func SizeIn(objectOrEntry model.Value) Size {
 	size := Size{
-		Min:       annotation(holder, AutoscalerMin),
-		Max:       annotation(holder, AutoscalerMax),
-		ManagedBy: annotation(holder, ReplicasManagedBy),
+		Min:       annotation(objectOrEntry, AutoscalerMin),
+		Max:       annotation(objectOrEntry, AutoscalerMax),
+		ManagedBy: annotation(objectOrEntry, ReplicasManagedBy),
 	}
 
-	if isEntry := !holder.Find("kind").Present() && !holder.Find("spec").Present(); isEntry {
-		size.Replicas = holder.Get("replicas")
+	isTopologyEntry := !objectOrEntry.Find("kind").Present() && !objectOrEntry.Find("spec").Present()
+	if isTopologyEntry {
+		size.Replicas = objectOrEntry.Get("replicas")
 		return size
 	}
 
-	size.Replicas = holder.Get("spec", "replicas")
-	if limits := holder.Find("spec", "autoScaling"); limits.Exists() {
+	size.Replicas = objectOrEntry.Get("spec", "replicas")
+	if limits := objectOrEntry.Find("spec", "autoScaling"); limits.Exists() {
 		size.Min = limits.Get("min")
 		size.Max = limits.Get("max")
 	}
@@ -56,7 +57,7 @@ func (s Size) Autoscaled() bool {
 	return managed || s.HasLimits()
 }
 
-// Most is the autoscaler's maximum, or 0 if none is known.
+// AutoscalerMaximum returns the autoscaler's maximum, or 0 if none is known.
 func (s Size) Most() int {
 	if n := Number(s.Max); n != nil {
 		return *n
@@ -70,7 +71,7 @@ func (s Size) ScaledToZero() bool { return Text(s.Replicas) == "0" }
 // Encrypted reports whether the replicas are written, but cannot be read.
 func (s Size) Encrypted() bool { return Encrypted(s.Replicas.Text()) }
 
-// Number reads an integer, also from an annotation, which is a string. It is nil for anything else.
+// Number parses an integer, which may be quoted as in an annotation. It returns nil for anything else.
 func Number(v model.Value) *int {
 	if !v.Exists() {
 		return nil

@@ -22,11 +22,11 @@ const (
 type Setting struct {
 	// Text is empty if the field is not set.
 	Text string
-	// At is absent for a generated object.
+	// At is the field in the manifest. It is absent for a generated object.
 	At model.Value
 }
 
-// IsZero reports whether a limit is set to no machines, whatever the size of the pool.
+// IsZero reports whether the setting is 0 or 0%. An unset one is not.
 func (s Setting) IsZero() bool { return s.Text == "0" || s.Text == "0%" }
 
 // Strategy is how a pool replaces its machines. The zero value is the default of every kind:
@@ -41,7 +41,8 @@ func (s Strategy) OnDelete() bool { return s.Type.Text == OnDelete }
 // InPlace reports whether a NodePool updates its nodes without replacing them.
 func (s Strategy) InPlace() bool { return s.Type.Text == InPlace }
 
-// Surge is how many machines a pool of this size adds before it deletes one. A percentage is rounded up.
+// Surge returns how many machines a pool of this size adds before it deletes one. A percentage is
+// rounded up.
 func (s Strategy) Surge(size int) int {
 	written := intstr.Parse(s.MaxSurge.Text)
 	n, err := intstr.GetScaledValueFromIntOrPercent(&written, size, true)
@@ -51,8 +52,8 @@ func (s Strategy) Surge(size int) int {
 	return max(0, n)
 }
 
-// Unavailable is how many machines a pool of this size may lack. A percentage is rounded down.
-// Without surge it is at least 1, as in the MachineDeployment controller.
+// Unavailable returns how many machines of a pool of this size may be unavailable. A percentage is
+// rounded down. Without surge the result is at least 1, as in the MachineDeployment controller.
 func (s Strategy) Unavailable(size int) int {
 	written := intstr.Parse(s.MaxUnavailable.Text)
 	n, err := intstr.GetScaledValueFromIntOrPercent(&written, size, false)
@@ -65,26 +66,27 @@ func (s Strategy) Unavailable(size int) int {
 	return 0
 }
 
-// StrategyOf reads the strategy of a pool. A layer is its spec, or its entry in a topology or
-// class. The first layer with a strategy counts whole, as in the topology controller.
+// StrategyOf returns the strategy of a pool. The layers are its spec, or its entries in the topology
+// and the ClusterClass, in order of precedence. As in the topology controller, the first layer with a
+// strategy wins, and layers are not merged.
 func StrategyOf(kind string, layers ...model.Value) Strategy {
 	for _, layer := range layers {
-		if strategy := readStrategy(kind, "", writtenSpec{layer}); strategy != (Strategy{}) {
+		if strategy := readStrategy(kind, "", manifestSpec{layer}); strategy != (Strategy{}) {
 			return strategy
 		}
 		if kind == "MachineDeployment" && layer.Find("rollout", "after").Exists() {
-			break // an entry's rollout replaces all of its class's
+			break // A topology entry's rollout field replaces that of its class as a whole.
 		}
 	}
 	return Strategy{}
 }
 
-// OwnStrategy is the strategy in a pool's own spec.
+// OwnStrategy returns the strategy in a pool's own spec.
 func OwnStrategy(pool *model.Object) Strategy {
-	return readStrategy(pool.Kind, pool.APIVersion, writtenSpec{pool.Find("spec")})
+	return readStrategy(pool.Kind, pool.APIVersion, manifestSpec{pool.Find("spec")})
 }
 
-// DecodedStrategy is OwnStrategy for an object that is decoded or generated.
+// DecodedStrategy is like OwnStrategy, for unstructured data.
 func DecodedStrategy(kind string, object provider.Reader) Strategy {
 	apiVersion, _ := object("apiVersion").(string)
 	return readStrategy(kind, apiVersion, decodedSpec{object})
@@ -97,7 +99,8 @@ var (
 	allPaths         = [][]string{v1beta2Path, v1beta1Path, controlPlanePath}
 )
 
-// strategyPaths leaves out the field of another API version, which the API server drops.
+// strategyPaths returns the fields that can hold the strategy. The API server drops the field of
+// another API version.
 func strategyPaths(apiVersion string) [][]string {
 	switch apiVersion {
 	case "cluster.x-k8s.io/v1beta2":
@@ -108,7 +111,7 @@ func strategyPaths(apiVersion string) [][]string {
 	return allPaths
 }
 
-func readStrategy(kind, apiVersion string, from spec) Strategy {
+func readStrategy(kind, apiVersion string, from specReader) Strategy {
 	if kind == nodePool {
 		return nodePoolStrategy(from)
 	}
@@ -126,7 +129,7 @@ func readStrategy(kind, apiVersion string, from spec) Strategy {
 	return providerStrategy(kind, from)
 }
 
-func nodePoolStrategy(from spec) Strategy {
+func nodePoolStrategy(from specReader) Strategy {
 	management := []string{"management"}
 	if upgrade := from.setting(management, "upgradeType"); upgrade.Text == InPlace {
 		return Strategy{Type: upgrade, MaxUnavailable: from.setting(management, "inPlace", "maxUnavailable")}
@@ -138,8 +141,9 @@ func nodePoolStrategy(from spec) Strategy {
 	}
 }
 
-// providerStrategy is for a control plane that has a word of its own for "no surge".
-func providerStrategy(kind string, from spec) Strategy {
+// providerStrategy reads the field with which a control plane provider deletes a machine before it
+// creates the next, and returns that as a maxSurge of 0.
+func providerStrategy(kind string, from specReader) Strategy {
 	if !strings.HasSuffix(kind, "ControlPlane") {
 		return Strategy{}
 	}
@@ -153,14 +157,14 @@ func providerStrategy(kind string, from spec) Strategy {
 	return Strategy{}
 }
 
-// spec gives the fields of a pool's spec. One that is not set is the zero Setting.
-type spec interface {
+// specReader reads the fields of a pool's spec. An unset field gives the zero Setting.
+type specReader interface {
 	setting(parent []string, keys ...string) Setting
 }
 
-type writtenSpec struct{ value model.Value }
+type manifestSpec struct{ value model.Value }
 
-func (s writtenSpec) setting(parent []string, keys ...string) Setting {
+func (s manifestSpec) setting(parent []string, keys ...string) Setting {
 	field := s.value.Find(parent...).Find(keys...)
 	if !field.Exists() {
 		return Setting{}

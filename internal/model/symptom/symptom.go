@@ -1,5 +1,5 @@
-// Package symptom keeps one mistake in a pool module from being reported twice: as a cause in its
-// source, and as a wrong result of running it.
+// Package symptom keeps one mistake in a Terraform module from being reported twice: as a cause in its
+// source code, and as a symptom, the wrong result of evaluating it.
 package symptom
 
 import (
@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ExplainedBy has, for a rule about a result, the rules that name its cause.
+// ExplainedBy maps each rule that reports a symptom to the rules that report its possible causes.
 var ExplainedBy = map[string][]string{
 	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler"},
 	"pool/domains-mismatch":       {"input/required", "pool/domains-unused"},
@@ -23,29 +23,30 @@ var ExplainedBy = map[string][]string{
 	"output/invalid-value":        {"output/health-shape", "output/instances-shape"},
 }
 
-// sameFact are the causes that say all that their symptom would, so their severity stands.
-var sameFact = []string{"output/provider-id-format", "pool/domains-unused"}
+// causesEqualToSymptom say everything that their symptom would, so they hide it whatever their
+// severity.
+var causesEqualToSymptom = []string{"output/provider-id-format", "pool/domains-unused"}
 
-// Symptom is a finding that is held back while a report shows one of its causes.
+// Symptom is a finding that is hidden while a report shows one of its causes.
 type Symptom struct {
 	Finding model.Finding
 	Causes  []model.Finding
 }
 
-// Split takes the symptoms out of the findings of one module.
-func Split(findings []model.Finding) (shown []model.Finding, held []Symptom) {
+// Split separates the findings of one module into those to show and the symptoms of those.
+func Split(findings []model.Finding) (shown []model.Finding, hidden []Symptom) {
 	for _, f := range findings {
 		causes := lists.Filter(findings, func(cause model.Finding) bool { return explains(cause, f) })
 		if len(causes) == 0 {
 			shown = append(shown, f)
 		} else {
-			held = append(held, Symptom{Finding: f, Causes: causes})
+			hidden = append(hidden, Symptom{Finding: f, Causes: causes})
 		}
 	}
-	return shown, held
+	return shown, hidden
 }
 
-// Behind finds the symptoms that Split took out, by running their rules again.
+// HiddenBy recovers the symptoms that Split has hidden, by running their rules again.
 func Behind[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom {
 	if !slices.ContainsFunc(shown, isCause) {
 		return nil
@@ -58,8 +59,8 @@ func Behind[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom
 	}
 
 	others := lists.Filter(shown, func(f model.Finding) bool { return ExplainedBy[f.Rule] == nil })
-	_, held := Split(slices.Concat(others, results))
-	return held
+	_, hidden := Split(slices.Concat(others, results))
+	return hidden
 }
 
 func isCause(f model.Finding) bool {
@@ -71,19 +72,20 @@ func isCause(f model.Finding) bool {
 	return false
 }
 
-// explains is false for a milder finding, or a run would pass because it has more findings.
+// explains reports whether cause hides f. A less severe finding does not, or an additional warning
+// could hide an error and make the run pass.
 func explains(cause, f model.Finding) bool {
 	if !slices.Contains(ExplainedBy[f.Rule], cause.Rule) {
 		return false
 	}
-	if slices.Contains(sameFact, cause.Rule) {
+	if slices.Contains(causesEqualToSymptom, cause.Rule) {
 		return true
 	}
 	return cause.Severity.Rank() <= f.Severity.Rank()
 }
 
-// Released is the finding once all its causes are accepted. It may show a second mistake, but is
-// only an info: a suppression of the first must go on passing.
+// AsInfo returns the finding to show once all its causes are suppressed. It may reveal a second
+// mistake, but is only an info, so that the user's suppression keeps passing.
 func (s Symptom) Released() model.Finding {
 	f := s.Finding
 	f.Severity = model.Info

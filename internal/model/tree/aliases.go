@@ -7,24 +7,25 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// extent is the resolved size of an anchored tree; open while it is measured.
-type extent struct {
+// expandedSize is the size of a subtree with its aliases resolved. inProgress is true while the subtree
+// is measured, which detects an alias to its own anchor.
+type expandedSize struct {
 	weight, depth int
-	open          bool
+	inProgress    bool
 }
 
 func isMerge(key *yaml.Node) bool { return key.Tag == "!!merge" }
 
 // measure computes the size of a tree with its aliases resolved, without
 // resolving them, and stops as soon as it is too large.
-func (p *Preparer) measure(n *yaml.Node) (extent, error) {
+func (p *Preparer) measure(n *yaml.Node) (expandedSize, error) {
 	if n.Kind == yaml.AliasNode {
 		return p.measureAlias(n)
 	}
 	if n.Anchor != "" {
-		p.sizes[n] = extent{open: true}
+		p.sizes[n] = expandedSize{inProgress: true}
 	}
-	size := extent{weight: weight(n)}
+	size := expandedSize{weight: weight(n)}
 	for _, child := range n.Content {
 		part, err := p.measure(child)
 		if err != nil {
@@ -33,7 +34,7 @@ func (p *Preparer) measure(n *yaml.Node) (extent, error) {
 		size.weight += part.weight
 		size.depth = max(size.depth, part.depth)
 		if size.weight > max(p.AliasFactor*p.weight, p.AliasFloor) {
-			return size, fail(n, LimitError("its aliases would make the document more than "+strconv.Itoa(p.AliasFactor)+" times larger"))
+			return size, faultAt(n, LimitError("its aliases would make the document more than "+strconv.Itoa(p.AliasFactor)+" times larger"))
 		}
 	}
 	size.depth++
@@ -43,10 +44,10 @@ func (p *Preparer) measure(n *yaml.Node) (extent, error) {
 	return size, nil
 }
 
-func (p *Preparer) measureAlias(n *yaml.Node) (extent, error) {
+func (p *Preparer) measureAlias(n *yaml.Node) (expandedSize, error) {
 	size := p.sizes[n.Alias]
-	if size.open {
-		return size, fail(n, LimitError("an alias refers to its own anchor"))
+	if size.inProgress {
+		return size, faultAt(n, LimitError("an alias refers to its own anchor"))
 	}
 	return size, nil
 }
@@ -58,7 +59,7 @@ func (p *Preparer) resolve(n *yaml.Node) error {
 	merges := false
 	for i, child := range n.Content {
 		if child.Kind == yaml.AliasNode {
-			n.Content[i] = standIn(child)
+			n.Content[i] = copyOfTarget(child)
 			continue
 		}
 		if err := p.resolve(child); err != nil {
@@ -72,12 +73,14 @@ func (p *Preparer) resolve(n *yaml.Node) error {
 	return nil
 }
 
-// standIn is the target of an alias at the place of the alias. Its field Alias
-// tells that the text at this place is not the value itself.
-func standIn(alias *yaml.Node) *yaml.Node {
+// copyOfTarget returns the target of an alias, at the position of the alias. Its field Alias records
+// that the value is written elsewhere.
+func copyOfTarget(alias *yaml.Node) *yaml.Node {
 	n := *alias.Alias
-	n.Line, n.Column = alias.Line, alias.Column
-	n.Anchor, n.Alias = "", alias.Alias
+	n.Line = alias.Line
+	n.Column = alias.Column
+	n.Anchor = ""
+	n.Alias = alias.Alias
 	return &n
 }
 
@@ -101,7 +104,7 @@ func (p *Preparer) merge(n *yaml.Node) error {
 		}
 		for _, m := range list {
 			if m.Kind != yaml.MappingNode {
-				return fail(m, errors.New(`"<<" needs a map, or a list of maps, to merge`))
+				return faultAt(m, errors.New(`"<<" needs a map, or a list of maps, to merge`))
 			}
 			own = mergeInto(own, m.Content, have)
 		}

@@ -7,87 +7,92 @@ import (
 	"unsafe"
 )
 
-// Builder makes a tree of places in a text, in the order of their numbers. It
-// can be used again after Tree.
+// Builder builds a Tree over a text. Nodes are added in depth-first order. It can be reused after
+// Reset.
 type Builder struct {
-	nodes  []node
-	texts  []string
-	trees  []*Tree
-	cuts   []cut
-	shapes Shapes
-	// room is nil for few trees.
-	room *room
-	// draft is the tree before its excess is left out, with its text in scratch.
-	draft   Tree
-	scratch []byte
+	nodes        []node
+	decodedTexts []string
+	foldedTrees  []*Tree
+	cuts         []cut
+	shapes       Shapes
+	// arena is nil for a builder that makes few trees.
+	arena *arena
+	// untrimmed is the tree that an Excess function inspects. Its text is in scratch.
+	untrimmed Tree
+	scratch   []byte
 }
 
-// cut is a part of the text that is left out. Nothing follows a quiet one on its
-// line that somebody could ask the column of.
+// cut is a byte range that is removed from the stored text. ignoresColumns is true if no node follows
+// on its line, so that no column needs correcting.
 type cut struct {
-	from, to int
-	quiet    bool
+	from, to       int
+	ignoresColumns bool
 }
 
-// Reset forgets everything.
+// Reset prepares the builder for the next document.
 func (b *Builder) Reset() {
-	b.nodes, b.texts, b.trees, b.cuts = b.nodes[:0], b.texts[:0], b.trees[:0], b.cuts[:0]
+	b.nodes = b.nodes[:0]
+	b.decodedTexts = b.decodedTexts[:0]
+	b.foldedTrees = b.foldedTrees[:0]
+	b.cuts = b.cuts[:0]
 }
 
-// Open begins a map or list at a byte; Close ends it.
+// Open begins a map or list at a byte offset, and returns its node index for Close.
 func (b *Builder) Open(kind Kind, at int, style Style) int {
 	b.nodes = append(b.nodes, node{at: uint32(at), kind: kind, style: style})
 	return len(b.nodes) - 1
 }
 
-// Close ends what Open began.
+// Close ends the map or list with that node index.
 func (b *Builder) Close(i int) { b.nodes[i].size = uint32(len(b.nodes) - i) }
 
-// Scalar adds a text that stands at a byte, behind its quote if it has one.
+// Scalar adds a scalar that begins at a byte offset. The offset includes an opening quote, and the
+// length does not.
 func (b *Builder) Scalar(at, length int, style Style) {
 	b.nodes = append(b.nodes, node{at: uint32(at), length: uint32(length), size: 1, kind: Scalar, style: style})
 }
 
-// Aside adds a scalar that reads different from what stands there.
+// Aside adds a scalar whose value differs from its source text, such as one with escapes.
 func (b *Builder) Aside(at int, text string, style Style) {
-	b.Scalar(at, len(b.texts), style|aside)
-	b.texts = append(b.texts, text)
+	b.Scalar(at, len(b.decodedTexts), style|decoded)
+	b.decodedTexts = append(b.decodedTexts, text)
 }
 
-// Cut leaves out a part of the text, in which no place begins.
+// Cut removes a byte range from the stored text. No node may begin in it.
 func (b *Builder) Cut(from, to int) { b.cuts = append(b.cuts, cut{from: from, to: to}) }
 
-// Excess says what to leave out of a tree, as Trim takes it, or that it cannot tell. The
-// text of the tree is reused: nothing of it may be kept.
+// Excess chooses the nodes to drop and replace, as Tree.Trim takes them. ok is false if it cannot
+// decide. It must keep no string of the tree, whose memory is reused.
 type Excess func(*Tree) (drop []int, replace []Replacement, ok bool)
 
-// longText is not worth a copy to find out what to leave out.
-const longText = 1 << 20
+// maxTextToTrim limits the copy that is made for an Excess function.
+const maxTextToTrim = 1 << 20
 
-// Tree returns what was built over a text, which may be reused. The line is that
-// of its first byte, 0 if it is in no file. The last argument may be nil.
+// Tree returns the finished tree, with its own copy of data. line is the line of the first byte, or 0
+// if the text is in no file. excess may be nil.
 func (b *Builder) Tree(data []byte, line int, excess Excess) *Tree {
-	b.draft = Tree{line: line, nodes: b.nodes, text: unsafe.String(unsafe.SliceData(data), len(data))}
-	if len(b.texts)+len(b.trees) > 0 {
-		b.draft.extra = &extra{texts: slices.Clone(b.texts), trees: slices.Clone(b.trees)}
+	b.untrimmed = Tree{line: line, nodes: b.nodes, text: unsafe.String(unsafe.SliceData(data), len(data))}
+	if len(b.decodedTexts)+len(b.foldedTrees) > 0 {
+		b.untrimmed.extra = &extra{decodedTexts: slices.Clone(b.decodedTexts), foldedTrees: slices.Clone(b.foldedTrees)}
 	}
+
 	cuts := b.cuts
-	if excess != nil && len(data) <= longText {
+	if excess != nil && len(data) <= maxTextToTrim {
 		b.scratch = slices.Grow(b.scratch[:0], len(data))
-		b.draft.squeeze(b.cuts, b.scratch)
-		drop, replace, ok := excess(&b.draft)
-		b.draft.trimmed = ok
-		cuts = b.draft.shorten(drop, replace)
+		b.untrimmed.copyTextWithout(b.cuts, b.scratch)
+		drop, replace, ok := excess(&b.untrimmed)
+		b.untrimmed.trimmed = ok
+		cuts = b.untrimmed.dropAndReplace(drop, replace)
 	}
-	t := b.room.tree()
-	*t = b.draft
-	t.squeeze(cuts, b.room.bytes(t.without(cuts)))
-	t.nodes = b.shapes.share(t.nodes)
+
+	t := b.arena.newTree()
+	*t = b.untrimmed
+	t.copyTextWithout(cuts, b.arena.newBuffer(t.lengthWithout(cuts)))
+	t.nodes = b.shapes.intern(t.nodes)
 	return t
 }
 
-// without is the length of the text without some parts.
-func (t *Tree) without(cuts []cut) int {
+func (t *Tree) lengthWithout(cuts []cut) int {
 	size := len(t.text)
 	for _, c := range cuts {
 		size -= c.to - c.from
@@ -95,34 +100,36 @@ func (t *Tree) without(cuts []cut) int {
 	return size
 }
 
-// squeeze copies the text of the tree, without some parts, into an empty one that has
-// room for it.
-func (t *Tree) squeeze(cuts []cut, text []byte) {
+// copyTextWithout copies the tree's text into an empty buffer, without the cuts. It moves the nodes
+// accordingly, and records jumps so that they keep their lines and columns.
+func (t *Tree) copyTextWithout(cuts []cut, buffer []byte) {
 	data := t.text
-	old, jumps := t.jumps, t.one[:0]
+	oldJumps, jumps := t.jumps, t.inlineJumps[:0]
 	from, i := 0, 0
+	// A final empty cut copies the rest of the text.
 	for _, c := range append(cuts, cut{from: len(data), to: len(data)}) {
-		by := uint32(from - len(text))
-		for ; len(old) > 0 && int(old[0].at) <= c.from; old = old[1:] {
-			jumps = append(jumps, jump{old[0].at - by, old[0].lines, old[0].columns})
+		removedBytes := uint32(from - len(buffer))
+		for ; len(oldJumps) > 0 && int(oldJumps[0].at) <= c.from; oldJumps = oldJumps[1:] {
+			jumps = append(jumps, jump{oldJumps[0].at - removedBytes, oldJumps[0].lines, oldJumps[0].columns})
 		}
 		for ; i < len(t.nodes) && int(t.nodes[i].at) <= c.from; i++ {
-			t.nodes[i].at -= by
+			t.nodes[i].at -= removedBytes
 		}
-		text = append(text, data[from:c.from]...)
+
+		buffer = append(buffer, data[from:c.from]...)
 		from = c.to
-		if j := newJump(data, c, len(text)); j.lines > 0 || j.columns != 0 && !c.quiet {
+		if j := newJump(data, c, len(buffer)); j.lines > 0 || j.columns != 0 && !c.ignoresColumns {
 			jumps = append(jumps, j)
 		}
 	}
-	t.text, t.jumps = unsafe.String(unsafe.SliceData(text), len(text)), jumps
+	t.text, t.jumps = unsafe.String(unsafe.SliceData(buffer), len(buffer)), jumps
 }
 
-// newJump is what a cut does to the places behind it.
+// newJump returns the correction of line and column for the nodes after a cut.
 func newJump(data string, c cut, at int) jump {
 	part := data[c.from:c.to]
 	last := strings.LastIndexByte(part, '\n')
-	if last < 0 && c.quiet {
+	if last < 0 && c.ignoresColumns {
 		return jump{}
 	}
 	if last < 0 {

@@ -1,79 +1,86 @@
 package tree
 
-// flow reads a map in braces, or a list in brackets, that ends on its line.
-func (s *Scanner) flow(start int) (end int, ok bool) {
-	if s.depth++; s.depth > s.o.Depth {
+// scanFlowCollection reads a map in braces, or a list in brackets, that ends on its line. Like all scan
+// methods, it returns false for anything unusual, which the YAML parser then handles.
+func (s *Scanner) scanFlowCollection(start int) (end int, ok bool) {
+	s.depth++
+	if s.depth > s.options.Depth {
 		return 0, false
 	}
-	kind, last := Map, byte('}')
+
+	kind, closingBracket := Map, byte('}')
 	if s.data[start] == '[' {
-		kind, last = List, ']'
+		kind, closingBracket = List, ']'
 	}
+
 	self := s.Open(kind, start, Flow)
-	i := s.spaces(start + 1)
-	for more := i < len(s.data) && s.data[i] != last; more; {
+	i := s.skipSpaces(start + 1)
+	for more := i < len(s.data) && s.data[i] != closingBracket; more; {
 		if kind == Map {
-			if i, ok = s.flowKey(i, self); !ok {
+			if i, ok = s.scanFlowKey(i, self); !ok {
 				return 0, false
 			}
 		}
-		if i, ok = s.flowValue(i); !ok {
+		if i, ok = s.scanFlowValue(i); !ok {
 			return 0, false
 		}
-		i = s.spaces(i)
-		if more = i < len(s.data) && s.data[i] == ','; more {
-			i = s.spaces(i + 1)
+		i = s.skipSpaces(i)
+		more = i < len(s.data) && s.data[i] == ','
+		if more {
+			i = s.skipSpaces(i + 1)
 		}
 	}
 	s.Close(self)
 	s.depth--
-	return i + 1, i < len(s.data) && s.data[i] == last
+	return i + 1, i < len(s.data) && s.data[i] == closingBracket
 }
 
-func (s *Scanner) spaces(i int) int {
+func (s *Scanner) skipSpaces(i int) int {
 	for i < len(s.data) && s.data[i] == ' ' {
 		i++
 	}
 	return i
 }
 
-// flowKey reads a key and returns where its value begins.
-func (s *Scanner) flowKey(i, of int) (next int, ok bool) {
+// scanFlowKey reads a key, and returns the offset of its value.
+func (s *Scanner) scanFlowKey(i, mapNode int) (next int, ok bool) {
 	if i >= len(s.data) || s.data[i] == '{' || s.data[i] == '[' {
 		return 0, false
 	}
 	start := i
-	if i, ok = s.flowValue(i); !ok || !s.Fresh(of, s.data) || i-start > 1000 || string(s.data[start:i]) == "<<" {
+	i, ok = s.scanFlowValue(i)
+	if !ok || !s.Fresh(mapNode, s.data) || i-start > maxKeyLength || string(s.data[start:i]) == "<<" {
 		return 0, false
 	}
 	if i+1 >= len(s.data) || s.data[i] != ':' || s.data[i+1] != ' ' {
 		return 0, false
 	}
-	return s.spaces(i + 1), true
+	return s.skipSpaces(i + 1), true
 }
 
-func (s *Scanner) flowValue(i int) (end int, ok bool) {
+func (s *Scanner) scanFlowValue(i int) (end int, ok bool) {
 	if i >= len(s.data) {
 		return 0, false
 	}
 	switch b := s.data[i]; {
 	case b == '{' || b == '[':
-		return s.flow(i)
+		return s.scanFlowCollection(i)
 	case b == '"' || b == '\'':
-		return s.quote(i)
-	case class[b] == word || b == '-' && i+1 < len(s.data) && class[s.data[i+1]] == word:
-		return s.flowPlain(i)
+		return s.scanQuoted(i)
+	case byteClass[b] == ordinaryByte || b == '-' && i+1 < len(s.data) && byteClass[s.data[i+1]] == ordinaryByte:
+		return s.scanFlowPlain(i)
 	}
 	return 0, false
 }
 
-// flowPlain reads words, and the few signs that mean nothing between them.
-func (s *Scanner) flowPlain(start int) (end int, ok bool) {
+// scanFlowPlain reads an unquoted scalar of ordinary characters. A space or colon belongs to it only
+// before such a character.
+func (s *Scanner) scanFlowPlain(start int) (end int, ok bool) {
 	i := start
 	for i < len(s.data) {
 		b := s.data[i]
-		more := i+1 < len(s.data) && class[s.data[i+1]] == word
-		if class[b] != word && b != '-' && b != '@' && b != '%' && !(more && (b == ' ' || b == ':')) {
+		wordFollows := i+1 < len(s.data) && byteClass[s.data[i+1]] == ordinaryByte
+		if byteClass[b] != ordinaryByte && b != '-' && b != '@' && b != '%' && !(wordFollows && (b == ' ' || b == ':')) {
 			break
 		}
 		i++

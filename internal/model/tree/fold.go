@@ -2,60 +2,61 @@ package tree
 
 import "bytes"
 
-// under is where the text ends that belongs to a key, which ends at a byte, and stands
-// on the lines after it. Every quote and bracket of it closes on its line.
-func (s *Scanner) under(after, col int) (to int, ok bool) {
-	if after >= len(s.data) || s.data[after] != '\n' {
+// endOfBlock returns the end of the indented block below a key, without parsing it. ok is false unless
+// every quote and bracket in the block closes on its own line, since only then does the indentation
+// show where the block ends.
+func (s *Scanner) endOfBlock(keyEnd, keyColumn int) (to int, ok bool) {
+	if keyEnd >= len(s.data) || s.data[keyEnd] != '\n' {
 		return 0, false
 	}
-	for to, ok = after+1, true; ok; {
-		line, i := to, s.spaces(to)
-		if s.ends(line, i, col) {
+	for to, ok = keyEnd+1, true; ok; {
+		line, i := to, s.skipSpaces(to)
+		if s.isOutsideBlock(line, i, keyColumn) {
 			break
 		}
-		if to, ok = s.closedLine(i); ok && string(s.data[i:to]) == fieldsKey+"\n" {
-			to, ok = s.owned(to-1, i-line)
+		if to, ok = s.skipBalancedLine(i); ok && string(s.data[i:to]) == fieldsKey+"\n" {
+			to, ok = s.endOfFieldsV1(to-1, i-line)
 		}
 	}
-	return to, ok && to > after+1
+	return to, ok && to > keyEnd+1
 }
 
 const fieldsKey = "fieldsV1:"
 
-// owned is under for the fields that a controller owns. They are the larger part of
-// many documents, and alike in most: what was seen is not read again.
-func (s *Scanner) owned(after, col int) (to int, ok bool) {
-	line := after - len(fieldsKey) - col
-	for _, text := range s.seen {
+// endOfFieldsV1 is like endOfBlock, for the fieldsV1 of a managedFields entry. These blocks are most of
+// a typical dump and often repeat, so recent ones are recognized without scanning them.
+func (s *Scanner) endOfFieldsV1(keyEnd, keyColumn int) (to int, ok bool) {
+	line := keyEnd - len(fieldsKey) - keyColumn
+	for _, text := range s.recentFieldsV1 {
 		to = line + len(text)
-		if len(text) > 0 && bytes.HasPrefix(s.data[line:], text) && s.ends(to, s.spaces(to), col) {
+		if len(text) > 0 && bytes.HasPrefix(s.data[line:], text) && s.isOutsideBlock(to, s.skipSpaces(to), keyColumn) {
 			return to, true
 		}
 	}
-	if to, ok = s.under(after, col); ok && s.data[to-1] == '\n' {
-		s.seen[s.oldest] = append(s.seen[s.oldest][:0], s.data[line:to]...)
-		s.oldest = (s.oldest + 1) % len(s.seen)
+	if to, ok = s.endOfBlock(keyEnd, keyColumn); ok && s.data[to-1] == '\n' {
+		s.recentFieldsV1[s.oldest] = append(s.recentFieldsV1[s.oldest][:0], s.data[line:to]...)
+		s.oldest = (s.oldest + 1) % len(s.recentFieldsV1)
 	}
 	return to, ok
 }
 
-// ends reports whether a line, with its content at a byte, belongs to no key at the
-// column.
-func (s *Scanner) ends(line, i, col int) bool {
-	return i == len(s.data) || i-line <= col && s.data[i] != '\n' && !(i-line == col && s.dash(i))
+// isOutsideBlock reports whether a line no longer belongs to the key at keyColumn.
+func (s *Scanner) isOutsideBlock(lineStart, contentStart, keyColumn int) bool {
+	return contentStart == len(s.data) || contentStart-lineStart <= keyColumn && s.data[contentStart] != '\n' && !(contentStart-lineStart == keyColumn && s.isDash(contentStart))
 }
 
-// closedLine returns where the next line begins, and whether every quote and bracket
-// of this one closes on it.
-func (s *Scanner) closedLine(i int) (next int, ok bool) {
+// skipBalancedLine returns the start of the next line, and whether every quote and bracket of this line
+// closes on it.
+func (s *Scanner) skipBalancedLine(i int) (next int, ok bool) {
 	double, single, braces, brackets := 0, 0, 0, 0
 	for ; i < len(s.data) && s.data[i] != '\n'; i++ {
-		if class[s.data[i]] == word {
+		if byteClass[s.data[i]] == ordinaryByte {
 			continue
 		}
 		switch s.data[i] {
 		case '"':
-			if double++; s.data[i-1] == '\\' {
+			double++
+			if s.data[i-1] == '\\' {
 				return i, false
 			}
 		case '\'':
@@ -73,20 +74,19 @@ func (s *Scanner) closedLine(i int) (next int, ok bool) {
 	return min(i+1, len(s.data)), double%2 == 0 && single%2 == 0 && braces == 0 && brackets == 0
 }
 
-// Closed reports whether every quote closes on its line. One in a comment or
-// a text can make it say no.
+// QuotesCloseOnTheirLines reports whether no quoted scalar spans lines. A quote in a comment or a block
+// scalar can make it return false.
 func Closed(text []byte) bool {
-	return closedWhere(text, '"') && closedWhere(text, '\'')
+	return linesWithQuoteAreBalanced(text, '"') && linesWithQuoteAreBalanced(text, '\'')
 }
 
-func quotesClose(line []byte) bool {
+func hasBalancedQuotes(line []byte) bool {
 	return bytes.Count(line, []byte{'"'})%2 == 0 && bytes.Count(line, []byte{'\''})%2 == 0 && !bytes.Contains(line, []byte(`\"`))
 }
 
-// closedWhere looks at the lines that have a byte.
-func closedWhere(text []byte, mark byte) bool {
+func linesWithQuoteAreBalanced(text []byte, quote byte) bool {
 	for at := 0; ; {
-		i := bytes.IndexByte(text[at:], mark)
+		i := bytes.IndexByte(text[at:], quote)
 		if i < 0 {
 			return true
 		}
@@ -95,66 +95,68 @@ func closedWhere(text []byte, mark byte) bool {
 		if n := bytes.IndexByte(text[at:], '\n'); n >= 0 {
 			end = at + n
 		}
-		if !quotesClose(text[bytes.LastIndexByte(text[:at], '\n')+1 : end]) {
+		if !hasBalancedQuotes(text[bytes.LastIndexByte(text[:at], '\n')+1 : end]) {
 			return false
 		}
 		at = end
 	}
 }
 
-// leaveOut steps over a key with what belongs to it.
-func (s *Scanner) leaveOut(line, after, col int) bool {
-	to, ok := s.under(after, col)
+// dropEntry skips a key and its block, and removes both from the stored text.
+func (s *Scanner) dropEntry(line, keyEnd, col int) bool {
+	to, ok := s.endOfBlock(keyEnd, col)
 	if !ok {
 		return false
 	}
 	s.cuts = append(s.cuts, cut{line, to, true})
 	s.pos = to
-	return s.next()
+	return s.nextContentLine()
 }
 
-// maxShared bounds the maps that are remembered: fields that controllers own
-// are the same in most objects of a kind.
+// maxShared limits the caches of folded maps and of node lists.
 const maxShared = 10_000
 
-// fold keeps the map below a key as a tree that documents share.
-func (s *Scanner) fold(after, col int) bool {
-	from := after + 1
-	to, ok := s.owned(after, col)
-	if !ok || s.data[to-1] != '\n' || class[s.data[s.spaces(from)]] != word {
+// scanFoldedMap stores a fieldsV1 block as a folded map: a separate tree, which all documents with the
+// same block share.
+func (s *Scanner) scanFoldedMap(keyEnd, col int) bool {
+	from := keyEnd + 1
+	to, ok := s.endOfFieldsV1(keyEnd, col)
+	if !ok || s.data[to-1] != '\n' || byteClass[s.data[s.skipSpaces(from)]] != ordinaryByte {
 		return false
 	}
-	shared := s.shared[string(s.data[from:to])]
+
+	shared := s.foldedByText[string(s.data[from:to])]
 	if shared == nil {
-		if shared, ok = new(Scanner).Scan(s.data[from:to], Options{Line: 1, Depth: s.o.Depth}); !ok {
+		if shared, ok = new(Scanner).Scan(s.data[from:to], Options{Line: 1, Depth: s.options.Depth}); !ok {
 			return false
 		}
-		if s.shared == nil || len(s.shared) > maxShared {
-			s.shared = map[string]*Tree{}
+		if s.foldedByText == nil || len(s.foldedByText) > maxShared {
+			s.foldedByText = map[string]*Tree{}
 		}
-		s.shared[string(s.data[from:to])] = shared
+		s.foldedByText[string(s.data[from:to])] = shared
 	}
-	at := s.spaces(from)
-	s.Scalar(at, len(s.trees), 0)
+
+	at := s.skipSpaces(from)
+	s.Scalar(at, len(s.foldedTrees), 0)
 	s.nodes[len(s.nodes)-1].kind = folded
-	s.trees = append(s.trees, shared)
+	s.foldedTrees = append(s.foldedTrees, shared)
 	s.cuts = append(s.cuts, cut{at + 1, to - 1, true})
 	s.pos = to
-	return s.next()
+	return s.nextContentLine()
 }
 
-// Unfold returns the tree of a folded map, whose root is the map; nil for other
-// places.
+// Unfold returns the separate tree of a folded map, or nil for any other node.
 func (t *Tree) Unfold(i int) *Tree {
 	if t.nodes[i].kind != folded {
 		return nil
 	}
-	out := *t.extra.trees[t.nodes[i].length]
+	out := *t.extra.foldedTrees[t.nodes[i].length]
 	x := extra{}
 	if out.extra != nil {
 		x = *out.extra
 	}
-	x.parent, x.place = t, i
+	x.parent = t
+	x.nodeInParent = i
 	out.extra = &x
 	return &out
 }

@@ -2,16 +2,16 @@ package tree
 
 import "sync"
 
-// keyIndex finds the keys of large maps. Without it, comparing two maps takes the square of their
-// size. Only the YAML parser gives such maps, since the scanners stop at maxKeys.
+// keyIndex speeds up the lookup of keys in large maps, whose comparison would otherwise be quadratic.
+// Only the YAML parser produces such maps, since the scanners stop at maxKeys.
 type keyIndex struct {
 	mu sync.Mutex
-	// values has the places of the values by the place of their map, and their key.
+	// values has the node index of each value, by the node index of its map and by its key.
 	values map[int]map[string]int
 }
 
-// of indexes a map when it is first searched.
-func (x *keyIndex) of(t *Tree, i int) map[string]int {
+// forMap returns the index of one map, and builds it on first use.
+func (x *keyIndex) forMap(t *Tree, i int) map[string]int {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if values, ok := x.values[i]; ok {
@@ -31,7 +31,7 @@ func (x *keyIndex) of(t *Tree, i int) map[string]int {
 	return values
 }
 
-// forCopy gives a tree whose places have other numbers an index of its own.
+// forCopy returns an empty index for a copy of the tree, whose nodes may be renumbered.
 func (x *keyIndex) forCopy() *keyIndex {
 	if x == nil {
 		return nil

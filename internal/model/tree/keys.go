@@ -2,58 +2,61 @@ package tree
 
 import "bytes"
 
-// maxKeys is how many keys a map may have: each is compared with all before it.
+// maxKeys is how many keys a scanned map may have, since each is compared with all before it.
 const maxKeys = 1000
 
-// key reads a key with its colon and returns what is behind.
-func (s *Scanner) key(start int) (after int, ok bool) {
+// maxKeyLength stays below the 1,024 characters that YAML allows for an ordinary key.
+const maxKeyLength = 1000
+
+// scanKey reads a key and its colon, and returns the offset after them.
+func (s *Scanner) scanKey(start int) (after int, ok bool) {
 	if b := s.data[start]; b == '"' || b == '\'' {
-		end, ok := s.quote(start)
-		if !ok || end >= len(s.data) || s.data[end] != ':' || !s.blank(end+1) || end-start > 1000 {
+		end, ok := s.scanQuoted(start)
+		if !ok || end >= len(s.data) || s.data[end] != ':' || !s.isSpaceOrEnd(end+1) || end-start > maxKeyLength {
 			return 0, false
 		}
 		return end + 1, true
 	}
-	if b := s.data[start]; class[b] != word && (b != '-' || s.blank(start+1)) {
+	if b := s.data[start]; byteClass[b] != ordinaryByte && (b != '-' || s.isSpaceOrEnd(start+1)) {
 		return 0, false
 	}
-	for i := start; i < len(s.data) && i < start+1000; i++ {
+	for i := start; i < len(s.data) && i < start+maxKeyLength; i++ {
 		b := s.data[i]
 		switch {
-		case class[b] == word:
+		case byteClass[b] == ordinaryByte:
 		case b == ':':
-			if s.blank(i + 1) {
+			if s.isSpaceOrEnd(i + 1) {
 				s.Scalar(start, i-start, 0)
 				return i + 1, s.data[i-1] != ' ' && string(s.data[start:i]) != "<<"
 			}
-		case class[b] != sign, b == '#' && s.data[i-1] == ' ', b == '\t':
+		case byteClass[b] != indicatorByte, b == '#' && s.data[i-1] == ' ', b == '\t':
 			return 0, false
 		}
 	}
 	return 0, false
 }
 
-// Fresh reports whether the last key of a map that is open is new in it. It says
-// no too where there are too many to compare.
-func (b *Builder) Fresh(of int, data []byte) bool {
+// Fresh reports whether the key that was added last is unique in its map. It also returns false if the
+// map has more than maxKeys.
+func (b *Builder) Fresh(mapNode int, data []byte) bool {
 	last := len(b.nodes) - 1
-	text := b.read(last, data)
+	text := b.keyText(last, data)
 	n := 0
-	for k := of + 1; k < last; k += 1 + int(b.nodes[k+1].size) {
-		if n++; n > maxKeys || bytes.Equal(b.read(k, data), text) {
+	for k := mapNode + 1; k < last; k += 1 + int(b.nodes[k+1].size) {
+		n++
+		if n > maxKeys || bytes.Equal(b.keyText(k, data), text) {
 			return false
 		}
 	}
 	return true
 }
 
-// read is the text of a key.
-func (b *Builder) read(place int, data []byte) []byte {
-	n := &b.nodes[place]
+func (b *Builder) keyText(index int, data []byte) []byte {
+	n := &b.nodes[index]
 	from := n.at
 	switch {
-	case n.style&aside != 0:
-		return []byte(b.texts[n.length])
+	case n.style&decoded != 0:
+		return []byte(b.decodedTexts[n.length])
 	case n.style&(Single|Double) != 0:
 		from++
 	}

@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// Mark appends the text of the document without some places. Documents with the same
-// mark differ in nothing else, and the rest stands in the same columns and as many lines
-// below the first one. It is not ok where the text does not say where everything stands.
+// Mark appends a fingerprint of the document that ignores some nodes. Two documents with the same
+// fingerprint differ only in those nodes, and all others have the same columns and relative lines. ok
+// is false if the positions do not follow from the text.
 func (t *Tree) Mark(to []byte, without ...int) (mark []byte, ok bool) {
 	if x := t.extra; x != nil {
-		if x.places != nil || x.parent != nil {
+		if x.positions != nil || x.parent != nil {
 			return to, false
 		}
-		for _, text := range x.texts {
+		for _, text := range x.decodedTexts {
 			to = append(binary.AppendUvarint(to, uint64(len(text))), text...)
 		}
-		for _, folded := range x.trees {
+		for _, folded := range x.foldedTrees {
 			to = append(binary.AppendUvarint(to, uint64(len(folded.text))), folded.text...)
 		}
 	}
@@ -26,7 +26,7 @@ func (t *Tree) Mark(to []byte, without ...int) (mark []byte, ok bool) {
 	for _, i := range append(without, -1) {
 		at, end := len(t.text), len(t.text)
 		if i >= 0 {
-			at, end = int(t.nodes[i].at), t.end(t.nodes[t.Next(i)-1])
+			at, end = int(t.nodes[i].at), t.textEnd(t.nodes[t.Next(i)-1])
 		}
 		for ; len(jumps) > 0 && int(jumps[0].at) <= end; jumps = jumps[1:] {
 			j := jumps[0]

@@ -2,11 +2,11 @@ package tree
 
 import "go.yaml.in/yaml/v3"
 
-// FromNode makes a tree of one that the YAML parser made. An alias that was not
-// resolved reads as its name, and a key that is no scalar as nothing. The function, if there is one, tells which keys stand twice
-// in a map.
-func FromNode(root *yaml.Node, repeats func(*yaml.Node) []Repeat) *Tree {
-	c := converter{repeats: repeats, t: &Tree{extra: &extra{places: []Place{}}}}
+// FromNode converts the result of the YAML parser. An unresolved alias becomes the text "*name", and a
+// key that is not a scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys
+// of a map.
+func FromNode(root *yaml.Node, duplicateKeys func(*yaml.Node) []Repeat) *Tree {
+	c := converter{repeats: duplicateKeys, t: &Tree{extra: &extra{positions: []Place{}}}}
 	c.add(root)
 	return c.t
 }
@@ -17,32 +17,38 @@ type converter struct {
 }
 
 func (c *converter) add(n *yaml.Node) {
-	x, i := c.t.extra, len(c.t.nodes)
-	x.places = append(x.places, Place{n.Line, n.Column})
+	x := c.t.extra
+	i := len(c.t.nodes)
+	x.positions = append(x.positions, Place{n.Line, n.Column})
 	c.t.nodes = append(c.t.nodes, node{at: uint32(i), kind: kindOf(n.Kind), style: styleOf(n)})
 	text, tag := n.Value, n.ShortTag()
 	if n.Kind == yaml.AliasNode {
 		text, tag = "*"+text, "!alias"
 	}
+
+	// The tree has no source text, so every scalar is stored separately.
 	if c.t.nodes[i].kind == Scalar {
-		c.t.nodes[i].length = uint32(len(x.texts))
-		c.t.nodes[i].style |= aside
-		x.texts = append(x.texts, text)
+		c.t.nodes[i].length = uint32(len(x.decodedTexts))
+		c.t.nodes[i].style |= decoded
+		x.decodedTexts = append(x.decodedTexts, text)
 	}
+	// A tag is stored only if it does not follow from the text.
 	if tag != c.t.Tag(i) {
 		if x.tags == nil {
 			x.tags = map[int]string{}
 		}
 		x.tags[i] = tag
 	}
+
 	if c.repeats != nil {
-		if twice := c.repeats(n); len(twice) > 0 {
+		if duplicates := c.repeats(n); len(duplicates) > 0 {
 			if x.repeats == nil {
 				x.repeats = map[int][]Repeat{}
 			}
-			x.repeats[i] = twice
+			x.repeats[i] = duplicates
 		}
 	}
+
 	if n.Kind == yaml.MappingNode && len(n.Content) > 2*maxKeys {
 		x.keys = new(keyIndex)
 	}
@@ -89,7 +95,7 @@ func styleOf(n *yaml.Node) (out Style) {
 	return out
 }
 
-// Node makes a tree of the YAML library of a place.
+// Node converts node i and its children to a yaml.Node.
 func (t *Tree) Node(i int) *yaml.Node { return (&cursor{tree: t}).node(i) }
 
 func (c *cursor) node(i int) *yaml.Node {

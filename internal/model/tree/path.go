@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Path is the dotted path of a place from the root, list items as [i].
+// Path returns the dotted path from the root to node i, with list items as [i].
 func (t *Tree) Path(i int) string {
 	var path strings.Builder
 	path.WriteString(t.Root())

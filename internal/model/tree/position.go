@@ -5,54 +5,55 @@ import (
 	"unicode/utf8"
 )
 
-// Position of a place in its file.
+// Position returns the line and column of node i in its file.
 func (t *Tree) Position(i int) Place { return (&cursor{tree: t}).position(i) }
 
-// Last is the position of the last place.
+// Last returns the position of the last node.
 func (t *Tree) Last() Place { return t.Position(len(t.nodes) - 1) }
 
-// cursor goes through a tree and counts lines and columns on its way: to count from
-// the beginning for each place takes long in large documents.
+// cursor computes the positions of successive nodes. It continues from the previous node, because
+// counting from the start each time is slow in a large document.
 type cursor struct {
 	tree *Tree
-	// at is a byte of the text, reached is where that is, without what the parent of
-	// the tree adds. jumps are those up to there.
-	at, jumps int
-	reached   Place
+	// current is the position of the byte at offset, relative to this tree if it is a folded map.
+	// jumpsApplied counts the tree's jumps (corrections for removed text) up to there.
+	offset, jumpsApplied int
+	current              Place
 }
 
-// position of a place. It goes back to the beginning for one that lies behind.
+// position returns the position of node i. For an earlier node, it starts over.
 func (c *cursor) position(i int) Place {
 	t, at := c.tree, int(c.tree.nodes[i].at)
 	switch {
-	case t.extra != nil && t.extra.places != nil:
-		return t.extra.places[at]
+	case t.extra != nil && t.extra.positions != nil:
+		return t.extra.positions[at]
 	case t.line == 0:
 		return Place{}
-	case at < c.at || c.reached.Line == 0:
-		*c = cursor{tree: t, reached: Place{Line: t.line, Column: 1}}
+	case at < c.offset || c.current.Line == 0:
+		*c = cursor{tree: t, current: Place{Line: t.line, Column: 1}}
 	}
-	c.move(at)
-	p := c.reached
+	c.advanceTo(at)
+	p := c.current
 	if t.extra != nil && t.extra.parent != nil {
-		p.Line += t.extra.parent.Position(t.extra.place).Line - 1
+		p.Line += t.extra.parent.Position(t.extra.nodeInParent).Line - 1
 	}
 	return p
 }
 
-func (c *cursor) move(at int) {
-	between, start := c.tree.text[c.at:at], c.at
+func (c *cursor) advanceTo(at int) {
+	between, start := c.tree.text[c.offset:at], c.offset
 	if end := strings.LastIndexByte(between, '\n') + 1; end > 0 {
-		c.reached.Line += strings.Count(between[:end], "\n")
-		c.reached.Column, start = 1, c.at+end
+		c.current.Line += strings.Count(between[:end], "\n")
+		c.current.Column = 1
+		start = c.offset + end
 	}
-	c.reached.Column += utf8.RuneCountInString(c.tree.text[start:at])
-	for ; c.jumps < len(c.tree.jumps) && int(c.tree.jumps[c.jumps].at) <= at; c.jumps++ {
-		j := c.tree.jumps[c.jumps]
-		c.reached.Line += int(j.lines)
+	c.current.Column += utf8.RuneCountInString(c.tree.text[start:at])
+	for ; c.jumpsApplied < len(c.tree.jumps) && int(c.tree.jumps[c.jumpsApplied].at) <= at; c.jumpsApplied++ {
+		j := c.tree.jumps[c.jumpsApplied]
+		c.current.Line += int(j.lines)
 		if int(j.at) >= start {
-			c.reached.Column += int(j.columns)
+			c.current.Column += int(j.columns)
 		}
 	}
-	c.at = at
+	c.offset = at
 }

@@ -8,48 +8,47 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Preparer turns what the YAML parser made into trees that rules can walk blindly:
-// positions are those of the file, there are no aliases and no merge keys, and depth
-// and resolved size are bounded.
+// Preparer converts the result of the YAML parser into a Tree that is safe to walk: it has no aliases
+// or merge keys, and its depth and size are limited.
 type Preparer struct {
 	Bounds
-	// Position translates a line and column of the parser; nil where they are right.
+	// Position translates the parser's line and column to those of the file. It may be nil.
 	Position func(line, column int) (int, int)
-	// Restore puts hidden characters back; nil when there are none.
+	// Restore puts back characters that were replaced before parsing. It may be nil.
 	Restore *strings.Replacer
 
-	weight   int // of the document as written
-	indirect bool
-	twice    map[*yaml.Node][]Repeat
-	sizes    map[*yaml.Node]extent
+	weight        int // This is the size of the document before its aliases are resolved.
+	hasAliases    bool
+	duplicateKeys map[*yaml.Node][]Repeat
+	sizes         map[*yaml.Node]expandedSize
 }
 
-// Bounds of a document.
+// Bounds are the limits of a document.
 type Bounds struct {
-	// Depth of nested maps and lists, aliases resolved. The parser alone would go on to
+	// Depth limits the nesting of maps and lists, with aliases resolved. The parser alone allows
 	// 10,000.
 	Depth int
-	// AliasFactor is how many times larger than written a document may become when
-	// its aliases are resolved. Below AliasFloor places it does not matter.
+	// AliasFactor is how many times larger a document may become when its aliases are resolved. A
+	// document may always grow to AliasFloor nodes.
 	AliasFactor, AliasFloor int
 }
 
-// Usual are the bounds where nothing else is asked for. It is a pointer because programs
-// may assign to the released variable in checks/tree, which then takes its place.
+// DefaultBounds apply unless a caller sets others. It is a pointer because programs may assign to the
+// released variable in checks/tree, which then replaces it.
 var Usual = &Bounds{Depth: 200, AliasFactor: 10, AliasFloor: 10_000}
 
-// ErrLimit is in the chain of every error about a bound.
+// ErrLimit is wrapped by every error about an exceeded limit.
 var ErrLimit = errors.New("limit exceeded")
 
-// LimitError is an error about a bound, in words of its own.
+// LimitError is the message about an exceeded limit.
 type LimitError string
 
 func (e LimitError) Error() string { return string(e) }
 
-// Unwrap makes it an ErrLimit.
+// Unwrap lets errors.Is match ErrLimit.
 func (e LimitError) Unwrap() error { return ErrLimit }
 
-// Fault is a place for which a document cannot be used, and why.
+// Fault is an error at a position in a document.
 type Fault struct {
 	Place
 	Problem error
@@ -60,19 +59,20 @@ func (f *Fault) Error() string { return fmt.Sprintf("%d:%d: %v", f.Line, f.Colum
 // Unwrap returns the reason.
 func (f *Fault) Unwrap() error { return f.Problem }
 
-func fail(n *yaml.Node, problem error) error {
+func faultAt(n *yaml.Node, problem error) error {
 	return &Fault{Place: Place{n.Line, n.Column}, Problem: problem}
 }
 
-// Tree makes the tree of a document, which it takes apart. Errors are of type *Fault.
-// What an alias stands for has the repeated keys of the original.
+// Tree converts a document, and modifies its nodes on the way. Errors are of type *Fault. An alias has
+// the duplicate keys of its target.
 func (p *Preparer) Tree(root *yaml.Node) (*Tree, error) {
-	p.weight, p.indirect = 0, false
-	if err := p.scan(root, 1); err != nil {
+	p.weight = 0
+	p.hasAliases = false
+	if err := p.inspect(root, 1); err != nil {
 		return nil, err
 	}
-	if p.indirect {
-		if err := p.straighten(root); err != nil {
+	if p.hasAliases {
+		if err := p.expandAliases(root); err != nil {
 			return nil, err
 		}
 	}
@@ -80,30 +80,31 @@ func (p *Preparer) Tree(root *yaml.Node) (*Tree, error) {
 		if n.Alias != nil {
 			n = n.Alias
 		}
-		return p.twice[n]
+		return p.duplicateKeys[n]
 	}), nil
 }
 
-// straighten resolves aliases and merge keys, if the result is not too large.
-func (p *Preparer) straighten(root *yaml.Node) error {
-	p.sizes = map[*yaml.Node]extent{}
+// expandAliases resolves aliases and merge keys, if the result is not too large.
+func (p *Preparer) expandAliases(root *yaml.Node) error {
+	p.sizes = map[*yaml.Node]expandedSize{}
 	size, err := p.measure(root)
 	if err != nil {
 		return err
 	}
 	if size.depth > p.Depth {
-		return fail(root, TooDeep(p.Depth))
+		return faultAt(root, TooDeep(p.Depth))
 	}
 	return p.resolve(root)
 }
 
-// TooDeep is the error about maps and lists in each other.
+// TooDeep returns the error for a document that is nested too deeply.
 func TooDeep(limit int) error {
 	return LimitError(fmt.Sprintf("nested more than %d levels deep", limit))
 }
 
-// scan visits the document as written.
-func (p *Preparer) scan(n *yaml.Node, depth int) error {
+// inspect corrects the positions and values of the nodes, checks their depth and keys, and adds up
+// their weight. It does not follow aliases.
+func (p *Preparer) inspect(n *yaml.Node, depth int) error {
 	if p.Position != nil {
 		n.Line, n.Column = p.Position(n.Line, n.Column)
 	}
@@ -112,39 +113,39 @@ func (p *Preparer) scan(n *yaml.Node, depth int) error {
 	}
 	p.weight += weight(n)
 	if depth > p.Depth {
-		return fail(n, TooDeep(p.Depth))
+		return faultAt(n, TooDeep(p.Depth))
 	}
 	if n.Kind == yaml.AliasNode {
-		p.indirect = true
+		p.hasAliases = true
 		return nil
 	}
 	for _, child := range n.Content {
-		if err := p.scan(child, depth+1); err != nil {
+		if err := p.inspect(child, depth+1); err != nil {
 			return err
 		}
 	}
 	if n.Kind == yaml.MappingNode {
-		return p.keys(n)
+		return p.inspectKeys(n)
 	}
 	return nil
 }
 
-// weight of a node without its children: long text counts for more, since
-// rules compare and hash it.
+// weight returns the size of a node without its children. Long text counts for more, since rules
+// compare and hash it.
 func weight(n *yaml.Node) int { return 1 + len(n.Value)/64 }
 
-// keys looks at the keys of a mapping: merges, repeats and keys that are no
+// inspectKeys records the merge keys and duplicate keys of a mapping, and refuses keys that are not
 // scalars.
-func (p *Preparer) keys(n *yaml.Node) error {
+func (p *Preparer) inspectKeys(n *yaml.Node) error {
 	seen := make(map[string]*yaml.Node, len(n.Content)/2)
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key := keyNode(n.Content[i])
 		if key.Kind != yaml.ScalarNode {
-			return fail(n.Content[i], noKey(n, key))
+			return faultAt(n.Content[i], nonScalarKeyError(n, key))
 		}
-		p.indirect = p.indirect || isMerge(key)
+		p.hasAliases = p.hasAliases || isMerge(key)
 		if first := seen[key.Value]; first != nil {
-			p.repeated(n, key.Value, first, n.Content[i])
+			p.recordDuplicate(n, key.Value, first, n.Content[i])
 		} else {
 			seen[key.Value] = n.Content[i]
 		}
@@ -152,20 +153,20 @@ func (p *Preparer) keys(n *yaml.Node) error {
 	return nil
 }
 
-// TemplateHint follows a problem that templates have before they are rendered.
+// TemplateHint is appended to an error that an unrendered template typically causes.
 const TemplateHint = "; a template: render it first, for example with helm template"
 
-// noKey is the complaint about a key that is a list or a map. Braces in braces are how
-// templates are written.
-func noKey(in, key *yaml.Node) error {
+// nonScalarKeyError returns the error for a key that is a list or map. YAML parses the {{ ... }} of a
+// template that way.
+func nonScalarKeyError(mapping, key *yaml.Node) error {
 	problem := "a map key must be a single value"
-	if in.Style&key.Style&yaml.FlowStyle != 0 && key.Kind == yaml.MappingNode {
+	if mapping.Style&key.Style&yaml.FlowStyle != 0 && key.Kind == yaml.MappingNode {
 		problem += TemplateHint
 	}
 	return errors.New(problem)
 }
 
-// keyNode is the key itself where an alias stands for it.
+// keyNode returns the target of a key that is an alias, or else the key.
 func keyNode(n *yaml.Node) *yaml.Node {
 	if n.Kind == yaml.AliasNode {
 		return n.Alias
@@ -173,9 +174,9 @@ func keyNode(n *yaml.Node) *yaml.Node {
 	return n
 }
 
-func (p *Preparer) repeated(n *yaml.Node, key string, first, second *yaml.Node) {
-	if p.twice == nil {
-		p.twice = map[*yaml.Node][]Repeat{}
+func (p *Preparer) recordDuplicate(n *yaml.Node, key string, first, second *yaml.Node) {
+	if p.duplicateKeys == nil {
+		p.duplicateKeys = map[*yaml.Node][]Repeat{}
 	}
-	p.twice[n] = append(p.twice[n], Repeat{Key: key, First: Place{first.Line, first.Column}, Second: Place{second.Line, second.Column}})
+	p.duplicateKeys[n] = append(p.duplicateKeys[n], Repeat{Key: key, First: Place{first.Line, first.Column}, Second: Place{second.Line, second.Column}})
 }

@@ -5,39 +5,39 @@ import (
 	"unicode/utf8"
 )
 
-// class of a byte in plain text.
-var class = func() (t [256]uint8) {
+// byteClass classifies each byte for the scanner.
+var byteClass = func() (t [256]uint8) {
 	for b := range t {
 		switch {
 		case b >= utf8.RuneSelf:
-			t[b] = wide
+			t[b] = nonASCIIByte
 		case b < ' ' && b != '\t' || b == 0x7f:
-			t[b] = odd
+			t[b] = controlByte
 		case bytes.IndexByte([]byte("\t !\"#%&'*,-:>?@[]`{|}"), byte(b)) >= 0:
-			t[b] = sign
+			t[b] = indicatorByte
 		}
 	}
 	return t
 }()
 
 const (
-	// word bytes can begin a plain text and mean nothing in it.
-	word uint8 = iota
-	// sign bytes can mean something.
-	sign
-	// odd bytes end a line, or are none that a text holds.
-	odd
-	wide
+	// ordinaryByte can begin an unquoted scalar, and has no special meaning in one.
+	ordinaryByte uint8 = iota
+	// indicatorByte can have a meaning in YAML, depending on its place.
+	indicatorByte
+	// controlByte is a line break, or a byte that YAML does not allow.
+	controlByte
+	nonASCIIByte
 )
 
-// printable reports whether the YAML parser accepts the characters of a line.
-func printable(line []byte) bool {
+// isPrintable reports whether the YAML parser accepts the characters of a line.
+func isPrintable(line []byte) bool {
 	for i := 0; i < len(line); {
-		switch class[line[i]] {
-		case odd:
+		switch byteClass[line[i]] {
+		case controlByte:
 			return false
-		case wide:
-			size := wideRune(line[i:])
+		case nonASCIIByte:
+			size := printableRuneSize(line[i:])
 			if size == 0 {
 				return false
 			}
@@ -49,9 +49,9 @@ func printable(line []byte) bool {
 	return true
 }
 
-// wideRune is the size of a character beyond ASCII, 0 for those that YAML does
-// not have or takes for line breaks.
-func wideRune(text []byte) int {
+// printableRuneSize returns the size of a non-ASCII character, or 0 if YAML forbids it or reads it as a
+// line break.
+func printableRuneSize(text []byte) int {
 	r, size := utf8.DecodeRune(text)
 	switch {
 	case r < 0xa0, r == '\u2028', r == '\u2029', r == '\uFEFF', r == utf8.RuneError, r == '\uFFFE', r == '\uFFFF':
@@ -60,12 +60,13 @@ func wideRune(text []byte) int {
 	return size
 }
 
-// plain reads a text without quotes up to the end of its line.
-func (s *Scanner) plain(start int) (end int, ok bool) {
+// scanPlain reads an unquoted scalar up to the end of its line or a comment. Like all scan methods, it
+// returns false for anything unusual, which the YAML parser then handles.
+func (s *Scanner) scanPlain(start int) (end int, ok bool) {
 	i := start
 	for i < len(s.data) {
 		b := s.data[i]
-		if class[b] == word {
+		if byteClass[b] == ordinaryByte {
 			i++
 			continue
 		}
@@ -73,10 +74,10 @@ func (s *Scanner) plain(start int) (end int, ok bool) {
 			break
 		}
 		switch {
-		case class[b] == odd, b == ':' && s.blank(i+1), b == '\t':
+		case byteClass[b] == controlByte, b == ':' && s.isSpaceOrEnd(i+1), b == '\t':
 			return 0, false
-		case class[b] == wide:
-			size := wideRune(s.data[i:])
+		case byteClass[b] == nonASCIIByte:
+			size := printableRuneSize(s.data[i:])
 			if size == 0 {
 				return 0, false
 			}
@@ -92,29 +93,29 @@ func (s *Scanner) plain(start int) (end int, ok bool) {
 	return i, true
 }
 
-// quote reads a text in quotes that ends on its line.
-func (s *Scanner) quote(start int) (end int, ok bool) {
-	mark, style := s.data[start], Double
-	if mark == '\'' {
+// scanQuoted reads a quoted scalar that ends on its line.
+func (s *Scanner) scanQuoted(start int) (end int, ok bool) {
+	quote, style := s.data[start], Double
+	if quote == '\'' {
 		style = Single
 	}
 	escaped := false
 	for i := start + 1; i < len(s.data); i++ {
 		switch b := s.data[i]; {
-		case b == mark && mark == '\'' && i+1 < len(s.data) && s.data[i+1] == mark:
+		case b == quote && quote == '\'' && i+1 < len(s.data) && s.data[i+1] == quote:
 			escaped = true
 			i++
-		case b == mark:
+		case b == quote:
 			text := s.data[start+1 : i]
 			if !escaped {
 				s.Scalar(start, len(text), style)
-				return i + 1, printable(text)
+				return i + 1, isPrintable(text)
 			}
 			if text, ok = unescape(text, style); ok {
 				s.Aside(start, string(text), style)
 			}
 			return i + 1, ok
-		case b == '\\' && mark == '"':
+		case b == '\\' && quote == '"':
 			escaped = true
 			i++
 		case b == '\n':
@@ -126,8 +127,9 @@ func (s *Scanner) quote(start int) (end int, ok bool) {
 
 var escapes = map[byte]byte{'"': '"', '\\': '\\', '/': '/', 'n': '\n', 't': '\t', 'r': '\r'}
 
+// unescape decodes the common escapes of a quoted scalar. ok is false for any other.
 func unescape(text []byte, style Style) (out []byte, ok bool) {
-	if !printable(text) {
+	if !isPrintable(text) {
 		return nil, false
 	}
 	if style == Single {
@@ -151,44 +153,49 @@ func unescape(text []byte, style Style) (out []byte, ok bool) {
 	}
 }
 
-// literal reads a block of text that keeps its line breaks.
-func (s *Scanner) literal(start, col int) bool {
-	keep := byte(0)
+// scanLiteral reads a literal block scalar, which starts with "|". It cuts the indentation out of the
+// stored text, so that the value is one substring of it.
+func (s *Scanner) scanLiteral(start, parentColumn int) bool {
+	chomping := byte(0)
 	i := start + 1
 	if i < len(s.data) && (s.data[i] == '-' || s.data[i] == '+') {
-		keep = s.data[i]
+		chomping = s.data[i]
 		i++
 	}
 	if i >= len(s.data) || s.data[i] != '\n' {
 		return false
 	}
 	i++
+
 	indent := s.blockIndent(i)
-	if indent <= col {
+	if indent <= parentColumn {
 		return false
 	}
-	// length counts what is left of the lines, end what belongs to the text.
+
+	// length counts all lines without their indentation. end leaves out the blank lines at the end.
 	length, end := 0, 0
 	for i < len(s.data) {
 		stop := s.lineEnd(i)
 		line := s.data[i:stop]
-		spaces := leading(line)
+		spaces := leadingSpaces(line)
 		if spaces < len(line) && spaces < indent {
 			if line[spaces] == '\t' {
 				return false
 			}
 			break
 		}
-		if stop == len(s.data) || !printable(line) {
-			return false // without its line break the text is a special case
+		if stop == len(s.data) || !isPrintable(line) {
+			return false // A last line without a line break is left to the parser.
 		}
 		s.cuts = append(s.cuts, cut{i, i + min(spaces, indent), true})
-		if length += len(line) - min(spaces, indent) + 1; len(line) > indent {
+		length += len(line) - min(spaces, indent) + 1
+		if len(line) > indent {
 			end = length
 		}
 		i = stop + 1
 	}
-	switch keep {
+
+	switch chomping {
 	case '-':
 		end--
 	case '+':
@@ -196,14 +203,15 @@ func (s *Scanner) literal(start, col int) bool {
 	}
 	s.Scalar(start, end, Literal)
 	s.pos = i
-	return s.next() && s.col <= col
+	return s.nextContentLine() && s.col <= parentColumn
 }
 
-// blockIndent is the indentation of a block of text, 0 if that is not plain.
+// blockIndent returns the indentation of a block scalar's first line with content. It returns 0 if a
+// line of only white space, or a tab, makes that unclear.
 func (s *Scanner) blockIndent(i int) int {
 	for i < len(s.data) {
 		end := s.lineEnd(i)
-		if n := leading(s.data[i:end]); n < end-i && s.data[i+n] != '\t' {
+		if n := leadingSpaces(s.data[i:end]); n < end-i && s.data[i+n] != '\t' {
 			return n
 		}
 		if end > i {
@@ -214,7 +222,7 @@ func (s *Scanner) blockIndent(i int) int {
 	return 0
 }
 
-func leading(line []byte) int {
+func leadingSpaces(line []byte) int {
 	n := 0
 	for n < len(line) && line[n] == ' ' {
 		n++

@@ -4,65 +4,67 @@ import "bytes"
 
 // Options say how to scan a text.
 type Options struct {
-	// Line of the text's first byte in its file, 0 if it is in none.
+	// Line is the line of the text's first byte in its file, or 0 if the text is in no file.
 	Line int
-	// Begin is where the root begins on the first line: after the dash where
-	// the text is an item of a list.
+	// Begin is the column at which the root begins on the first line. If the text is an item of a list,
+	// that is after its dash.
 	Begin int
 	// Depth is how deep maps and lists may be nested.
 	Depth int
-	// Managers says of which kinds metadata.managedFields are kept; what they
-	// manage stays folded. Without the function all are.
+	// Managers reports whether to keep metadata.managedFields for a kind. If it is nil, they are always
+	// kept.
 	Managers func(kind string) bool
-	// Excess says what is left out, as for Trim; without it nothing is.
+	// Excess, if set, chooses further nodes to drop or replace.
 	Excess Excess
 }
 
-// Scanner reads the plain block style that kubectl, kustomize and helm print:
-// keys and values on lines of their own, text between quotes on one line,
-// literal blocks, short maps and lists in braces. It has no opinion about
-// anything else, errors included: the YAML parser has. It can be used for one
-// text after the other.
+// Scanner is a fast reader for the YAML that kubectl, kustomize and Helm print: block style, quoted
+// scalars on one line, literal blocks, and flow collections on one line. It gives up on anything else,
+// including errors, and the caller then uses the YAML parser. It can be reused for many texts.
 type Scanner struct {
-	data []byte
-	o    Options
-	// pos is the next content and col the spaces before it, -1 at the end.
+	data    []byte
+	options Options
+	// pos is the offset of the next content, and col is its column, or -1 at the end of the text.
 	pos, col int
 
 	Builder
-	// depth counts the maps and lists around.
+	// depth is the current nesting of maps and lists.
 	depth int
-	// shared holds maps that many documents have, by their text.
-	shared map[string]*Tree
-	// seen are texts below fieldsV1, the oldest of which is replaced next.
-	seen   [16][]byte
-	oldest int
+	// foldedByText caches the trees of fieldsV1 blocks, which many documents have in common.
+	foldedByText map[string]*Tree
+	// recentFieldsV1 is a ring of the latest fieldsV1 blocks. oldest is the next to be replaced.
+	recentFieldsV1 [16][]byte
+	oldest         int
 }
 
-// NewScanner makes a scanner for many texts, most of them short.
-func NewScanner() *Scanner { return &Scanner{Builder: Builder{room: new(room)}} }
+// NewScanner returns a scanner that is tuned for many short texts.
+func NewScanner() *Scanner { return &Scanner{Builder: Builder{arena: new(arena)}} }
 
-// Scan returns the tree of a text, or false if it is not plainly one map in
-// that style. The text may be reused afterwards.
+// Scan returns the tree of a text, or false unless the text is one map in the supported style. The
+// caller may reuse data afterwards.
 func (s *Scanner) Scan(data []byte, o Options) (*Tree, bool) {
 	s.Reset()
-	*s = Scanner{data: data, o: o, Builder: s.Builder, shared: s.shared, seen: s.seen, oldest: s.oldest}
+	*s = Scanner{data: data, options: o, Builder: s.Builder, foldedByText: s.foldedByText, recentFieldsV1: s.recentFieldsV1, oldest: s.oldest}
 	if len(data) >= 1<<31 {
 		return nil, false
 	}
-	if s.pos = o.Begin; o.Begin > 0 {
+
+	s.pos = o.Begin
+	if o.Begin > 0 {
 		s.col = o.Begin
-	} else if !s.next() {
+	} else if !s.nextContentLine() {
 		return nil, false
 	}
-	if s.col < 0 || s.dash(s.pos) || !s.block(root) || s.col >= 0 {
+
+	startsWithKey := s.col >= 0 && !s.isDash(s.pos)
+	if !startsWithKey || !s.scanBlock(atRoot) || s.col >= 0 {
 		return nil, false
 	}
 	return s.Tree(data, o.Line, o.Excess), true
 }
 
-// next goes to the next line with content, from the start of a line.
-func (s *Scanner) next() bool {
+// nextContentLine moves from the start of a line to the next content, past blank lines and comments.
+func (s *Scanner) nextContentLine() bool {
 	for i := s.pos; i < len(s.data); {
 		start := i
 		for i < len(s.data) && s.data[i] == ' ' {
@@ -74,30 +76,29 @@ func (s *Scanner) next() bool {
 			i++
 		case s.data[i] == '#':
 			var ok bool
-			if i, ok = s.comment(i); !ok {
+			if i, ok = s.skipComment(i); !ok {
 				return false
 			}
 		default:
 			s.pos, s.col = i, i-start
-			return class[s.data[i]] != odd && s.data[i] != '\t' && (s.col > 0 || !marker(s.data[i:]))
+			return byteClass[s.data[i]] != controlByte && s.data[i] != '\t' && (s.col > 0 || !isDocumentMarker(s.data[i:]))
 		}
 	}
 	s.pos, s.col = len(s.data), -1
 	return true
 }
 
-// marker reports whether a line begins as those between documents do.
-func marker(line []byte) bool {
+func isDocumentMarker(line []byte) bool {
 	return len(line) > 2 && (line[0] == '-' || line[0] == '.') && line[1] == line[0] && line[2] == line[0]
 }
 
-// comment returns the start of the next line.
-func (s *Scanner) comment(i int) (int, bool) {
+// skipComment returns the start of the next line, and whether the comment is valid YAML.
+func (s *Scanner) skipComment(i int) (int, bool) {
 	end := s.lineEnd(i)
-	return min(end+1, len(s.data)), printable(s.data[i:end])
+	return min(end+1, len(s.data)), isPrintable(s.data[i:end])
 }
 
-// lineEnd is where the line break stands, or the end of the text.
+// lineEnd returns the offset of the next line break, or the end of the text.
 func (s *Scanner) lineEnd(i int) int {
 	if n := bytes.IndexByte(s.data[i:], '\n'); n >= 0 {
 		return i + n
@@ -105,55 +106,59 @@ func (s *Scanner) lineEnd(i int) int {
 	return len(s.data)
 }
 
-func (s *Scanner) blank(i int) bool { return i >= len(s.data) || s.data[i] == ' ' || s.data[i] == '\n' }
+func (s *Scanner) isSpaceOrEnd(i int) bool {
+	return i >= len(s.data) || s.data[i] == ' ' || s.data[i] == '\n'
+}
 
-// dash reports whether an item of a list begins.
-func (s *Scanner) dash(i int) bool { return s.data[i] == '-' && s.blank(i+1) }
+// isDash reports whether a list item begins at the offset.
+func (s *Scanner) isDash(i int) bool { return s.data[i] == '-' && s.isSpaceOrEnd(i+1) }
 
-// where says which map is read: some fields are special.
-type where uint8
+// location says which part of an object is being read, so that managedFields can be recognized.
+type location uint8
 
 const (
-	inside where = iota
-	root
-	metadata
-	managers
+	elsewhere location = iota
+	atRoot
+	inMetadata
+	inManagedFields
 )
 
-// block reads the map or list that begins at the current line.
-func (s *Scanner) block(at where) bool {
-	if s.depth++; s.depth > s.o.Depth {
+// scanBlock reads the map or list that begins at the current line.
+func (s *Scanner) scanBlock(at location) bool {
+	s.depth++
+	if s.depth > s.options.Depth {
 		return false
 	}
 	var ok bool
-	if s.dash(s.pos) {
-		ok = s.list(s.col, at)
+	if s.isDash(s.pos) {
+		ok = s.scanList(s.col, at)
 	} else {
-		ok = s.mapping(s.col, at)
+		ok = s.scanMap(s.col, at)
 	}
 	s.depth--
 	return ok
 }
 
-func (s *Scanner) mapping(col int, at where) bool {
+func (s *Scanner) scanMap(col int, at location) bool {
 	self := s.Open(Map, s.pos, 0)
 	for s.col == col {
 		start := s.pos
-		after, ok := s.key(start)
+		after, ok := s.scanKey(start)
 		if !ok || !s.Fresh(self, s.data) {
 			return false
 		}
-		switch name := s.read(len(s.nodes)-1, s.data); {
-		case at == metadata && string(name) == "managedFields" && !s.managed():
+		switch name := s.keyText(len(s.nodes)-1, s.data); {
+		case at == inMetadata && string(name) == "managedFields" && !s.keepsManagedFields():
 			s.nodes = s.nodes[:len(s.nodes)-1]
-			ok = s.leaveOut(start-col, after, col)
+			ok = s.dropEntry(start-col, after, col)
 			if len(s.nodes) == self+1 {
-				s.nodes[self].at = uint32(s.pos) // the map begins with what is left
+				// The dropped entry was the first, so the map begins at the next one.
+				s.nodes[self].at = uint32(s.pos)
 			}
-		case at == managers && string(name) == "fieldsV1":
-			ok = s.fold(after, col)
+		case at == inManagedFields && string(name) == "fieldsV1":
+			ok = s.scanFoldedMap(after, col)
 		default:
-			ok = s.value(after, col, below(at, name))
+			ok = s.scanValue(after, col, locationBelow(at, name))
 		}
 		if !ok {
 			return false
@@ -163,49 +168,49 @@ func (s *Scanner) mapping(col int, at where) bool {
 	return s.col < col
 }
 
-// managed reports whether the field managers of the object are to be kept, also
-// if its kind comes later.
-func (s *Scanner) managed() bool {
-	if s.o.Managers == nil {
+// keepsManagedFields reports whether to keep the object's managedFields. They are kept if its kind has
+// not been read yet.
+func (s *Scanner) keepsManagedFields() bool {
+	if s.options.Managers == nil {
 		return true
 	}
 	for k := 1; s.nodes[k+1].size > 0; k += 1 + int(s.nodes[k+1].size) {
-		if string(s.read(k, s.data)) == "kind" {
-			return s.o.Managers(string(s.read(k+1, s.data)))
+		if string(s.keyText(k, s.data)) == "kind" {
+			return s.options.Managers(string(s.keyText(k+1, s.data)))
 		}
 	}
 	return true
 }
 
-func below(at where, key []byte) where {
+func locationBelow(at location, key []byte) location {
 	switch {
-	case at == root && string(key) == "metadata":
-		return metadata
-	case at == metadata && string(key) == "managedFields":
-		return managers
+	case at == atRoot && string(key) == "metadata":
+		return inMetadata
+	case at == inMetadata && string(key) == "managedFields":
+		return inManagedFields
 	}
-	return inside
+	return elsewhere
 }
 
-func (s *Scanner) list(col int, at where) bool {
-	if at == metadata {
-		at = inside // no object has a list there
+func (s *Scanner) scanList(col int, at location) bool {
+	if at == inMetadata {
+		at = elsewhere // An object's metadata is never a list.
 	}
 	self := s.Open(List, s.pos, 0)
-	for s.col == col && s.dash(s.pos) {
+	for s.col == col && s.isDash(s.pos) {
 		i := s.pos + 1
 		for i < len(s.data) && s.data[i] == ' ' {
 			i++
 		}
-		if !s.blank(i) && s.begins(i) {
+		if !s.isSpaceOrEnd(i) && s.startsCollection(i) {
 			s.col += i - s.pos
 			s.pos = i
-			if !s.block(at) {
+			if !s.scanBlock(at) {
 				return false
 			}
 			continue
 		}
-		if !s.value(s.pos+1, col, at) {
+		if !s.scanValue(s.pos+1, col, at) {
 			return false
 		}
 	}
@@ -213,34 +218,33 @@ func (s *Scanner) list(col int, at where) bool {
 	return s.col <= col
 }
 
-// begins reports whether a map or list begins behind the dash of an item.
-func (s *Scanner) begins(i int) bool {
-	if s.dash(i) {
+// startsCollection reports whether a map or list begins after the dash of an item.
+func (s *Scanner) startsCollection(i int) bool {
+	if s.isDash(i) {
 		return true
 	}
 	n := len(s.nodes)
-	_, ok := s.key(i)
+	_, ok := s.scanKey(i)
 	s.nodes = s.nodes[:n]
 	return ok
 }
 
-// value reads what follows a key or dash: something on the same line, a block
-// below, or nothing.
-func (s *Scanner) value(after, col int, at where) bool {
+// scanValue reads what follows a key or dash: a value on the same line, a block below, or null.
+func (s *Scanner) scanValue(after, col int, at location) bool {
 	i := after
 	for i < len(s.data) && s.data[i] == ' ' {
 		i++
 	}
 	if i < len(s.data) && s.data[i] != '\n' && s.data[i] != '#' {
-		return s.inline(i, col)
+		return s.scanInlineValue(i, col)
 	}
-	item := s.data[after-1] == '-'
+	followsDash := s.data[after-1] == '-'
 	if !s.endLine(i) {
 		return false
 	}
 	switch {
-	case s.col > col, s.col == col && !item && s.dash(s.pos):
-		return s.block(at)
+	case s.col > col, s.col == col && !followsDash && s.isDash(s.pos):
+		return s.scanBlock(at)
 	}
 	s.Scalar(after, 0, 0)
 	return true
@@ -258,31 +262,31 @@ func (s *Scanner) endLine(i int) bool {
 		i++
 	case s.data[i] == '#' && (i > start || s.data[i-1] == ' '):
 		var ok bool
-		if i, ok = s.comment(i); !ok {
+		if i, ok = s.skipComment(i); !ok {
 			return false
 		}
 	default:
 		return false
 	}
 	s.pos = i
-	return s.next()
+	return s.nextContentLine()
 }
 
-// inline reads a value that stands on the line of its key. A line below that is
-// indented more would belong to it.
-func (s *Scanner) inline(i, col int) bool {
+// scanInlineValue reads a value on the line of its key. It gives up if the next line is indented
+// further, because that line would continue the value.
+func (s *Scanner) scanInlineValue(i, col int) bool {
 	end, ok := 0, false
 	switch b := s.data[i]; {
 	case b == '|':
-		return s.literal(i, col)
+		return s.scanLiteral(i, col)
 	case b == '"' || b == '\'':
-		if end, ok = s.quote(i); ok && s.nodes[len(s.nodes)-1].style&aside != 0 {
+		if end, ok = s.scanQuoted(i); ok && s.nodes[len(s.nodes)-1].style&decoded != 0 {
 			s.cuts = append(s.cuts, cut{i + 1, end - 1, true})
 		}
 	case b == '{' || b == '[':
-		end, ok = s.flow(i)
-	case class[b] == word || b == '-' && !s.blank(i+1):
-		end, ok = s.plain(i)
+		end, ok = s.scanFlowCollection(i)
+	case byteClass[b] == ordinaryByte || b == '-' && !s.isSpaceOrEnd(i+1):
+		end, ok = s.scanPlain(i)
 	}
 	return ok && s.endLine(end) && s.col <= col
 }

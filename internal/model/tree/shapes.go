@@ -2,12 +2,12 @@ package tree
 
 import "slices"
 
-// Shapes are lists of places that trees share: documents that one program wrote
-// differ in their texts, but seldom in where these stand.
+// Shapes interns the node lists of trees. Documents from one program differ in their values, but often
+// have the same layout.
 type Shapes map[uint64][]node
 
-// share returns a list like the given one, which may be reused.
-func (s *Shapes) share(nodes []node) []node {
+// intern returns a shared copy of the node list.
+func (s *Shapes) intern(nodes []node) []node {
 	sum := uint64(len(nodes))
 	for _, n := range nodes {
 		sum = (sum ^ uint64(n.at)<<32 ^ uint64(n.length)) * 0x9e3779b97f4a7c15

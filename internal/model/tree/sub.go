@@ -2,18 +2,18 @@ package tree
 
 import "strings"
 
-// Sub returns a place as a tree of its own, which keeps nothing of the rest
-// alive.
+// Sub returns node i as a separate tree, which does not keep the original's memory alive.
 func (t *Tree) Sub(i int) *Tree {
 	end := t.Next(i)
-	sub := &Tree{line: t.line, nodes: append([]node(nil), t.nodes[i:end]...), extra: t.extra.sub(i, end)}
-	sub.ownTexts()
-	if t.extra != nil && t.extra.places != nil {
+	sub := &Tree{line: t.line, nodes: append([]node(nil), t.nodes[i:end]...), extra: t.extra.forNodeRange(i, end)}
+	sub.dropUnusedTexts()
+	if t.extra != nil && t.extra.positions != nil {
 		return sub
 	}
+
 	from, to := int(sub.nodes[0].at), 0
 	for _, n := range sub.nodes {
-		to = max(to, t.end(n))
+		to = max(to, t.textEnd(n))
 	}
 	for k := range sub.nodes {
 		sub.nodes[k].at -= uint32(from)
@@ -22,8 +22,10 @@ func (t *Tree) Sub(i int) *Tree {
 	if t.line == 0 {
 		return sub
 	}
+
 	p := t.Position(i)
-	sub.line, sub.jumps = p.Line, []jump{{columns: int32(p.Column - 1)}}
+	sub.line = p.Line
+	sub.jumps = []jump{{columns: int32(p.Column - 1)}}
 	for _, j := range t.jumps {
 		if int(j.at) > from && int(j.at) <= to {
 			sub.jumps = append(sub.jumps, jump{at: j.at - uint32(from), lines: j.lines, columns: j.columns})
@@ -32,27 +34,27 @@ func (t *Tree) Sub(i int) *Tree {
 	return sub
 }
 
-// ownTexts leaves out the texts of other places: each of the objects of a list has
-// but a few of them.
-func (t *Tree) ownTexts() {
+// dropUnusedTexts keeps only the separately stored scalars that the tree's nodes use. An item of a long
+// list needs few of them.
+func (t *Tree) dropUnusedTexts() {
 	if t.extra == nil {
 		return
 	}
-	var own []string
+	var used []string
 	for i := range t.nodes {
-		if n := &t.nodes[i]; n.kind == Scalar && n.style&aside != 0 {
-			own = append(own, t.extra.texts[n.length])
-			n.length = uint32(len(own) - 1)
+		if n := &t.nodes[i]; n.kind == Scalar && n.style&decoded != 0 {
+			used = append(used, t.extra.decodedTexts[n.length])
+			n.length = uint32(len(used) - 1)
 		}
 	}
-	t.extra.texts = own
+	t.extra.decodedTexts = used
 }
 
-// end is the byte of the text after a place, as far as its text is needed.
-func (t *Tree) end(n node) int {
+// textEnd returns the offset up to which a node needs the source text.
+func (t *Tree) textEnd(n node) int {
 	from := int(n.at)
 	switch {
-	case n.kind != Scalar || n.style&aside != 0:
+	case n.kind != Scalar || n.style&decoded != 0:
 		return from
 	case n.style&Literal != 0:
 		from += strings.IndexByte(t.text[from:], '\n') + 1
@@ -62,12 +64,12 @@ func (t *Tree) end(n node) int {
 	return from + int(n.length)
 }
 
-// sub is what of the extras belongs to some places.
-func (x *extra) sub(from, to int) *extra {
+// forNodeRange returns the extra data of the nodes from..to, renumbered from 0.
+func (x *extra) forNodeRange(from, to int) *extra {
 	if x == nil {
 		return nil
 	}
-	out := &extra{texts: x.texts, trees: x.trees, places: x.places, keys: x.keys.forCopy()}
+	out := &extra{decodedTexts: x.decodedTexts, foldedTrees: x.foldedTrees, positions: x.positions, keys: x.keys.forCopy()}
 	for i, tag := range x.tags {
 		if from <= i && i < to {
 			if out.tags == nil {

@@ -1,6 +1,6 @@
-// Package tree holds YAML and JSON documents compactly: one flat list of places
-// over the text that they were read from. The places hold no pointers, so that
-// a hundred thousand documents cost little more than their text.
+// Package tree stores YAML and JSON documents compactly, as a flat list of nodes that point into the
+// source text. Nodes hold no pointers, so a hundred thousand documents cost little more than their
+// text.
 package tree
 
 import (
@@ -10,54 +10,55 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Tree is one document, without comments, aliases and merge keys. It is
-// immutable. Its places are numbered depth first from 0, the root: a map is
-// followed by its keys, each with its value behind it, a list by its items.
+// Tree is one immutable document, without comments, aliases and merge keys. Its nodes are numbered
+// depth first, and 0 is the root. A map is followed by its keys and values in turn, and a list by its
+// items.
 type Tree struct {
 	text  string
 	nodes []node
 	jumps []jump
-	// one is room for jumps: most trees have no more.
-	one [1]jump
-	// trimmed is set when an Excess was asked what to leave out, and knew.
+	// inlineJumps backs jumps, since most trees have at most one.
+	inlineJumps [1]jump
+	// trimmed is true if an Excess function has already removed the unneeded nodes.
 	trimmed bool
-	// line of the first byte of text, counted from 1; 0 if it is in no file.
+	// line is the line of the first byte of text, counted from 1, or 0 if the text is in no file.
 	line  int
 	extra *extra
 }
 
-// extra is what few documents have.
+// extra has the data that few documents need.
 type extra struct {
-	texts   []string
-	tags    map[int]string
-	places  []Place
-	repeats map[int][]Repeat
+	decodedTexts []string
+	tags         map[int]string
+	// positions is set instead of a source text, for a tree that came from the YAML parser.
+	positions []Place
+	repeats   map[int][]Repeat
 	// keys is nil unless a map has too many keys to search one by one.
 	keys *keyIndex
-	// trees are folded maps. Such a tree knows its place in its parent.
-	trees  []*Tree
-	parent *Tree
-	place  int
+	// foldedTrees are the maps that are stored as separate, shared trees. Such a tree knows its parent.
+	foldedTrees  []*Tree
+	parent       *Tree
+	nodeInParent int
 }
 
-// node is one place. A scalar begins at a byte of the text, with its quotes, and
-// has a length, without them.
+// node is a map, list or scalar. at is its byte offset in the text, including an opening quote. length
+// is that of a scalar without its quotes.
 type node struct {
 	at, length uint32
-	// size counts the places of the subtree, this one included.
+	// size counts the nodes of the subtree, including this one.
 	size  uint32
 	kind  Kind
 	style Style
 }
 
-// jump tells what is left out of the text before a byte: whole lines, and how
-// far the rest of the line that it stands on has moved.
+// jump corrects the positions from offset at on, where text was cut out before it. lines were removed,
+// and the rest of that line was columns further right.
 type jump struct {
 	at, lines uint32
 	columns   int32
 }
 
-// Kind of a place.
+// Kind is the type of a node.
 type Kind uint8
 
 // The kinds.
@@ -65,11 +66,11 @@ const (
 	Map Kind = iota + 1
 	List
 	Scalar
-	// folded maps are trees of their own, which documents share.
+	// folded is a map that is stored as a separate tree, which documents share.
 	folded
 )
 
-// Style says how a place is written. Styles can be combined.
+// Style says how a node is written. Styles can be combined.
 type Style uint8
 
 // The styles.
@@ -81,32 +82,33 @@ const (
 	Flow
 	Tagged
 	Anchored
-	// aside texts are not written as they read: length is their number.
-	aside
+	// decoded marks a scalar whose value is not a substring of the text. Its length is an index into
+	// decodedTexts.
+	decoded
 )
 
-// Quoted styles are those of strings whatever stands there.
+// Quoted are the styles in which a scalar is always a string.
 const Quoted = Single | Double | Literal | Folded
 
-// Place is a line and column, counted from 1; zero where there is none.
+// Place is a line and column, counted from 1. Zero means unknown.
 type Place struct{ Line, Column int }
 
-// Repeat is a key that stands twice in one map.
+// Repeat is a key that appears twice in one map.
 type Repeat struct {
 	Key           string
 	First, Second Place
 }
 
-// Mentions reports whether a text stands in the document.
+// Mentions reports whether the text occurs anywhere in the document.
 func (t *Tree) Mentions(text string) bool {
 	return strings.Contains(t.text, text) ||
-		t.extra != nil && slices.ContainsFunc(t.extra.texts, func(s string) bool { return strings.Contains(s, text) })
+		t.extra != nil && slices.ContainsFunc(t.extra.decodedTexts, func(s string) bool { return strings.Contains(s, text) })
 }
 
-// Trimmed reports whether the tree was made without its excess.
+// Trimmed reports whether an Excess function has already removed the unneeded nodes.
 func (t *Tree) Trimmed() bool { return t.trimmed }
 
-// Kind of a place.
+// Kind returns the type of node i.
 func (t *Tree) Kind(i int) Kind {
 	if k := t.nodes[i].kind; k != folded {
 		return k
@@ -114,59 +116,59 @@ func (t *Tree) Kind(i int) Kind {
 	return Map
 }
 
-// Style of a place.
-func (t *Tree) Style(i int) Style { return t.nodes[i].style &^ aside }
+// Style returns how node i is written.
+func (t *Tree) Style(i int) Style { return t.nodes[i].style &^ decoded }
 
-// Next is the place after the subtree.
+// Next returns the index of the first node after the subtree of node i.
 func (t *Tree) Next(i int) int { return i + int(t.nodes[i].size) }
 
-// Empty reports whether a map or list has nothing in it.
+// Empty reports whether a map or list has no entries.
 func (t *Tree) Empty(i int) bool { return t.nodes[i].size == 1 && t.nodes[i].kind != folded }
 
-// Root is the path of the root, "" unless Unfold made the tree.
+// Root returns the path of the tree's root in its parent, which only a result of Unfold has.
 func (t *Tree) Root() string {
 	if t.extra == nil || t.extra.parent == nil {
 		return ""
 	}
-	return t.extra.parent.Path(t.extra.place)
+	return t.extra.parent.Path(t.extra.nodeInParent)
 }
 
-// Child finds the value of a key of a map.
+// Child returns the index of the value for a key of the map i.
 func (t *Tree) Child(i int, key string) (value int, ok bool) {
 	if t.nodes[i].kind != Map {
 		return 0, false
 	}
 	if t.nodes[i].size > 2*maxKeys && t.extra != nil && t.extra.keys != nil {
-		value, ok = t.extra.keys.of(t, i)[key]
+		value, ok = t.extra.keys.forMap(t, i)[key]
 		return value, ok
 	}
 	for k, end := i+1, t.Next(i); k < end; k = t.Next(k + 1) {
-		if n := &t.nodes[k]; (int(n.length) == len(key) || n.style&aside != 0) && t.Text(k) == key {
+		if n := &t.nodes[k]; (int(n.length) == len(key) || n.style&decoded != 0) && t.Text(k) == key {
 			return k + 1, true
 		}
 	}
 	return 0, false
 }
 
-// Text of a scalar as it reads, "" for others.
+// Text returns the value of a scalar, or "" for another node.
 func (t *Tree) Text(i int) string {
 	n := &t.nodes[i]
 	from := n.at
 	switch {
 	case n.kind != Scalar:
 		return ""
-	case n.style&aside != 0:
-		return t.extra.texts[n.length]
+	case n.style&decoded != 0:
+		return t.extra.decodedTexts[n.length]
 	case n.style&(Single|Double) != 0:
 		from++
 	case n.style&Literal != 0:
-		// The indicator stands alone at the end of its line.
+		// The value starts on the line after the "|".
 		from += uint32(strings.IndexByte(t.text[n.at:], '\n')) + 1
 	}
 	return t.text[from : from+n.length]
 }
 
-// Tag is the short tag of a place, for example "!!int".
+// Tag returns the short YAML tag of node i, for example "!!int".
 func (t *Tree) Tag(i int) string {
 	if t.extra != nil && t.extra.tags[i] != "" {
 		return t.extra.tags[i]
@@ -182,8 +184,8 @@ func (t *Tree) Tag(i int) string {
 	return plainTag(t.Text(i))
 }
 
-// plainTag is the tag of a scalar without quotes. Most are words that can be
-// nothing else than strings; the parser knows about the others.
+// plainTag returns the tag of an unquoted scalar. It decides the common cases itself, and asks the slow
+// parser about the rest.
 func plainTag(text string) string {
 	if isNull(text) {
 		return "!!null"
@@ -194,7 +196,7 @@ func plainTag(text string) string {
 	case '1' <= b && b <= '9' && len(text) < 10 && strings.Trim(text, "0123456789") == "":
 		return "!!int"
 	case '1' <= b && b <= '9' && !strings.ContainsAny(text, "-:") && (strings.Count(text, ".") > 1 || strings.ContainsAny(text, "abcdf")):
-		return "!!str" // versions and hashes; dates and times have the signs
+		return "!!str" // This is a version or a hash. A timestamp would have "-" or ":".
 	}
 	return (&yaml.Node{Kind: yaml.ScalarNode, Value: text}).ShortTag()
 }
@@ -207,7 +209,7 @@ func isNull(text string) bool {
 	return false
 }
 
-// Null reports whether a place holds null.
+// Null reports whether node i is null.
 func (t *Tree) Null(i int) bool {
 	n := &t.nodes[i]
 	if t.extra != nil && t.extra.tags[i] != "" {
@@ -216,7 +218,7 @@ func (t *Tree) Null(i int) bool {
 	return n.kind == Scalar && n.style&Quoted == 0 && isNull(t.Text(i))
 }
 
-// Repeats lists the keys that stand twice in a map.
+// Repeats returns the duplicate keys of the map i.
 func (t *Tree) Repeats(i int) []Repeat {
 	if t.extra == nil {
 		return nil
@@ -224,5 +226,5 @@ func (t *Tree) Repeats(i int) []Repeat {
 	return t.extra.repeats[i]
 }
 
-// Repeated reports whether a key stands twice in any map.
+// Repeated reports whether any map has a duplicate key.
 func (t *Tree) Repeated() bool { return t.extra != nil && len(t.extra.repeats) > 0 }

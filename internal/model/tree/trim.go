@@ -5,73 +5,73 @@ import (
 	"strings"
 )
 
-// Replacement is the string that stands for a scalar.
+// Replacement is a new value for the scalar whose node index is Place.
 type Replacement struct {
 	Place int
 	Text  string
 }
 
-// Trim returns the tree without some entries of maps, named by their values,
-// and with other strings in place of some scalars. Both lists are in order, and
-// no place is within another one.
+// Trim returns a copy of the tree without some map entries, and with some scalars replaced. drop has
+// the node indexes of the entries' values. Both lists must be sorted, and no node may be within
+// another.
 func (t *Tree) Trim(drop []int, replace []Replacement, shared *Shapes) *Tree {
 	out := &Tree{text: t.text, nodes: slices.Clone(t.nodes), jumps: t.jumps, line: t.line, extra: t.extra.clone()}
-	if cuts := out.shorten(drop, replace); len(cuts) > 0 {
-		out.squeeze(cuts, make([]byte, 0, out.without(cuts)))
+	if cuts := out.dropAndReplace(drop, replace); len(cuts) > 0 {
+		out.copyTextWithout(cuts, make([]byte, 0, out.lengthWithout(cuts)))
 	} else {
-		out.jumps = append(out.one[:0], t.jumps...) // so that nothing holds the tree itself
+		// The jumps are copied, because their memory may be part of the original tree.
+		out.jumps = append(out.inlineJumps[:0], t.jumps...)
 	}
 	if shared != nil {
-		out.nodes = shared.share(out.nodes)
+		out.nodes = shared.intern(out.nodes)
 	}
 	return out
 }
 
-// shorten drops and replaces places, and returns the parts of the text that are not
-// needed any more.
-func (t *Tree) shorten(drop []int, replace []Replacement) (cuts []cut) {
+// dropAndReplace edits the nodes, and returns the parts of the text that are no longer needed.
+func (t *Tree) dropAndReplace(drop []int, replace []Replacement) (cuts []cut) {
 	for _, r := range replace {
 		if t.Text(r.Place) == r.Text {
-			continue // also where nothing stands, at the end of the text
+			continue // This also covers an empty scalar at the very end of the text.
 		}
 		n := &t.nodes[r.Place]
-		if end := t.end(*n); end > int(n.at)+1 {
-			cuts = append(cuts, cut{from: int(n.at) + 1, to: end, quiet: t.endsLine(end)})
+		if end := t.textEnd(*n); end > int(n.at)+1 {
+			cuts = append(cuts, cut{from: int(n.at) + 1, to: end, ignoresColumns: t.endsLine(end)})
 		}
-		t.replace(n, r.Text)
+		t.replaceScalar(n, r.Text)
 	}
 	for _, i := range slices.Backward(drop) {
-		t.drop(i - 1)
+		t.dropEntry(i - 1)
 	}
 	return cuts
 }
 
-// endsLine reports whether nothing but a quote stands between a byte and the end of its
-// line.
+// endsLine reports whether at most a quote follows the offset on its line.
 func (t *Tree) endsLine(at int) bool {
 	rest := t.text[at:]
 	return rest == "" || rest[0] == '\n' || len(rest) > 1 && rest[1] == '\n' && strings.IndexByte(`"'`, rest[0]) >= 0
 }
 
-// replace gives a scalar another text, which stands aside unless it is empty.
-func (t *Tree) replace(n *node, text string) {
+// replaceScalar gives a scalar another value, which is stored outside the text unless it is empty.
+func (t *Tree) replaceScalar(n *node, text string) {
 	switch {
-	case n.style&aside != 0:
-		t.extra.texts[n.length] = text
+	case n.style&decoded != 0:
+		t.extra.decodedTexts[n.length] = text
 	case text == "":
 		n.length = 0
 	default:
 		if t.extra == nil {
 			t.extra = &extra{}
 		}
-		n.length, n.style = uint32(len(t.extra.texts)), aside
-		t.extra.texts = append(t.extra.texts, text)
+		n.length = uint32(len(t.extra.decodedTexts))
+		n.style = decoded
+		t.extra.decodedTexts = append(t.extra.decodedTexts, text)
 	}
-	n.style = n.style&aside | Double
+	n.style = n.style&decoded | Double
 }
 
-// drop removes a key with its value.
-func (t *Tree) drop(key int) {
+// dropEntry removes a key and its value, and shrinks their ancestors.
+func (t *Tree) dropEntry(key int) {
 	size := int(t.nodes[key+1].size) + 1
 	for i := range key {
 		if t.Next(i) > key {
@@ -79,7 +79,7 @@ func (t *Tree) drop(key int) {
 		}
 	}
 	t.nodes = slices.Delete(t.nodes, key, key+size)
-	t.extra = t.extra.moved(key, size)
+	t.extra = t.extra.afterRemoval(key, size)
 }
 
 func (x *extra) clone() *extra {
@@ -87,24 +87,25 @@ func (x *extra) clone() *extra {
 		return nil
 	}
 	out := *x
-	out.texts = slices.Clone(x.texts)
+	out.decodedTexts = slices.Clone(x.decodedTexts)
 	out.keys = x.keys.forCopy()
 	return &out
 }
 
-// moved renumbers the extras after some places were removed.
-func (x *extra) moved(from, size int) *extra {
+// afterRemoval renumbers the extra data after size nodes were removed at from.
+func (x *extra) afterRemoval(from, size int) *extra {
 	if x == nil || x.tags == nil && x.repeats == nil {
 		return x
 	}
 	out := *x
-	out.tags, out.repeats = moved(x.tags, from, size), moved(x.repeats, from, size)
+	out.tags = renumber(x.tags, from, size)
+	out.repeats = renumber(x.repeats, from, size)
 	return &out
 }
 
-func moved[T any](list map[int]T, from, size int) map[int]T {
-	out := make(map[int]T, len(list))
-	for i, v := range list {
+func renumber[T any](byNode map[int]T, from, size int) map[int]T {
+	out := make(map[int]T, len(byNode))
+	for i, v := range byNode {
 		switch {
 		case i < from:
 			out[i] = v

@@ -20,13 +20,13 @@ const (
 // Mode says which parts of a version a comparison looks at.
 type Mode int
 
-// The modes of Cluster API. Source: version comparison of Cluster API.
+// These are the modes in which Cluster API compares versions.
 const (
-	// Plain is semantic version precedence; build metadata does not count.
+	// Plain is semantic version precedence, which ignores build metadata.
 	Plain Mode = iota
 	// CoreOnly looks at major, minor and patch alone.
 	CoreOnly
-	// BuildTags is Plain, and between equals the build identifiers.
+	// BuildTags is like Plain, but breaks a tie by the build metadata.
 	BuildTags
 )
 
@@ -34,7 +34,7 @@ const (
 // lower than any other.
 func Compare(a, b Version, mode Mode) Order {
 	if a.IsZero() || b.IsZero() {
-		return Order(cmp.Compare(present(a), present(b)))
+		return Order(cmp.Compare(presenceRank(a), presenceRank(b)))
 	}
 	x, y := a.parts(), b.parts()
 	for i := range x.core {
@@ -45,33 +45,33 @@ func Compare(a, b Version, mode Mode) Order {
 	if mode == CoreOnly {
 		return Equal
 	}
-	if c := comparePre(x.pre, y.pre); c != Equal || mode == Plain {
+	if c := comparePreRelease(x.pre, y.pre); c != Equal || mode == Plain {
 		return c
 	}
 	return compareIdentifiers(x.build, y.build, func(_, _ string) Order { return Unordered })
 }
 
-func present(v Version) int {
+func presenceRank(v Version) int {
 	if v.IsZero() {
 		return 0
 	}
 	return 1
 }
 
-// comparePre: a release is higher than its pre-releases; text is in text order.
-func comparePre(a, b string) Order {
+// comparePreRelease orders a release above its pre-releases, and those by their identifiers.
+func comparePreRelease(a, b string) Order {
 	if a == "" || b == "" {
 		return Order(cmp.Compare(len(b), len(a)))
 	}
 	return compareIdentifiers(a, b, func(x, y string) Order { return Order(cmp.Compare(x, y)) })
 }
 
-// compareIdentifiers goes from left to right; of two that agree so far the
-// shorter one is lower. The function orders different texts.
-func compareIdentifiers(a, b string, text func(x, y string) Order) Order {
+// compareIdentifiers compares dotted lists from left to right. A list is lower than a longer one that
+// it begins. compareText orders two different non-numeric identifiers.
+func compareIdentifiers(a, b string, compareText func(x, y string) Order) Order {
 	as, bs := identifiers(a), identifiers(b)
 	for i := range min(len(as), len(bs)) {
-		if c := compareIdentifier(as[i], bs[i], text); c != Equal {
+		if c := compareIdentifier(as[i], bs[i], compareText); c != Equal {
 			return c
 		}
 	}
@@ -85,24 +85,24 @@ func identifiers(s string) []string {
 	return strings.Split(s, ".")
 }
 
-// compareIdentifier: numbers by value and before text.
-func compareIdentifier(a, b string, text func(x, y string) Order) Order {
-	na, nb := digits(a), digits(b)
+// compareIdentifier orders numbers by value, and below text.
+func compareIdentifier(a, b string, compareText func(x, y string) Order) Order {
+	aIsNumber, bIsNumber := isNumeric(a), isNumeric(b)
 	switch {
-	case na && nb:
+	case aIsNumber && bIsNumber:
 		a, b = trimZeros(a), trimZeros(b)
 		return Order(cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)))
-	case na:
+	case aIsNumber:
 		return Less
-	case nb:
+	case bIsNumber:
 		return Greater
 	case a == b:
 		return Equal
 	}
-	return text(a, b)
+	return compareText(a, b)
 }
 
-func digits(s string) bool { return strings.Trim(s, "0123456789") == "" }
+func isNumeric(s string) bool { return strings.Trim(s, "0123456789") == "" }
 
 // Older reports whether a is lower than b; unordered versions are not.
 func Older(a, b Version, mode Mode) bool { return Compare(a, b, mode) == Less }
@@ -110,8 +110,8 @@ func Older(a, b Version, mode Mode) bool { return Compare(a, b, mode) == Less }
 // Newer reports whether a is higher than b; unordered versions are not.
 func Newer(a, b Version, mode Mode) bool { return Compare(a, b, mode) == Greater }
 
-// Lowest returns the lowest of the versions that are not zero, with builds
-// counted; the first of several that have no order.
+// Lowest returns the lowest of the non-zero versions, including their build metadata. Of unordered
+// versions it returns the first.
 func Lowest(versions ...Version) Version {
 	var low Version
 	for _, v := range versions {

@@ -17,11 +17,8 @@ var grammar = regexp.MustCompile(`^(?:0|[1-9][0-9]*)\.(?:0|[1-9][0-9]*)\.(?:0|[1
 	`(?:-(?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)(?:\.(?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?` +
 	`(?:\+[0-9a-zA-Z-]+(?:\.[0-9a-zA-Z-]+)*)?$`)
 
-// ParseStrict parses a version as Cluster API accepts it in a spec: a lower case
-// "v" and a complete semantic version. The error says what is wrong with the
-// text; it does not repeat it.
-//
-// Source: version comparison of Cluster API.
+// ParseStrict parses a version as Cluster API accepts it in a spec: a lower-case "v" and a complete
+// semantic version. The error says what is wrong, but does not quote the text.
 func ParseStrict(s string) (Version, error) {
 	rest, ok := strings.CutPrefix(s, "v")
 	if !ok {
@@ -30,11 +27,9 @@ func ParseStrict(s string) (Version, error) {
 	return parse(s, rest)
 }
 
-// ParseTolerant parses an observed version: blanks around it, a missing "v",
-// leading zeros and missing parts are forgiven, the latter only without
-// pre-release and build.
-//
-// Source: version comparison of Cluster API.
+// ParseTolerant parses a version as Cluster API does for a status. It accepts surrounding spaces, a
+// missing "v" and leading zeros. A version without pre-release and build may also lack its minor or
+// patch.
 func ParseTolerant(s string) (Version, error) {
 	rest := strings.TrimPrefix(strings.TrimSpace(s), "v")
 	numbers := strings.SplitN(rest, ".", 3)
@@ -50,7 +45,7 @@ func ParseTolerant(s string) (Version, error) {
 	return parse(s, strings.Join(numbers, "."))
 }
 
-// Read is ParseTolerant for texts that may be none: those give the zero Version.
+// ParseOrZero is like ParseTolerant, but returns the zero Version for invalid text.
 func Read(s string) Version {
 	v, _ := ParseTolerant(s)
 	return v
@@ -65,11 +60,11 @@ func trimZeros(s string) string {
 }
 
 func parse(raw, text string) (Version, error) {
-	if core, ok := plain(text); ok {
+	if core, ok := parseThreeNumbers(text); ok {
 		return Version{unique.Make(parts{raw: raw, core: core})}, nil
 	}
 	if !grammar.MatchString(text) {
-		return Version{}, errors.New(explain(text))
+		return Version{}, errors.New(describeMistake(text))
 	}
 	parsed, err := goversion.NewSemver(text)
 	if err != nil {
@@ -82,33 +77,34 @@ func parse(raw, text string) (Version, error) {
 		}
 		v.core[i] = int32(n)
 	}
-	if id := tooLarge(v.pre); id != "" {
+	if id := findOversizedNumber(v.pre); id != "" {
 		return Version{}, fmt.Errorf("the number %s in the pre-release is too large", id)
 	}
 	return Version{unique.Make(v)}, nil
 }
 
-// plain reads three short numbers, which nearly every version is, without the two
-// regular expressions that others take.
-func plain(text string) (core [3]int32, ok bool) {
+// parseThreeNumbers is the fast path for MAJOR.MINOR.PATCH, which avoids two regular expressions.
+func parseThreeNumbers(text string) (core [3]int32, ok bool) {
 	part, digits := 0, 0
 	for _, c := range []byte(text) {
 		switch {
 		case c == '.' && digits > 0 && part < 2:
-			part, digits = part+1, 0
+			part++
+			digits = 0
 		case c < '0' || c > '9' || digits == 9 || digits > 0 && core[part] == 0:
 			return core, false
 		default:
-			core[part], digits = 10*core[part]+int32(c-'0'), digits+1
+			core[part] = 10*core[part] + int32(c-'0')
+			digits++
 		}
 	}
 	return core, part == 2 && digits > 0
 }
 
-// tooLarge finds a numeric identifier beyond 64 bits, which Cluster API cannot read either.
-func tooLarge(pre string) string {
+// findOversizedNumber finds a numeric identifier beyond 64 bits, which Cluster API cannot read either.
+func findOversizedNumber(pre string) string {
 	for id := range strings.SplitSeq(pre, ".") {
-		if id == "" || !digits(id) {
+		if id == "" || !isNumeric(id) {
 			continue
 		}
 		if _, err := strconv.ParseInt(id, 10, 64); err != nil {
@@ -120,8 +116,8 @@ func tooLarge(pre string) string {
 
 var leadingZero = regexp.MustCompile(`^(?:[0-9]+\.){0,2}0[0-9]`)
 
-// explain finds the most likely mistake in text that is no semantic version.
-func explain(text string) string {
+// describeMistake names the most likely mistake in a text that is not a semantic version.
+func describeMistake(text string) string {
 	core, _, _ := strings.Cut(strings.ReplaceAll(text, "+", "-"), "-")
 	switch {
 	case text == "":

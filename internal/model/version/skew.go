@@ -9,8 +9,8 @@ const MaxSkew = 3
 // legacyMinor is the first 1.x kubelet that the policy allows three minors.
 const legacyMinor = 25
 
-// Skew is how many minors the worker is behind the control plane, negative when
-// it is ahead. It means something only when SameMajor holds.
+// Skew returns how many minors the worker is behind the control plane, or a negative number if it is
+// ahead. It is meaningful only if SameMajor is true.
 func Skew(controlPlane, worker Version) int { return controlPlane.Minor() - worker.Minor() }
 
 // SameMajor reports whether a skew can be computed at all.

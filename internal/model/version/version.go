@@ -1,10 +1,9 @@
-// Package version is a Kubernetes version as Cluster API reads it: strict where
-// it is written, tolerant where it is observed, and ordered in three ways.
+// Package version parses and compares Kubernetes versions as Cluster API does.
 //
-// It wraps hashicorp/go-version, which splits a version into its parts. That
-// library accepts far more than semantic versions, calls two versions equal that
-// differ in build metadata and puts 1.31.0-rc above 1.31.0-rc.x, so the grammar
-// and the order are ours and nothing else may use it on a Kubernetes version.
+// It uses hashicorp/go-version only to split a version into its parts. That library accepts far more
+// than semantic versions, ignores build metadata, and puts 1.31.0-rc above 1.31.0-rc.x. So the grammar
+// and the order are implemented here, and no other package may use that library on a Kubernetes
+// version.
 package version
 
 import (
@@ -12,12 +11,11 @@ import (
 	"unique"
 )
 
-// Version is a parsed version that remembers its text. The zero Version is "no
-// version". It has no meaningful ==: equality comes in three kinds, SameString,
-// SamePrinted and SameRelease, and none of them implies the order Equal.
+// Version is a parsed version that remembers its text. The zero value means no version. Do not compare
+// with ==: use SameString, SamePrinted, SameRelease or Compare.
 type Version struct {
-	// A fleet has several versions for each pool, but few different ones.
-	shared unique.Handle[parts]
+	// The parts are interned, because thousands of pools share a few versions.
+	interned unique.Handle[parts]
 }
 
 type parts struct {
@@ -30,7 +28,7 @@ func (v Version) parts() parts {
 	if v.IsZero() {
 		return parts{}
 	}
-	return v.shared.Value()
+	return v.interned.Value()
 }
 
 // IsZero reports whether there is no version.
@@ -39,13 +37,13 @@ func (v Version) IsZero() bool { return v == Version{} }
 // String is the version as it was written.
 func (v Version) String() string { return v.parts().raw }
 
-// Major number.
+// Major returns the major version.
 func (v Version) Major() int { return int(v.parts().core[0]) }
 
-// Minor number.
+// Minor returns the minor version.
 func (v Version) Minor() int { return int(v.parts().core[1]) }
 
-// Patch number.
+// Patch returns the patch version.
 func (v Version) Patch() int { return int(v.parts().core[2]) }
 
 // Pre is the pre-release part without its hyphen.
@@ -80,12 +78,12 @@ func MinorOf(major, minor int) string {
 	return "v" + strconv.Itoa(major) + "." + strconv.Itoa(minor)
 }
 
-// SameString reports whether both are written alike. Class membership, preflight
-// checks and kubelet checks of Cluster API use this equality.
+// SameString reports whether both versions have the same text. Cluster API uses this equality for the
+// versions of a ClusterClass, and in its preflight and kubelet checks.
 func SameString(a, b Version) bool { return a.parts().raw == b.parts().raw }
 
-// SamePrinted reports whether both print alike: core, pre-release and build.
-// Cluster API decides with it whether a version changed at all.
+// SamePrinted reports whether both versions have the same normal form, including the build. Cluster API
+// uses this equality to decide whether a version changed.
 func SamePrinted(a, b Version) bool {
 	return SameRelease(a, b) && a.parts().build == b.parts().build
 }

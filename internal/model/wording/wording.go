@@ -3,17 +3,18 @@ package wording
 
 import "strings"
 
-// RecordApproval ends the remedy of a finding that an approval lifts. A report that prints the
-// whole command points to that instead.
+// RecordApproval ends the advice of a finding that an approval resolves. A report that prints the whole
+// approve command refers to that instead.
 const RecordApproval = "record an approval with `kubectl rollout-pin approve`"
 
-// These stand for the path of a cause where the operator, and no edit, rolls a NodePool.
+// These replace the field path in the cause of a rollout, if the HyperShift operator and not an edit
+// rolls a NodePool.
 const (
 	OperatorFormula = "operator's hash formula"
 	OperatorUpgrade = "upgrade of the operator"
 )
 
-// Pool is "shop/web" or "shop/control-plane", the form that `approve` takes too.
+// Pool returns a name such as "shop/web" or "shop/control-plane", which approve accepts too.
 func Pool(cluster, label string) string {
 	return cluster + "/" + strings.ReplaceAll(label, " ", "-")
 }

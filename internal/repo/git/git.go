@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// Git hooks set these variables, and they may name another repository than the one that is meant.
+// Git hooks set these variables, which could point git at another repository than the intended one.
 var (
 	locationVariables = []string{"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX"}
 	storageVariables  = []string{
@@ -36,13 +36,14 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// RunIn is Run for a git directory that is not the user's repository, such as one in the
-// cache. It may connect to the URLs in args, and runs no hooks.
+// RunIn is like Run, for a git directory that is not the user's, such as one in the cache. It may
+// connect to the URLs in args, and runs no hooks.
 func RunIn(ctx context.Context, gitDir string, args ...string) (string, error) {
 	args = append([]string{"--git-dir=" + gitDir, "-c", "core.hooksPath=" + os.DevNull}, args...)
 	cmd := command(ctx, slices.Concat(locationVariables, storageVariables), args)
 	cmd.Env = append(cmd.Env, "GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_HTTP_LOW_SPEED_LIMIT=1", "GIT_HTTP_LOW_SPEED_TIME=60")
-	cmd.WaitDelay = time.Second // an SSH control master keeps the pipes open
+	// An SSH control master would keep the pipes open after git exits.
+	cmd.WaitDelay = time.Second
 	return output(ctx, cmd)
 }
 
@@ -64,7 +65,7 @@ func output(ctx context.Context, cmd *exec.Cmd) (string, error) {
 	var out, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &stderr
 	if err := cmd.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
-		return "", cmp.Or(ctx.Err(), describe(err, stderr.String()))
+		return "", cmp.Or(ctx.Err(), safeError(err, stderr.String()))
 	}
 	return strings.TrimRight(out.String(), "\n"), nil
 }
@@ -72,8 +73,9 @@ func output(ctx context.Context, cmd *exec.Cmd) (string, error) {
 // ErrNotInstalled means that there is no git program.
 var ErrNotInstalled = errors.New("a git revision needs the git program, which is not in PATH")
 
-// describe leaves out what a server wrote, which may echo the request's credentials.
-func describe(err error, stderr string) error {
+// safeError makes an error from git's output. It omits what the server wrote, which may echo the
+// request's credentials.
+func safeError(err error, stderr string) error {
 	if errors.Is(err, exec.ErrNotFound) {
 		return ErrNotInstalled
 	}

@@ -11,8 +11,7 @@ import (
 // Repository answers questions about the revisions of the repository around a folder.
 type Repository struct{ Dir string }
 
-// text is git's answer, "" if it fails.
-func (r Repository) text(ctx context.Context, args ...string) string {
+func (r Repository) outputOrEmpty(ctx context.Context, args ...string) string {
 	out, _ := Run(ctx, r.Dir, args...)
 	return out
 }
@@ -22,44 +21,44 @@ func (r Repository) Commit(ctx context.Context, ref string) string {
 	if ref == "" || strings.HasPrefix(ref, "-") {
 		return ""
 	}
-	return r.text(ctx, "rev-parse", "--verify", "--quiet", ref+"^{commit}")
+	return r.outputOrEmpty(ctx, "rev-parse", "--verify", "--quiet", ref+"^{commit}")
 }
 
-func (r Repository) has(ctx context.Context, ref string) bool { return r.Commit(ctx, ref) != "" }
+func (r Repository) hasCommit(ctx context.Context, ref string) bool { return r.Commit(ctx, ref) != "" }
 
 // Shallow reports whether the clone lacks older commits.
 func (r Repository) Shallow(ctx context.Context) bool {
-	return r.text(ctx, "rev-parse", "--is-shallow-repository") == "true"
+	return r.outputOrEmpty(ctx, "rev-parse", "--is-shallow-repository") == "true"
 }
 
 // Partial reports whether the clone was made with --filter, and so may lack files.
 func (r Repository) Partial(ctx context.Context) bool {
-	return r.text(ctx, "config", "--get-regexp", `^(remote\..*\.partialclonefilter|extensions\.partialclone)$`) != ""
+	return r.outputOrEmpty(ctx, "config", "--get-regexp", `^(remote\..*\.partialclonefilter|extensions\.partialclone)$`) != ""
 }
 
 // Remotes lists the names of the remotes, origin first.
 func (r Repository) Remotes(ctx context.Context) []string {
-	names := strings.Fields(r.text(ctx, "remote"))
+	names := strings.Fields(r.outputOrEmpty(ctx, "remote"))
 	if i := slices.Index(names, "origin"); i > 0 {
 		names[0], names[i] = names[i], names[0]
 	}
 	return names
 }
 
-// DefaultBranch names the branch that changes are usually compared with: that of a remote,
-// or else a local one. It is "" if there is no such branch.
+// DefaultBranch returns the branch that changes are usually compared with, preferring a remote's to a
+// local one. It returns "" if there is none.
 func (r Repository) DefaultBranch(ctx context.Context) string {
 	usual := []string{"main", "master", "trunk", "develop"}
 	var candidates []string
 	// Some CI systems fetch into origin's branches without configuring that remote.
 	for _, remote := range slices.Compact(append([]string{"origin"}, r.Remotes(ctx)...)) {
-		candidates = append(candidates, r.text(ctx, "symbolic-ref", "--quiet", "--short", "refs/remotes/"+remote+"/HEAD"))
+		candidates = append(candidates, r.outputOrEmpty(ctx, "symbolic-ref", "--quiet", "--short", "refs/remotes/"+remote+"/HEAD"))
 		for _, name := range usual {
 			candidates = append(candidates, remote+"/"+name)
 		}
 	}
-	candidates = append(candidates, r.text(ctx, "config", "init.defaultBranch"))
-	branches := strings.Fields(r.text(ctx, "for-each-ref", "--format=%(refname:lstrip=2)", "refs/heads", "refs/remotes"))
+	candidates = append(candidates, r.outputOrEmpty(ctx, "config", "init.defaultBranch"))
+	branches := strings.Fields(r.outputOrEmpty(ctx, "for-each-ref", "--format=%(refname:lstrip=2)", "refs/heads", "refs/remotes"))
 	for _, name := range append(candidates, usual...) {
 		if slices.Contains(branches, name) {
 			return name
@@ -71,16 +70,15 @@ func (r Repository) DefaultBranch(ctx context.Context) string {
 	return ""
 }
 
-// MergeBase returns the commit at which the work tree's branch left another. from and to
-// are the two sides of "from...to".
+// MergeBase returns the merge base of the range "from...to". An empty side means HEAD.
 func (r Repository) MergeBase(ctx context.Context, from, to string) (string, error) {
 	from, to = cmp.Or(from, "HEAD"), cmp.Or(to, "HEAD")
 	commit, err := Run(ctx, r.Dir, "merge-base", "--end-of-options", from, to)
 	if err != nil {
-		return "", r.noMergeBase(ctx, from, to)
+		return "", r.noMergeBaseError(ctx, from, to)
 	}
-	// Only the work tree is ever compared with the base, so it must hold the commits of to.
-	if to != "HEAD" && r.text(ctx, "rev-list", "--count", "--end-of-options", to, "^HEAD") != "0" {
+	// The merge base is always compared with the work tree, so that must contain the commits of to.
+	if to != "HEAD" && r.outputOrEmpty(ctx, "rev-list", "--count", "--end-of-options", to, "^HEAD") != "0" {
 		return "", fmt.Errorf("%[1]s is not checked out, and only the work tree is compared with the base: check out %[1]s, or use %[2]s...HEAD", to, otherThanHead(from, to))
 	}
 	return commit, nil
@@ -93,43 +91,44 @@ func otherThanHead(from, to string) string {
 	return from
 }
 
-func (r Repository) noMergeBase(ctx context.Context, from, to string) error {
+func (r Repository) noMergeBaseError(ctx context.Context, from, to string) error {
 	for _, ref := range []string{from, to} {
-		if !r.has(ctx, ref) {
-			return r.Unreadable(ctx, ref)
+		if !r.hasCommit(ctx, ref) {
+			return r.UnreadableError(ctx, ref)
 		}
 	}
 	if r.Shallow(ctx) {
-		return fmt.Errorf("this shallow clone lacks the merge base of %s and %s: %s", from, to, unshallow)
+		return fmt.Errorf("this shallow clone lacks the merge base of %s and %s: %s", from, to, unshallowAdvice)
 	}
 	return fmt.Errorf("%[1]s and %[2]s have no commit in common: use --base-ref %[1]s to compare with its last commit", from, to)
 }
 
-const unshallow = "run `git fetch --unshallow`, or clone with full history (fetch-depth: 0, GIT_DEPTH: 0)"
+const unshallowAdvice = "run `git fetch --unshallow`, or clone with full history (fetch-depth: 0, GIT_DEPTH: 0)"
 
-// Unreadable explains why the files of a revision cannot be listed, and what to do.
-func (r Repository) Unreadable(ctx context.Context, ref string) error {
+// UnreadableError says why the files of a revision cannot be listed, and what to do.
+func (r Repository) UnreadableError(ctx context.Context, ref string) error {
 	if _, err := Run(ctx, r.Dir, "rev-parse", "--git-dir"); err != nil {
 		return err
 	}
-	if r.has(ctx, ref) {
+	if r.hasCommit(ctx, ref) {
 		return fmt.Errorf("this clone lacks the files of %[1]s: in a partial clone, run `git diff --stat %[1]s` to download them, or clone without --filter", ref)
 	}
 	return fmt.Errorf("the repository has no revision %q%s", ref, r.whyMissing(ctx, ref))
 }
 
+// whyMissing returns a hint to append to the error about an unknown revision, or "".
 func (r Repository) whyMissing(ctx context.Context, ref string) string {
 	if from, to, isRange := strings.Cut(ref, ".."); isRange {
 		return fmt.Sprintf(": that is a range; use %s...%s, with three dots, for the merge base", cmp.Or(from, "HEAD"), cmp.Or(strings.TrimPrefix(to, "."), "HEAD"))
 	}
-	if r.text(ctx, "rev-list", "--max-count=1", "--all") == "" {
+	if r.outputOrEmpty(ctx, "rev-list", "--max-count=1", "--all") == "" {
 		return ": it has no commits yet; use --base none"
 	}
 	name := ref
 	if i := strings.IndexAny(ref, "~^"); i > 0 {
 		name = ref[:i]
 	}
-	if name != ref && r.has(ctx, name) {
+	if name != ref && r.hasCommit(ctx, name) {
 		return r.whyNoAncestor(ctx, name)
 	}
 
@@ -139,10 +138,11 @@ func (r Repository) whyMissing(ctx context.Context, ref string) string {
 		if remote == "origin" || remote == "upstream" {
 			return ": it has no remote " + remote + r.suggestDefault(ctx)
 		}
-		remote, branch = "", name
+		remote = ""
+		branch = name
 	}
 	for _, similar := range similarNames(remote, branch, remotes) {
-		if r.has(ctx, similar) {
+		if r.hasCommit(ctx, similar) {
 			return ": did you mean " + similar + ref[len(name):] + "?"
 		}
 	}
@@ -158,14 +158,14 @@ func (r Repository) whyMissing(ctx context.Context, ref string) string {
 func (r Repository) whyNoAncestor(ctx context.Context, name string) string {
 	switch {
 	case r.Shallow(ctx):
-		return ": this shallow clone ends before it; " + unshallow
-	case !r.has(ctx, name+"^"):
+		return ": this shallow clone ends before it; " + unshallowAdvice
+	case !r.hasCommit(ctx, name+"^"):
 		return ": " + name + " is the first commit; use --base none"
 	}
 	return ": " + name + " has no such ancestor"
 }
 
-// similarNames lists what may have been meant by a branch. remote is "" for a local one.
+// similarNames returns the branches that the user may have meant. remote is "" for a local branch.
 func similarNames(remote, branch string, remotes []string) []string {
 	branches := []string{branch}
 	switch branch {

@@ -54,7 +54,7 @@ func TestUnreadable(t *testing.T) {
 		{shallow, "HEAD^", "this shallow clone ends before it; run `git fetch --unshallow`"},
 		{shallow, "v1.0.0", "a shallow clone has to fetch it first"},
 	} {
-		err := test.in.Unreadable(t.Context(), test.ref)
+		err := test.in.UnreadableError(t.Context(), test.ref)
 		assert.ErrorContains(t, err, test.want, test.ref)
 		if test.in != shallow {
 			assert.NotContains(t, err.Error(), "shallow", test.ref)

@@ -1,10 +1,10 @@
-// Package inputfile is how every command reads the files that a user names: manifests, dumps, plans,
-// variables, settings, baselines, reports and pins.
+// Package inputfile reads the files that a user names: manifests, dumps, plans, variables, settings,
+// baselines, reports and pins.
 //
 // Such a file is often the redirected output of a command. PowerShell writes that in UTF-16 or with a
 // byte order mark, and 2>&1 adds the command's warnings, or leaves nothing but its error.
 //
-// Renders and whatever else enters a stored digest are compared as they were written, and are not decoded here.
+// Files whose bytes enter a stored digest, such as rendered output, must not be decoded here.
 package inputfile
 
 import (
@@ -28,8 +28,8 @@ var (
 	bigEndianMark    = []byte("\xfe\xff")
 )
 
-// Decode returns a text in UTF-8, without a byte order mark and the warnings above it. Lines keep their
-// numbers. If the text is only the error message of a command, it is returned with ErrErrorMessage.
+// Decode returns the content in UTF-8, without a byte order mark or leading warnings. Lines keep their
+// numbers. If the content is only a command's error message, it is returned with ErrErrorMessage.
 func Decode(content io.Reader) (io.Reader, error) {
 	in, err := asUTF8(bufio.NewReaderSize(content, headSize))
 	if err != nil {
@@ -40,7 +40,7 @@ func Decode(content io.Reader) (io.Reader, error) {
 		return nil, err
 	}
 
-	failed, err := holdsError(in)
+	failed, err := isOnlyErrorMessage(in)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func Decode(content io.Reader) (io.Reader, error) {
 	return text, nil
 }
 
-// Text is Decode for the content of a file in memory. Its error names the file.
+// Text is like Decode, for content in memory. Its error names the file.
 func Text(name string, content []byte) ([]byte, error) {
 	text, err := Decode(bytes.NewReader(content))
 	if err != nil {
@@ -64,7 +64,7 @@ func Text(name string, content []byte) ([]byte, error) {
 	return io.ReadAll(text)
 }
 
-// Read is Text for a file on disk of at most limit bytes. Its error names the file, and wraps one that does not.
+// Read reads and decodes a file of at most limit bytes. Its error names the file.
 func Read(name string, limit int64) ([]byte, error) {
 	content, err := readAtMost(name, limit)
 	if err != nil {
@@ -73,7 +73,8 @@ func Read(name string, limit int64) ([]byte, error) {
 	return Text(name, content)
 }
 
-// ReadFreeText is Read for a file that may begin with any words, such as a template. Only its encoding changes.
+// ReadFreeText is like Read, but only converts the encoding. Use it for a file that may begin with any
+// words, such as a template.
 func ReadFreeText(name string, limit int64) ([]byte, error) {
 	content, err := readAtMost(name, limit)
 	if err != nil {
@@ -92,7 +93,7 @@ func readAtMost(name string, limit int64) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = file.Close() }() // it was only read
+	defer func() { _ = file.Close() }() // The file was only read.
 
 	content, err := io.ReadAll(io.LimitReader(file, limit+1))
 	if err != nil {
@@ -104,7 +105,7 @@ func readAtMost(name string, limit int64) ([]byte, error) {
 	return content, nil
 }
 
-// IsUTF16 goes by the byte order mark at the start of a file.
+// IsUTF16 reports whether a file starts with a UTF-16 byte order mark.
 func IsUTF16(head []byte) bool {
 	return bytes.HasPrefix(head, littleEndianMark) || bytes.HasPrefix(head, bigEndianMark)
 }
@@ -140,8 +141,9 @@ func skipWarnings(in *bufio.Reader) (int, error) {
 	}
 }
 
-// holdsError reads ahead only if it must: a dump may have a hundred thousand small files.
-func holdsError(in *bufio.Reader) (bool, error) {
+// isOnlyErrorMessage checks a short prefix first, because a dump may have a hundred thousand small
+// files.
+func isOnlyErrorMessage(in *bufio.Reader) (bool, error) {
 	start, err := peek(in, longestPrefix)
 	if err != nil || !hasErrorPrefix(bytes.TrimLeft(start, "\r\n")) {
 		return false, err

@@ -9,20 +9,21 @@ import (
 
 // This file recognises what kubectl, Helm, kustomize and a shell write to standard error.
 
-// ErrErrorMessage does not quote the message, which may hold a credential.
+// ErrErrorMessage means that a file has a command's error instead of its output. It does not quote that
+// error, which may hold a credential.
 var ErrErrorMessage = errors.New("it holds the error message of a command: run the command that writes it again, and check that it succeeds")
 
 // longestPrefix is enough of a line for IsWarning.
 const longestPrefix = 32
 
-// words tells a message from the value of a key that happens to be called error or Warning.
-const words = `[^\s"'{\[|>&*#]\S* \S`
+// severalWords distinguishes a message from the YAML value of a key that is called error.
+const severalWords = `[^\s"'{\[|>&*#]\S* \S`
 
 var (
 	warningLine = regexp.MustCompile(`^(?:Warning: |WARNING: |[IWE]\d{4} \d\d:\d\d:\d\d)`)
 
 	errorLine = regexp.MustCompile(`^(?:` + strings.Join([]string{
-		`(?:error|Error|ERROR|fatal): ` + words,
+		`(?:error|Error|ERROR|fatal): ` + severalWords,
 		`Error from server[ :]`,
 		`Unable to connect to the server: `,
 		`The connection to the server \S+ was refused`,
@@ -35,7 +36,7 @@ var (
 	dataLine = regexp.MustCompile(`^(?:[{\[]|---|(?:export )?[\w./-]+(?::\s|:$|=))`)
 )
 
-// MayBeMessage is a quick test of the first byte of a line.
+// MayBeMessage reports whether a warning or an error message can begin with the byte.
 func MayBeMessage(first byte) bool {
 	switch first {
 	case 'E', 'I', 'T', 'U', 'W', 'b', 'e', 'f', 's', 'z':
@@ -44,7 +45,7 @@ func MayBeMessage(first byte) bool {
 	return false
 }
 
-// IsWarning reports whether a line is a warning or a log entry, after which a command goes on.
+// IsWarning reports whether a line is a warning or a log entry, which normal output may follow.
 func IsWarning(line []byte) bool {
 	return len(line) > 0 && strings.IndexByte("WIE", line[0]) >= 0 && warningLine.Match(line)
 }
@@ -54,8 +55,9 @@ func IsError(line []byte) bool {
 	return hasErrorPrefix(line) && errorLine.Match(line)
 }
 
-// IsErrorKey reports whether a line that looks like an error is the first key of some data, such as the
-// values of a chart. Another key follows then, and it is not the first of kubectl's output.
+// IsErrorKey reports whether a line that starts with "error: " is really a YAML key, as in a chart's
+// values. That is assumed if another key follows, unless it is the apiVersion that starts kubectl's
+// output.
 func IsErrorKey(line, following []byte) bool {
 	if !bytes.HasPrefix(line, []byte("error: ")) {
 		return false
@@ -73,7 +75,7 @@ func IsErrorKey(line, following []byte) bool {
 	return false
 }
 
-// hasErrorPrefix spares the expression for the keys of every object, such as spec and status.
+// hasErrorPrefix avoids running errorLine on common keys such as spec and status.
 func hasErrorPrefix(line []byte) bool {
 	if len(line) < 2 || !MayBeMessage(line[0]) {
 		return false
@@ -81,7 +83,8 @@ func hasErrorPrefix(line []byte) bool {
 	return line[0] != 's' || line[1] == 'h'
 }
 
-// isErrorMessage is false if data follows, since settings or values may begin with a key called error.
+// isErrorMessage reports whether the text is an error with no data after it. Settings or values may
+// begin with a key called error.
 func isErrorMessage(text []byte) bool {
 	text = bytes.TrimLeft(text, "\r\n")
 	if !IsError(text) {

@@ -16,32 +16,33 @@ type Damage struct {
 	Problem string
 }
 
-// suspect matches a Markdown code fence, an indentation with a tab, and a false space.
-var suspect = regexp.MustCompile("(?m)^ {0,3}(?:```+|~~~+) ?\\w*[ \t]*\r?$|^ *\t[ \t]*|[" + falsespace.Characters + "]")
+// pasteArtifact matches a Markdown code fence, an indentation with a tab, or a character that looks
+// like a space.
+var pasteArtifact = regexp.MustCompile("(?m)^ {0,3}(?:```+|~~~+) ?\\w*[ \t]*\r?$|^ *\t[ \t]*|[" + falsespace.Characters + "]")
 
-// FindDamage explains why parse has failed on a text, if it can: the cause is the first suspect whose
-// repair changes the outcome. Those in comments and values are content.
+// FindDamage looks for the paste artifact that made parse fail: the first one whose repair changes the
+// outcome. Artifacts in comments and values are harmless, and are thus never blamed.
 func FindDamage(file string, text []byte, failure error, parse func([]byte) error) (Damage, bool) {
-	suspects := suspect.FindAllIndex(text, -1)
-	first := sort.Search(len(suspects), func(i int) bool {
-		err := parse(repaired(text, suspects[:i+1]))
+	artifacts := pasteArtifact.FindAllIndex(text, -1)
+	first := sort.Search(len(artifacts), func(i int) bool {
+		err := parse(repaired(text, artifacts[:i+1]))
 		return err == nil || err.Error() != failure.Error()
 	})
-	if first == len(suspects) {
+	if first == len(artifacts) {
 		return Damage{}, false
 	}
 
-	start, end := suspects[first][0], suspects[first][1]
+	start, end := artifacts[first][0], artifacts[first][1]
 	before := text[:start]
 	inLine := before[bytes.LastIndexByte(before, '\n')+1:]
 	at := model.Position{File: file, Line: 1 + bytes.Count(before, []byte{'\n'}), Column: 1 + utf8.RuneCount(inLine)}
 	return Damage{Position: at, Problem: problemOf(text[start:end])}, true
 }
 
-func repaired(text []byte, suspects [][]int) []byte {
+func repaired(text []byte, artifacts [][]int) []byte {
 	var out []byte
 	done := 0
-	for _, place := range suspects {
+	for _, place := range artifacts {
 		out = append(out, text[done:place[0]]...)
 		done = place[1]
 		if found := text[place[0]:done]; !isFence(found) {

@@ -10,8 +10,8 @@ import (
 // argoHeader matches a literal apiVersion of the Argo projects with the literal kind below it.
 var argoHeader = regexp.MustCompile(`(?m)^ *apiVersion: +argoproj\.io/v\w+[ \r]*\n *kind: +(\w+)[ \r]*$`)
 
-// withoutOtherArgoKinds drops the apiVersion of each Rollout, Workflow, AppProject and the like.
-// They share their group with Application, and define no unit.
+// withoutOtherArgoKinds drops the apiVersion of each Rollout, Workflow, AppProject and the like. They
+// share their API group with Application, but deliver no manifests.
 func withoutOtherArgoKinds(text string) string {
 	if !strings.Contains(text, Application.Group+"/v") {
 		return text

@@ -7,13 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// XRD is the kind from which Crossplane makes CRDs. Deleting one deletes them.
+// XRD is the kind from which Crossplane creates CRDs. Deleting an XRD deletes its CRDs.
 var XRD = model.GroupKind{Group: "apiextensions.crossplane.io", Kind: "CompositeResourceDefinition"}
 
 // DefinesKinds reports whether objects of a kind define other kinds.
 func DefinesKinds(gk model.GroupKind) bool { return gk == CRD || gk == XRD }
 
-// DefinedGroup is the API group of the kinds that such a definition defines.
+// DefinedGroup returns the API group of the kinds that a CRD or XRD defines.
 func DefinedGroup(definition *model.Object) string {
 	if group := definition.Find("spec", "group").Text(); group != "" {
 		return group
@@ -22,8 +22,8 @@ func DefinedGroup(definition *model.Object) string {
 	return group
 }
 
-// Defines reports whether the objects of a kind are instances of a definition. Most CRDs are read
-// without their spec, and are then known by their name, which is PLURAL.GROUP.
+// Defines reports whether a CRD or XRD defines the kind. Most CRDs are read without their spec, and are
+// then matched by their name, which is PLURAL.GROUP.
 func Defines(definition *model.Object, gk model.GroupKind) bool {
 	if gk.Group != DefinedGroup(definition) {
 		return false

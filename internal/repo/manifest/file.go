@@ -1,5 +1,5 @@
-// Package manifest holds what the stages of the repository pipeline share: the kinds
-// that they know, parsed files, and errors with positions.
+// Package manifest has what the stages that render a repository share: the kinds that they know, parsed
+// files, and errors with positions.
 package manifest
 
 import (
@@ -13,17 +13,17 @@ import (
 
 // File is a parsed YAML or JSON file.
 type File struct {
-	// Objects are those of the kinds that matter. They have no default namespace yet.
+	// Objects has the objects of the kinds that rules read. They have no default namespace yet.
 	Objects []*model.Object
-	// Other are the documents that are no Kubernetes objects, such as values and JSON
-	// patches, and the configuration of kustomize.
+	// Other has the documents that are not Kubernetes objects, such as Helm values and JSON patches,
+	// and kustomize's configuration.
 	Other []model.Value
-	// Complete lists the kinds and namespaces that a typed list holds in full.
+	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, holds in full.
 	Complete []model.Reference
 	Content  Content
 	Stats    model.ReadStats
-	// Err is the first syntax error. Relevant is true if a document with an error
-	// mentions a kind that matters, and Unsafe if no other parser may see the file.
+	// Err is the first syntax error. Relevant is true if a document with an error mentions a kind that
+	// rules read. Unsafe is true if the file exceeds a limit, and must not be given to another parser.
 	Err              *Error
 	Relevant, Unsafe bool
 	// Encrypted is true if SOPS encrypted the kind of an object.
@@ -41,10 +41,10 @@ type File struct {
 // YttMarker starts the comments that hold the code of Carvel's ytt.
 const YttMarker = "#@"
 
-// Parser parses text. Lines count from line; with line 0 the text has no positions.
+// Parser parses a text that starts at the given line. With line 0, the result has no positions.
 type Parser func(name string, text []byte, line int) *File
 
-// Store parses each content of a file once, whichever revisions hold it.
+// Store caches parsed files by name and content, so that revisions share them.
 type Store struct {
 	Parse Parser
 	files Memo[[2]string, *File]
@@ -69,8 +69,8 @@ func (f *File) Document() model.Value {
 	return LastKeyWins(f.Other[0])
 }
 
-// Error is a fault at a place in the input, in a manifest, a kustomization or a chart. Its text
-// never quotes a value.
+// Error is a problem at a position in a manifest, a kustomization or a chart. Its text never quotes a
+// value.
 type Error struct {
 	model.Position
 	Problem string
@@ -105,7 +105,7 @@ func (e *Error) Error() string {
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
-// At is the position of a value in a file.
+// At returns the position of a value in a file.
 func At(file string, v model.Value) model.Position {
 	return model.Position{File: file, Line: v.Line(), Column: v.Column()}
 }

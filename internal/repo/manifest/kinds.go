@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
-// Kinds that the pipeline looks at.
+// These are the kinds that rendering a repository depends on.
 var (
 	Kustomization     = model.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 	HelmRelease       = model.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
@@ -35,7 +35,7 @@ var (
 	NodePool          = model.GroupKind{Group: HyperShift, Kind: "NodePool"}
 )
 
-// Release is the kind that stands for an entry of the setting releases. No file holds one.
+// Release is the synthetic kind of an entry of the setting releases. No file has such an object.
 var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
 
 // API groups.
@@ -48,7 +48,8 @@ const (
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
 const ApprovalLabel = "rollout-pin.dev/approval"
 
-// unitKinds deliver other objects. Only the first six can be rendered.
+// unitKinds define units: sets of objects that a controller renders and applies as a whole. Only the
+// first six can be rendered here.
 var unitKinds = []model.GroupKind{
 	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp,
 	{Group: "application.giantswarm.io", Kind: "App"},
@@ -63,8 +64,8 @@ func DefinesUnit(gk model.GroupKind) bool {
 	return slices.Contains(unitKinds, gk) || IsWrapper(gk) || gk == Release
 }
 
-// IsUnit reports whether an object is a unit. A wrapper is one only around objects of
-// Cluster API or HyperShift, or around units, their sources or their values.
+// IsUnit reports whether an object is a unit. A wrapper, such as a ManifestWork, is one only if it
+// embeds objects of Cluster API or HyperShift, or units, their sources or their values.
 func IsUnit(o *model.Object) bool {
 	if IsWrapper(o.GroupKind()) {
 		carried, ok := Unwrap(o)
@@ -79,7 +80,7 @@ func IsNamespace(gk model.GroupKind) bool { return gk == Namespace || gk == Proj
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
 func MakesSecret(gk model.GroupKind) bool { return kinds.MakesSecret(gk) }
 
-// SecretOf names the Secret that a controller makes of an object, or else the object itself.
+// SecretOf returns the Secret that a controller creates from an object, or else the object itself.
 func SecretOf(o *model.Object) model.Reference { return kinds.SecretOf(o) }
 
 // SecretTemplate is the part of a SealedSecret or ExternalSecret that has the shape of its Secret.
@@ -96,20 +97,20 @@ func SecretMetadata(o *model.Object) model.Value {
 	case !MakesSecret(gk):
 		return model.Value{}
 	case gk.Kind == "ExternalSecret" && !SecretTemplate(o).Exists():
-		return o.Find("metadata") // the operator copies them
+		return o.Find("metadata") // Without a template, the operator copies the object's own.
 	}
 	return SecretTemplate(o).Find("metadata")
 }
 
-// Content says which sorts of objects a file or a unit may hold. It decides what is
-// rendered first, never whether a changed unit is rendered.
+// Content is a set of the categories of objects that a file or unit may hold. It decides what is
+// rendered first, but never whether a changed unit is rendered.
 type Content uint8
 
-// The sorts of objects.
+// The categories of objects.
 const (
-	// Definitions are units and their sources.
+	// Definitions are units and their sources, such as a GitRepository.
 	Definitions Content = 1 << iota
-	// Values are ConfigMaps, Secrets and what makes Secrets.
+	// Values are ConfigMaps, Secrets, and objects from which a controller creates Secrets.
 	Values
 	// Clusters are objects of the kind Cluster.
 	Clusters
@@ -117,15 +118,16 @@ const (
 	Machines
 )
 
-// Has reports whether c has any of the sorts.
-func (c Content) Has(sorts Content) bool { return c&sorts != 0 }
+// Has reports whether c has any of the categories.
+func (c Content) Has(categories Content) bool { return c&categories != 0 }
 
 // ContentOf classifies a kind.
 func ContentOf(gk model.GroupKind) Content {
 	switch {
 	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
 		return Definitions
-	case gk == ClusterTemplate: // the source of a ClusterDeployment
+	case gk == ClusterTemplate:
+		// It is both the source of a ClusterDeployment and a description of machines.
 		return Definitions | Machines
 	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
 		return Values
@@ -142,7 +144,8 @@ var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 // definitionAPIs are in the apiVersion of every unit and source.
 var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKind) string { return gk.Group + "/v" }), FluxSource, ArtifactGenerator.Group)...)
 
-// Mentioned classifies text that is not YAML, such as a template, by the names in it.
+// ContentMentionedIn classifies a text that is not YAML, such as a template, by the API groups and
+// kinds that it names.
 func Mentioned(text string) Content {
 	var c Content
 	if words.In(definitionAPIs, text) && words.In(definitionAPIs, withoutOtherArgoKinds(text)) {

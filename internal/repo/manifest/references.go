@@ -7,16 +7,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
-// References lists the objects on which the machines of o depend directly.
+// References returns the objects on which the machines of o depend directly.
 func References(o *model.Object) []model.Reference {
 	var out []model.Reference
-	describes := kinds.Describes(o.GroupKind())
+	describesMachines := kinds.Describes(o.GroupKind())
 	for _, part := range kinds.Parts(o) {
-		if part.OwnGroup() || !describes { // the others are found below
+		// The walk below finds the parts in Cluster API's own groups.
+		if part.OwnGroup() || !describesMachines {
 			out = append(out, part.Reference)
 		}
 	}
-	if !describes {
+	if !describesMachines {
 		return out
 	}
 
@@ -73,15 +74,15 @@ func NewDependencies(objects []*model.Object) *Dependencies {
 
 // Used returns the objects and everything that they depend on.
 func (d *Dependencies) Used(from ...model.Reference) map[model.Reference]bool {
-	return closure(d.uses, from)
+	return reachable(d.uses, from)
 }
 
 // Users returns the objects and everything that depends on them.
 func (d *Dependencies) Users(from ...model.Reference) map[model.Reference]bool {
-	return closure(d.usedBy, from)
+	return reachable(d.usedBy, from)
 }
 
-func closure(edges map[model.Reference][]model.Reference, from []model.Reference) map[model.Reference]bool {
+func reachable(edges map[model.Reference][]model.Reference, from []model.Reference) map[model.Reference]bool {
 	seen := map[model.Reference]bool{}
 	for queue := slices.Clone(from); len(queue) > 0; queue = queue[1:] {
 		if !seen[queue[0]] {

@@ -6,11 +6,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// withoutNamespace lists kinds that belong to no namespace, by group. A file does not tell
-// the scope of a kind and reading files asks no cluster, so the kinds that
-// rules look up, and those that commonly lie beside them, are listed: with a
-// default namespace a Node would not be found under its name.
-var withoutNamespace = map[string][]string{
+// clusterScopedKinds lists, by group, the cluster-scoped kinds that rules look up or that often appear
+// beside them. A file does not state a kind's scope, and a Node that got the default namespace could
+// not be found.
+var clusterScopedKinds = map[string][]string{
 	"":                                   {"ComponentStatus", "Namespace", "Node", "PersistentVolume"},
 	"admissionregistration.k8s.io":       {"MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"},
 	"apiextensions.crossplane.io":        {"CompositeResourceDefinition"},
@@ -36,5 +35,5 @@ var withoutNamespace = map[string][]string{
 
 // ClusterScoped reports whether objects of the kind have no namespace.
 func ClusterScoped(gk model.GroupKind) bool {
-	return slices.Contains(withoutNamespace[gk.Group], gk.Kind)
+	return slices.Contains(clusterScopedKinds[gk.Group], gk.Kind)
 }

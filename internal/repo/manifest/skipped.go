@@ -2,11 +2,13 @@ package manifest
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Skipped is an object of a kind that no rule reads. It can still stop the build that delivers a pool.
+// Skipped is an object of a kind that no rule reads. It is recorded because it can still break the
+// build that delivers a pool.
 type Skipped struct {
 	model.Reference
 	RepeatsKey bool
-	// WithVariables is the whole object if it may have a placeholder. Others are not worth their memory.
+	// WithVariables is the whole object if it may have a ${NAME}. Other objects are dropped to save
+	// memory.
 	WithVariables *model.Object
 }
 

@@ -17,10 +17,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Canonical writes a value so that style and key order do not count, without the named
-// top-level keys.
+// Canonical serializes a value regardless of its style and key order, without the top-level keys in
+// except.
 func Canonical(v model.Value, except ...string) string {
-	var booleans []string // yes and on are booleans to Kubernetes and Helm, unless they are quoted
+	// Kubernetes and Helm read an unquoted yes or on as a boolean, so it must differ from a quoted one.
+	var booleans []string
 	text := v.Canonical(func(key string, field model.Value) bool {
 		if len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous() && !slices.Contains(except, key) {
 			booleans = append(booleans, key)
@@ -96,7 +97,7 @@ func Leaves(v model.Value, visit func(model.Value)) {
 	}
 }
 
-// Edited returns a copy of an object after an edit of its tree. Positions stay.
+// EditedCopy returns a copy of an object after an edit of its YAML nodes. Positions are kept.
 func Edited(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 	root := o.Node()
 	edit(root)
@@ -105,29 +106,37 @@ func Edited(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 	return &out
 }
 
-// Set puts value at a path of keys and list indexes, or removes the place if value is nil.
+// SetAt puts value at a path of keys and list indexes, or removes that entry if value is nil. It
+// creates missing mappings.
 func Set(n *yaml.Node, keys []string, value *yaml.Node) {
-	at, width := -1, 2
+	// at is the index of the value in n.Content, and width is the number of nodes of an entry.
+	at := -1
+	width := 2
 	if n.Kind == yaml.SequenceNode {
 		i, err := strconv.Atoi(keys[0])
 		if err != nil || i < 0 || i >= len(n.Content) {
 			return
 		}
-		at, width = i, 1
+		at = i
+		width = 1
 	}
 	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == keys[0] {
 			at = i + 1
 		}
 	}
+
 	if at < 0 {
 		if value == nil {
 			return
 		}
-		n.Kind, n.Tag, n.Value = yaml.MappingNode, "!!map", ""
+		n.Kind = yaml.MappingNode
+		n.Tag = "!!map"
+		n.Value = ""
 		n.Content = append(n.Content, String(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
 		at = len(n.Content) - 1
 	}
+
 	switch {
 	case len(keys) > 1:
 		Set(n.Content[at], keys[1:], value)
@@ -167,7 +176,7 @@ func String(text string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: text, Style: yaml.DoubleQuotedStyle}
 }
 
-// Ciphertext is how a value begins that SOPS encrypted.
+// CiphertextPrefix begins a value that SOPS encrypted.
 const Ciphertext = "ENC[AES256_GCM,"
 
 // Data returns the entries of a ConfigMap or Secret, decoded. Encrypted values stay as they are.

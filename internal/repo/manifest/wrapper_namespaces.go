@@ -9,17 +9,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// carriedNamespaces is what a wrapper does with Namespaces. One whose name is computed stands
-// here with the text that computes it.
-type carriedNamespaces struct {
-	// delivered are created. Those that are pruned are deleted once they are no longer delivered.
+// wrappedNamespaces says what a wrapper (an object that embeds manifests, such as a ManifestWork or a
+// Policy) does with Namespaces. A computed name is represented by the text that computes it.
+type wrappedNamespaces struct {
+	// delivered are the Namespaces that it creates. Of those, pruned are deleted once it stops
+	// delivering them.
 	delivered, pruned []string
-	// forbidden are deleted wherever they are found.
+	// forbidden are the Namespaces that a policy deletes wherever it finds them.
 	forbidden []string
 }
 
-// DeletedNamespaces lists the Namespaces that the change of a wrapper deletes. Old is nil for a
-// new wrapper, and changed for a deleted one. Ask IsComputed about each name.
+// DeletedNamespaces returns the Namespaces that the change of a wrapper deletes. old is nil for a new
+// wrapper, and changed is nil for a deleted one. A name may be computed; see IsComputed.
 func DeletedNamespaces(old, changed *model.Object) []string {
 	before, after := namespacesOf(old), namespacesOf(changed)
 	var names []string
@@ -38,41 +39,43 @@ func DeletedNamespaces(old, changed *model.Object) []string {
 	return names
 }
 
-// IsComputed reports whether a name is filled in later, or cannot be read.
+// IsComputed reports whether a name is a template, a pattern, encrypted or missing.
 func IsComputed(name string) bool {
 	return name == "" || strings.ContainsAny(name, "{$*") || strings.Contains(name, "ENC[")
 }
 
-func namespacesOf(o *model.Object) carriedNamespaces {
-	var found carriedNamespaces
+func namespacesOf(o *model.Object) wrappedNamespaces {
+	var found wrappedNamespaces
 	switch {
 	case o == nil:
 	case o.Group() != ocmPolicy:
-		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifests, ".")) {
+		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")) {
 			if IsNamespace(model.RefKind(v)) {
 				found.deliver(v.Find("metadata", "name").Text(), prunes(o))
 			}
 		}
 	case True(o.Find("spec", "disabled")):
 	default:
-		for _, spec := range configurationSpecs(o) {
+		for _, spec := range configurationPolicySpecs(o) {
 			// The action of a Policy overrides those of its templates.
 			action := cmp.Or(o.Find("spec", "remediationAction").Text(), spec.Find("remediationAction").Text())
-			found.addConfiguration(spec, strings.EqualFold(action, "enforce") || action != "" && IsComputed(action))
+			mayEnforce := strings.EqualFold(action, "enforce") || (action != "" && IsComputed(action))
+			found.addConfigurationPolicy(spec, mayEnforce)
 		}
 	}
 	return found
 }
 
-func (n *carriedNamespaces) deliver(name string, pruned bool) {
+func (n *wrappedNamespaces) deliver(name string, pruned bool) {
 	n.delivered = append(n.delivered, name)
 	if pruned {
 		n.pruned = append(n.pruned, name)
 	}
 }
 
-// configurationSpecs are those of a ConfigurationPolicy, or of the ones in a Policy.
-func configurationSpecs(policy *model.Object) []model.Value {
+// configurationPolicySpecs returns the spec of a ConfigurationPolicy, or the specs of those in a
+// Policy.
+func configurationPolicySpecs(policy *model.Object) []model.Value {
 	if policy.Kind == "ConfigurationPolicy" {
 		return []model.Value{policy.Find("spec")}
 	}
@@ -81,8 +84,9 @@ func configurationSpecs(policy *model.Object) []model.Value {
 
 var namespaceKind = regexp.MustCompile(`(?m)^[ -]*kind: *["']?(?:Namespace|Project)["']? *$`)
 
-// addConfiguration takes a ConfigurationPolicy. One that only informs deletes nothing.
-func (n *carriedNamespaces) addConfiguration(spec model.Value, enforced bool) {
+// addConfigurationPolicy records the Namespaces of a policy. A policy that is not enforced deletes
+// nothing.
+func (n *wrappedNamespaces) addConfigurationPolicy(spec model.Value, enforced bool) {
 	pruned := enforced && policyPrunes(spec)
 	for _, template := range spec.Find("object-templates").Items() {
 		definition := template.Find("objectDefinition")
@@ -91,13 +95,16 @@ func (n *carriedNamespaces) addConfiguration(spec model.Value, enforced bool) {
 		case !IsNamespace(model.RefKind(definition)):
 		case !strings.EqualFold(template.Find("complianceType").Text(), "mustnothave"):
 			n.deliver(name, pruned)
-		case enforced && name == "": // a selector chooses them
+		case enforced && name == "":
+			// A selector chooses the Namespaces.
 			n.forbidden = append(n.forbidden, Canonical(template))
 		case enforced:
 			n.forbidden = append(n.forbidden, name)
 		}
 	}
-	// A raw template is no YAML, so any edit of it may concern any Namespace.
+
+	// A raw template is not YAML, so any edit of it may concern any Namespace. The brace marks the name
+	// as computed.
 	raw := spec.Find("object-templates-raw").Text()
 	if !namespaceKind.MatchString(raw) {
 		return
@@ -117,12 +124,13 @@ func prunes(o *model.Object) bool {
 	spec := o.Find("spec")
 	switch o.Group() {
 	case ocmPolicy:
-		return slices.ContainsFunc(configurationSpecs(o), policyPrunes) && !strings.EqualFold(spec.Find("remediationAction").Text(), "inform")
+		return slices.ContainsFunc(configurationPolicySpecs(o), policyPrunes) && !strings.EqualFold(spec.Find("remediationAction").Text(), "inform")
 	case ocmWork:
 		return cmp.Or(spec.Find("manifestWorkTemplate"), spec).Find("deleteOption", "propagationPolicy").Text() != "Orphan"
 	case hive:
 		return spec.Find("resourceApplyMode").Text() == "Sync"
 	}
+	// The remaining wrapper is Crossplane's Object.
 	if policies := Texts(spec.Find("managementPolicies")); len(policies) > 0 && !slices.Contains(policies, "*") {
 		return slices.Contains(policies, "Delete")
 	}

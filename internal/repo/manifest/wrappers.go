@@ -7,12 +7,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// wrapper is a kind that carries the manifests which it delivers inside itself.
+// wrapper describes a kind that embeds the manifests that it delivers, such as a ManifestWork.
 type wrapper struct {
-	// manifests is their path; "*" stands for every item of a list. It is empty for a kind
-	// whose manifests are only patterns for others.
-	manifests string
-	// destination names the cluster that gets them, "" for the wrapper's own.
+	// manifestsPath is dotted, and "*" means every item of a list. It is empty for a kind whose
+	// manifests are only templates for other objects.
+	manifestsPath string
+	// destination names the cluster that gets the manifests, or returns "" for the wrapper's own.
 	destination func(*model.Object) string
 }
 
@@ -38,7 +38,8 @@ var wrappers = map[model.GroupKind]wrapper{
 }
 
 func clusterOfNamespace(o *model.Object) string {
-	if o.Namespace == "local-cluster" { // the hub's name for itself
+	// The hub cluster calls itself local-cluster.
+	if o.Namespace == "local-cluster" {
 		return ""
 	}
 	return "managed cluster " + o.Namespace
@@ -53,26 +54,27 @@ func clusterOfProviderConfig(o *model.Object) string {
 	return ""
 }
 
-// IsWrapper reports whether objects of the kind carry the manifests that they deliver.
+// IsWrapper reports whether objects of the kind embed the manifests that they deliver.
 func IsWrapper(gk model.GroupKind) bool {
 	_, found := wrappers[gk]
 	return found
 }
 
-// Unwrap lists the units, sources and values that a wrapper delivers. It is not ok if the wrapper
-// holds objects of Cluster API or HyperShift, or units that only its controller can complete.
+// Unwrap returns the embedded units (such as HelmReleases), their sources, and ConfigMaps and Secrets.
+// ok is false if the wrapper cannot be evaluated: it embeds objects of Cluster API or HyperShift, or
+// templated units that only its controller can complete.
 func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
 	if Mentioned(Canonical(spec)).Has(Clusters) {
 		return nil, false
 	}
-	if w.manifests == "" {
+	if w.manifestsPath == "" {
 		return nil, true
 	}
 	if o.Group() == ocmPolicy && hasTemplatedUnit(spec) {
 		return nil, false
 	}
-	for _, v := range valuesAt(o.Value, strings.Split(w.manifests, ".")) {
+	for _, v := range valuesAt(o.Value, strings.Split(w.manifestsPath, ".")) {
 		if isUnitOrSource(v) || contentOfValue(v) == Values {
 			carried = append(carried, v)
 		}
@@ -80,8 +82,8 @@ func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	return carried, true
 }
 
-// WrapperDestination names the cluster that gets what Unwrap lists. It is "" for the wrapper's own
-// cluster, and for any other object.
+// WrapperDestination names the cluster that gets the results of Unwrap. It returns "" for the wrapper's
+// own cluster, and for an object that is not a wrapper.
 func WrapperDestination(o *model.Object) string {
 	w := wrappers[o.GroupKind()]
 	if w.destination == nil {
@@ -97,13 +99,13 @@ func contentOfValue(v model.Value) Content {
 	return ContentOf(model.GroupKind{Group: model.GroupOf(v.Find("apiVersion").Text()), Kind: v.Find("kind").Text()})
 }
 
-// isUnitOrSource is false for a manifest without a spec, with which a policy tests a status.
+// isUnitOrSource requires a spec, because a policy uses a manifest without one only to test a status.
 func isUnitOrSource(v model.Value) bool {
 	return contentOfValue(v) == Definitions && v.Find("spec").Exists()
 }
 
-// hasTemplatedUnit reports whether a policy has a unit or source with a template in it, or
-// in a text that is a template as a whole.
+// hasTemplatedUnit reports whether a policy has a unit or source that contains a template, or that is
+// inside a raw template.
 func hasTemplatedUnit(v model.Value) bool {
 	if raw := v.Find("object-templates-raw").Text(); strings.Contains(raw, "spec:") && Mentioned(raw).Has(Definitions) {
 		return true
@@ -124,11 +126,13 @@ func hasTemplatedUnit(v model.Value) bool {
 	return false
 }
 
+// valuesAt returns the values at a path in which "*" means every item of a list.
 func valuesAt(v model.Value, path []string) []model.Value {
 	switch {
 	case !v.Exists():
 		return nil
-	case v.Find("complianceType").Text() == "mustnothave": // the policy removes the object
+	case v.Find("complianceType").Text() == "mustnothave":
+		// The policy removes this object instead of delivering it.
 		return nil
 	case len(path) == 0:
 		return []model.Value{v}

@@ -24,7 +24,7 @@ const (
 
 var errArchiveTooLarge = fmt.Errorf("it holds more than %d MiB or %d files; unpack it and name the folder", MaxArchiveBytes>>20, MaxArchiveFiles)
 
-// FromFiles presents files in memory, by path.
+// FromFiles returns a tree of files in memory, by path.
 func FromFiles(files map[string][]byte) *Tree {
 	x := index{}
 	for name, data := range files {
@@ -40,7 +40,7 @@ func IsArchive(name string) bool {
 	})
 }
 
-// HoldsArchive reports whether a regular file on disk begins like a tar or zip archive.
+// HoldsArchive reports whether the content of a file on disk begins like a tar or zip archive.
 func HoldsArchive(name string) bool {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return false
@@ -51,7 +51,7 @@ func HoldsArchive(name string) bool {
 	}
 	defer f.Close()
 	in := bufio.NewReader(f)
-	head, _ := in.Peek(4) // a shorter file is no archive
+	head, _ := in.Peek(4) // A shorter file is not an archive.
 	if string(head) == "PK\x03\x04" {
 		return true
 	}
@@ -65,7 +65,7 @@ func HoldsArchive(name string) bool {
 	return err == nil
 }
 
-// ArchiveFile is Archive for a file on disk.
+// ArchiveFile is like Archive, for a file on disk.
 func ArchiveFile(name string) (*Tree, error) {
 	if info, err := os.Stat(name); err == nil && info.Size() > MaxFileBytes {
 		return nil, fmt.Errorf("cannot unpack the archive: %w", errArchiveTooLarge)
@@ -77,7 +77,7 @@ func ArchiveFile(name string) (*Tree, error) {
 	return Archive(data)
 }
 
-// Archive presents a zip archive or a tar archive, which may be gzipped.
+// Archive returns the tree of a zip archive, or of a tar archive that may be gzipped.
 func Archive(data []byte) (*Tree, error) {
 	u := &unpacker{index: index{}}
 	unpack := u.tar
@@ -92,7 +92,7 @@ func Archive(data []byte) (*Tree, error) {
 
 type unpacker struct {
 	index
-	total, members int64
+	totalBytes, members int64
 }
 
 func (u *unpacker) tar(data []byte) error {
@@ -107,11 +107,11 @@ func (u *unpacker) tar(data []byte) error {
 			return nil
 		case err != nil:
 		case h.Typeflag == tar.TypeReg:
-			err = u.member(h.Name, 0, h.Size, r)
+			err = u.addMember(h.Name, 0, h.Size, r)
 		case h.Typeflag == tar.TypeSymlink:
-			err = u.member(h.Name, fs.ModeSymlink, int64(len(h.Linkname)), strings.NewReader(h.Linkname))
+			err = u.addMember(h.Name, fs.ModeSymlink, int64(len(h.Linkname)), strings.NewReader(h.Linkname))
 		default:
-			err = u.count(h.Size)
+			err = u.countAgainstLimits(h.Size)
 		}
 		if err != nil {
 			return err
@@ -132,26 +132,28 @@ func (u *unpacker) zip(data []byte) error {
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(u.member(f.Name, f.Mode().Type(), f.FileInfo().Size(), in), in.Close()); err != nil {
+		if err := errors.Join(u.addMember(f.Name, f.Mode().Type(), f.FileInfo().Size(), in), in.Close()); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (u *unpacker) count(size int64) error {
-	if u.members++; size < 0 || size > MaxArchiveBytes-u.total || u.members > MaxArchiveFiles {
+func (u *unpacker) countAgainstLimits(size int64) error {
+	u.members++
+	if size < 0 || size > MaxArchiveBytes-u.totalBytes || u.members > MaxArchiveFiles {
 		return errArchiveTooLarge
 	}
-	u.total += size
+	u.totalBytes += size
 	return nil
 }
 
-func (u *unpacker) member(name string, mode fs.FileMode, size int64, in io.Reader) error {
-	if name = path.Clean(strings.ReplaceAll(name, `\`, "/")); !fs.ValidPath(name) || name == "." {
+func (u *unpacker) addMember(name string, mode fs.FileMode, size int64, in io.Reader) error {
+	name = path.Clean(strings.ReplaceAll(name, `\`, "/"))
+	if !fs.ValidPath(name) || name == "." {
 		return errors.New("an archive entry has a path outside the archive")
 	}
-	if err := u.count(size); err != nil {
+	if err := u.countAgainstLimits(size); err != nil {
 		return err
 	}
 	data := make([]byte, size)

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Directory presents a folder on disk. Its subfolders are listed on first use. If confine
-// is given, links are followed only into those subfolders.
+// Directory returns the tree of a folder on disk. Subfolders are listed on first use. If confine is
+// given, links are followed only into those subfolders.
 func Directory(root string, confine ...string) *Tree {
 	read := diskReader(root)
 	var load func(*entry) ([]*entry, error)
@@ -39,7 +39,8 @@ func diskReader(root string) func(*entry) ([]byte, error) {
 				return []byte(filepath.ToSlash(link)), nil
 			}
 		}
-		f, err := os.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0) // spares the system calls that would set it
+		// With O_NONBLOCK, Go skips the system calls that would set that flag.
+		f, err := os.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 		if err != nil {
 			return nil, errors.Unwrap(err)
 		}

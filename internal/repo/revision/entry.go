@@ -32,9 +32,9 @@ type entry struct {
 	mode   fs.FileMode
 	// once guards the id of a file and the children of a folder.
 	once sync.Once
-	// needed is set in a submodule that somebody looked into.
+	// needed is set on an unavailable submodule once a caller has asked for its content.
 	needed atomic.Bool
-	// size is 0 until the file has been read. It holds MaxFileBytes.
+	// size is 0 until the file has been read. MaxFileBytes fits into it.
 	size atomic.Int32
 }
 
@@ -43,7 +43,7 @@ type folder struct {
 	// load, if set, lists it when it is first needed.
 	load     func(*entry) ([]*entry, error)
 	children []*entry
-	// byName is set if it is too large to search.
+	// byName is set for a folder with more than smallFolder entries.
 	byName map[string]*entry
 	err    error
 }
@@ -62,7 +62,7 @@ func (e *entry) Size() int64 {
 		return 0
 	}
 	if e.size.Load() == 0 {
-		_, _ = e.content() // whoever reads the file gets the error
+		_, _ = e.content() // The caller that reads the file gets the error.
 	}
 	return int64(e.size.Load())
 }
@@ -85,7 +85,8 @@ func (e *entry) list() []*entry {
 		slices.SortFunc(f.children, func(a, b *entry) int { return strings.Compare(a.name, b.name) })
 		if len(f.children) > smallFolder {
 			f.byName = make(map[string]*entry, len(f.children))
-			for _, c := range slices.Backward(f.children) { // the first of a name wins
+			// Of two entries with one name, the first wins.
+			for _, c := range slices.Backward(f.children) {
 				f.byName[c.name] = c
 			}
 		}

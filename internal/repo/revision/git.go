@@ -20,41 +20,41 @@ var ErrNotCloned = errors.New("this clone lacks the content of the file")
 
 type cancelKey struct{}
 
-// RequireContent returns a context that ends when a file of a Commit is read that the clone
-// lacks, with an ErrNotCloned as its cause. Many readers take a file that they cannot read as
-// broken or absent, which here would be a wrong statement about the base.
+// RequireContent returns a context that is cancelled, with ErrNotCloned as its cause, when a file of a
+// Commit is read that the clone lacks. Many callers treat an unreadable file as broken or absent, which
+// would misrepresent that commit.
 func RequireContent(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	return context.WithValue(ctx, cancelKey{}, cancel), func() { cancel(nil) }
 }
 
-// blobs reads objects through one `git cat-file`, which ends with the context.
-type blobs struct {
+// blobReader reads git objects through one `git cat-file` process, which ends with the context.
+type blobReader struct {
 	ctx context.Context
 	dir string
-	// required, if set, is the revision to which RequireContent applies.
-	required string
+	// requiredRef, if set, is the revision to which RequireContent applies.
+	requiredRef string
 
 	mu  sync.Mutex
 	in  io.Writer
 	out *bufio.Reader
 	// stop ends the process.
 	stop context.CancelFunc
-	// submodules are the readers of those that are checked out.
-	submodules map[string]*blobs
+	// submodules has a reader for each submodule that is checked out.
+	submodules map[string]*blobReader
 }
 
-func (b *blobs) submodule(name string) *blobs {
+func (b *blobReader) submodule(name string) *blobReader {
 	if b.submodules == nil {
-		b.submodules = map[string]*blobs{}
+		b.submodules = map[string]*blobReader{}
 	}
 	if b.submodules[name] == nil {
-		b.submodules[name] = &blobs{ctx: b.ctx, dir: filepath.Join(b.dir, name), required: b.required}
+		b.submodules[name] = &blobReader{ctx: b.ctx, dir: filepath.Join(b.dir, name), requiredRef: b.requiredRef}
 	}
 	return b.submodules[name]
 }
 
-func (b *blobs) start() error {
+func (b *blobReader) start() error {
 	ctx, stop := context.WithCancel(b.ctx)
 	cmd := git.Command(ctx, b.dir, "cat-file", "--batch")
 	in, inErr := cmd.StdinPipe()
@@ -63,12 +63,14 @@ func (b *blobs) start() error {
 		stop()
 		return err
 	}
-	b.in, b.out, b.stop = in, bufio.NewReader(out), stop
-	context.AfterFunc(ctx, func() { _ = cmd.Wait() }) // it was killed
+	b.in = in
+	b.out = bufio.NewReader(out)
+	b.stop = stop
+	context.AfterFunc(ctx, func() { _ = cmd.Wait() }) // The process was killed, so its error is expected.
 	return nil
 }
 
-func (b *blobs) read(e *entry) ([]byte, error) {
+func (b *blobReader) read(e *entry) ([]byte, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.in == nil {
@@ -79,30 +81,32 @@ func (b *blobs) read(e *entry) ([]byte, error) {
 	if _, err := io.WriteString(b.in, e.id+"\n"); err != nil {
 		return nil, err
 	}
-	header, _ := b.out.ReadString('\n') // git may exit over a missing object
+
+	// git may exit on a missing object, and then the header has no size.
+	header, _ := b.out.ReadString('\n')
 	_, digits, _ := strings.Cut(strings.TrimSpace(header), " blob ")
 	size, err := strconv.Atoi(digits)
 	if err != nil {
 		b.stop()
 		b.in = nil
-		return nil, cmp.Or(b.ctx.Err(), b.missing(e))
+		return nil, cmp.Or(b.ctx.Err(), b.missingError(e))
 	}
 	if size > MaxFileBytes {
 		_, err = b.out.Discard(size + 1)
 		return nil, cmp.Or(err, errTooLarge)
 	}
-	data := make([]byte, size+1) // a newline follows
+	data := make([]byte, size+1) // A newline follows the content.
 	_, err = io.ReadFull(b.out, data)
 	return data[:size], err
 }
 
-func (b *blobs) missing(e *entry) error {
-	if b.required == "" {
+func (b *blobReader) missingError(e *entry) error {
+	if b.requiredRef == "" {
 		return fmt.Errorf("%w: check it out, or clone without --filter", ErrNotCloned)
 	}
-	err := fmt.Errorf("%w: in a partial clone, run `git diff --stat %s` to download the files that differ, or clone without --filter", ErrNotCloned, b.required)
+	err := fmt.Errorf("%w: in a partial clone, run `git diff --stat %s` to download the files that differ, or clone without --filter", ErrNotCloned, b.requiredRef)
 	if cancel, ok := b.ctx.Value(cancelKey{}).(context.CancelCauseFunc); ok {
-		cancel(fmt.Errorf("%s:%s: %w", b.required, e.path, err))
+		cancel(fmt.Errorf("%s:%s: %w", b.requiredRef, e.path, err))
 	}
 	return err
 }

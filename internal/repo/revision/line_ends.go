@@ -12,29 +12,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 )
 
-// checkout reads the files of a work tree with the line ends that a commit would store.
-// With core.autocrlf or an eol attribute the disk has CRLF, which no controller ever sees.
-type checkout struct {
+// workTreeReader reads the files of a work tree with the line endings that a commit would store. With
+// core.autocrlf or an eol attribute, the disk has CRLF, which no controller ever sees.
+type workTreeReader struct {
 	ctx context.Context
 	// dir is the top of the repository or submodule, and prefix its path in the tree.
-	dir, prefix string
-	disk        func(*entry) ([]byte, error)
+	dir, prefix  string
+	readFromDisk func(*entry) ([]byte, error)
 	// converted caches storesLF, by path.
 	converted sync.Map
 }
 
-// unchanged reads a file whose id comes from the index.
-func (c *checkout) unchanged(e *entry) ([]byte, error) {
-	data, err := c.disk(e)
+// readUnchanged reads a file whose id comes from the index.
+func (c *workTreeReader) readUnchanged(e *entry) ([]byte, error) {
+	data, err := c.readFromDisk(e)
 	if lf, differs := withLF(data); differs && blobID(lf) == e.id {
 		return lf, err
 	}
 	return data, err
 }
 
-// edited reads a modified or untracked file.
-func (c *checkout) edited(e *entry) ([]byte, error) {
-	data, err := c.disk(e)
+// readEdited reads a modified or untracked file.
+func (c *workTreeReader) readEdited(e *entry) ([]byte, error) {
+	data, err := c.readFromDisk(e)
 	lf, differs := withLF(data)
 	if !differs {
 		return data, err
@@ -50,14 +50,14 @@ func (c *checkout) edited(e *entry) ([]byte, error) {
 	return data, err
 }
 
-// storesLF asks git whether `git add` would store a file as lf. Where git fails, the file
+// storesLF asks git whether `git add` would store the file with the content lf. If git fails, the file
 // is taken as it is.
-func (c *checkout) storesLF(name string, lf []byte) bool {
+func (c *workTreeReader) storesLF(name string, lf []byte) bool {
 	if id, err := git.Run(c.ctx, c.dir, "hash-object", "--", name); err != nil || id != blobID(lf) {
 		return false
 	}
-	// Automatic conversion spares a file that was committed with CRLF. Hash-object does not
-	// read the index, so it misses that.
+	// Automatic conversion skips a file that was committed with CRLF. hash-object misses that, because
+	// it does not read the index.
 	info, err := git.Run(c.ctx, c.dir, "--literal-pathspecs", "ls-files", "--eol", "--", name)
 	if err != nil {
 		return false

@@ -8,17 +8,18 @@ import (
 	"strings"
 )
 
-// listed is a file or link of a tree.
-type listed struct {
+// listedFile is a file or link of a tree.
+type listedFile struct {
 	path, id string
 	mode     fs.FileMode
 	read     func(*entry) ([]byte, error)
 }
 
-// listing has the files of a tree. Those of each folder stand together.
-type listing []listed
+// listing has the files of a tree. Those of each folder are adjacent.
+type listing []listedFile
 
-// tree makes the entries of a folder when it is first read. Of a large source, a unit reads few.
+// tree returns a Tree that builds the entries of each folder on first use, since callers read few
+// folders of a large repository.
 func (files listing) tree() *Tree {
 	t := &Tree{root: files.folder(".", 0)}
 	for _, f := range files {
@@ -33,7 +34,8 @@ func (files listing) tree() *Tree {
 	return t
 }
 
-// folder presents files that are all below dir. Their names within it begin at an offset.
+// folder returns the entry for dir, which holds all the files. start is the length of their common
+// prefix.
 func (files listing) folder(dir string, start int) *entry {
 	load := func(*entry) ([]*entry, error) { return files.children(start), nil }
 	return &entry{path: dir, name: path.Base(dir), mode: fs.ModeDir, folder: &folder{load: load}}
@@ -44,25 +46,29 @@ func (files listing) children(start int) (children []*entry) {
 		f := files[0]
 		name, _, isNested := strings.Cut(f.path[start:], "/")
 		if !isNested {
-			children, files = append(children, &entry{path: f.path, name: name, mode: f.mode, id: f.id, read: f.read}), files[1:]
+			children = append(children, &entry{path: f.path, name: name, mode: f.mode, id: f.id, read: f.read})
+			files = files[1:]
 			continue
 		}
-		sub, count := f.path[:start+len(name)+1], 1
+
+		sub := f.path[:start+len(name)+1]
+		count := 1
 		for count < len(files) && strings.HasPrefix(files[count].path, sub) {
 			count++
 		}
-		children, files = append(children, files[:count].folder(strings.TrimSuffix(sub, "/"), len(sub))), files[count:]
+		children = append(children, files[:count].folder(strings.TrimSuffix(sub, "/"), len(sub)))
+		files = files[count:]
 	}
 	return children
 }
 
 // index collects the files of a tree by path, in any order.
-type index map[string]listed
+type index map[string]listedFile
 
 func (x index) add(name string, mode fs.FileMode, id string, read func(*entry) ([]byte, error)) {
-	x[name] = listed{path: name, mode: mode, id: id, read: read}
+	x[name] = listedFile{path: name, mode: mode, id: id, read: read}
 }
 
 func (x index) tree() *Tree {
-	return listing(slices.SortedFunc(maps.Values(x), func(a, b listed) int { return strings.Compare(a.path, b.path) })).tree()
+	return listing(slices.SortedFunc(maps.Values(x), func(a, b listedFile) int { return strings.Compare(a.path, b.path) })).tree()
 }

@@ -15,44 +15,47 @@ import (
 
 var gitModes = map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": Submodule}
 
-// Commit presents a revision of the repository at dir. It can be read until ctx ends.
+// Commit returns the tree of a revision of the repository at dir. It can be read until ctx ends.
 func Commit(ctx context.Context, dir, ref string) (*Tree, error) {
-	files, err := listCommit(&blobs{ctx: ctx, dir: dir, required: ref}, ref, "")
+	files, err := listCommit(&blobReader{ctx: ctx, dir: dir, requiredRef: ref}, ref, "")
 	if err != nil {
-		return nil, cmp.Or(ctx.Err(), git.Repository{Dir: dir}.Unreadable(ctx, ref))
+		return nil, cmp.Or(ctx.Err(), git.Repository{Dir: dir}.UnreadableError(ctx, ref))
 	}
 	return files.tree(), nil
 }
 
-// OptionalCommit is Commit for a revision that the run can do without. It returns nil if the
-// repository lacks it, and RequireContent does not apply.
+// OptionalCommit is like Commit, but returns nil if the repository lacks the revision, and ignores
+// RequireContent.
 func OptionalCommit(ctx context.Context, dir, ref string) *Tree {
-	files, err := listCommit(&blobs{ctx: ctx, dir: dir}, ref, "")
+	files, err := listCommit(&blobReader{ctx: ctx, dir: dir}, ref, "")
 	if err != nil {
 		return nil
 	}
 	return files.tree()
 }
 
-func listCommit(objects *blobs, ref, prefix string) (listing, error) {
+func listCommit(objects *blobReader, ref, prefix string) (listing, error) {
 	out, err := git.Run(objects.ctx, objects.dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
-	files, read := make(listing, 0, strings.Count(out, "\x00")), objects.read
+	files := make(listing, 0, strings.Count(out, "\x00"))
+	read := objects.read
 	for record := range records(out) {
-		head, name, _ := strings.Cut(record, "\t") // mode, type, id
-		mode, id := gitModes[head[:strings.IndexByte(head, ' ')]], head[strings.LastIndexByte(head, ' ')+1:]
-		if mode == Submodule && checkedOut(objects.dir, name) {
+		// A record is "MODE TYPE ID\tNAME".
+		head, name, _ := strings.Cut(record, "\t")
+		mode := gitModes[head[:strings.IndexByte(head, ' ')]]
+		id := head[strings.LastIndexByte(head, ' ')+1:]
+		if mode == Submodule && isCheckedOutSubmodule(objects.dir, name) {
 			if inside, err := listCommit(objects.submodule(name), id, prefix+name+"/"); err == nil {
 				files = append(files, inside...)
 				continue
 			}
 		}
-		files = append(files, listed{path: prefix + name, mode: mode, id: id, read: read})
+		files = append(files, listedFile{path: prefix + name, mode: mode, id: id, read: read})
 	}
 	return files, err
 }
 
-// WorkTree presents what a commit of everything in the work tree at top would hold. Files
-// that git ignores are left out, except below the paths in include.
+// WorkTree returns the tree that committing everything in the work tree at top would give. Files that
+// git ignores are left out, except below the paths in include.
 func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error) {
 	x := index{}
 	if err := x.addWorkTree(ctx, top, ""); err != nil {
@@ -75,33 +78,42 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 	dir := filepath.Join(top, prefix)
 	out, err := git.Run(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
-	disk, stored := &checkout{ctx: ctx, dir: dir, prefix: prefix, disk: diskReader(top)}, (&blobs{ctx: ctx, dir: dir}).read
+	disk := &workTreeReader{ctx: ctx, dir: dir, prefix: prefix, readFromDisk: diskReader(top)}
+	stored := (&blobReader{ctx: ctx, dir: dir}).read
+
+	// The status is '?' for untracked, 'H' for tracked, and 'S' for outside a sparse checkout.
+	// A modified file appears a second time, with another status.
 	for record := range records(out) {
-		status, name, mode, id := record[0], strings.TrimSuffix(record[2:], "/"), fs.FileMode(0), ""
+		status := record[0]
+		name := strings.TrimSuffix(record[2:], "/")
+		var mode fs.FileMode
+		var id string
 		if status != '?' {
 			var head string
 			head, name, _ = strings.Cut(name, "\t")
-			fields := strings.Fields(head) // mode, id, stage
-			mode, id = gitModes[fields[0]], fields[1]
+			fields := strings.Fields(head) // The fields are mode, id and stage.
+			mode = gitModes[fields[0]]
+			id = fields[1]
 		}
 		if status == 'H' && mode != Submodule {
-			x.add(prefix+name, mode, id, disk.unchanged)
+			x.add(prefix+name, mode, id, disk.readUnchanged)
 			continue
 		}
+
 		delete(x, prefix+name)
-		switch info, missing := os.Lstat(filepath.Join(dir, name)); {
-		case checkedOut(dir, name):
+		switch info, statErr := os.Lstat(filepath.Join(dir, name)); {
+		case isCheckedOutSubmodule(dir, name):
 			err = cmp.Or(err, x.addWorkTree(ctx, top, prefix+name+"/"))
-		case mode == Submodule, status == 'S' && missing != nil: // S: outside of a sparse checkout
+		case mode == Submodule, status == 'S' && statErr != nil:
 			x.add(prefix+name, mode, id, stored)
-		case missing == nil && info.Mode().Type()&^fs.ModeSymlink == 0:
-			x.add(prefix+name, info.Mode().Type(), "", disk.edited)
+		case statErr == nil && info.Mode().Type()&^fs.ModeSymlink == 0:
+			x.add(prefix+name, info.Mode().Type(), "", disk.readEdited)
 		}
 	}
 	return err
 }
 
-func checkedOut(dir, name string) bool {
+func isCheckedOutSubmodule(dir, name string) bool {
 	_, err := os.Stat(filepath.Join(dir, name, ".git"))
 	return err == nil
 }

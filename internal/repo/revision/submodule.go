@@ -1,8 +1,8 @@
 package revision
 
-// A submodule that is not checked out has a commit but no files. Readers find nothing in it
-// on either side, so a new commit would change no unit. The tree therefore notes which of them
-// somebody looked into.
+// A submodule that is not checked out has a commit but no files. It looks empty in both revisions, so a
+// new commit of it would seem to change nothing. The tree therefore records the submodules whose
+// content a caller asked for.
 
 // Submodules lists the submodules whose content is not available.
 func (t *Tree) Submodules() []string {
@@ -22,11 +22,11 @@ func (t *Tree) Needed(name string) bool {
 	return e != nil && e.needed.Load()
 }
 
-// NeedAll notes that everything below dir is asked for.
+// NeedAll marks every unavailable submodule below dir as needed.
 func (t *Tree) NeedAll(dir string) {
 	for _, e := range t.submodules {
 		if Within(e.path, dir) {
-			e.lookInto()
+			e.markNeeded()
 		}
 	}
 }
@@ -40,17 +40,17 @@ func (t *Tree) submodule(name string) *entry {
 	return nil
 }
 
-func (e *entry) lookInto() {
+func (e *entry) markNeeded() {
 	if e.mode == Submodule {
 		e.needed.Store(true)
 	}
 }
 
-// findFolder is find for a caller that wants the content of a folder.
+// findFolder is like find, but also marks an unavailable submodule as needed.
 func (t *Tree) findFolder(name string) (*entry, error) {
 	e, err := t.find(name, 0)
 	if err == nil {
-		e.lookInto()
+		e.markNeeded()
 	}
 	return e, err
 }

@@ -20,7 +20,7 @@ import (
 // are followed while they stay inside. A Tree is safe for concurrent use.
 type Tree struct {
 	root *entry
-	// submodules are those whose content is not available.
+	// submodules are the submodules whose content is not available.
 	submodules []*entry
 	// hide, if set, removes files from this view.
 	hide func(name string, mode fs.FileMode) bool
@@ -69,6 +69,7 @@ func Ancestors(name string) iter.Seq[string] {
 	}
 }
 
+// find returns the entry at a path, following symbolic links. links counts those followed so far.
 func (t *Tree) find(name string, links int) (*entry, error) {
 	if name == ".." || strings.HasPrefix(name, "../") || path.IsAbs(name) {
 		return nil, ErrOutside
@@ -77,8 +78,9 @@ func (t *Tree) find(name string, links int) (*entry, error) {
 	for rest := name; rest != "" && rest != "."; {
 		var part string
 		part, rest, _ = strings.Cut(rest, "/")
-		at.lookInto()
-		if at = at.child(part); at == nil || t.hidden(at) {
+		at.markNeeded()
+		at = at.child(part)
+		if at == nil || t.hidden(at) {
 			return nil, fs.ErrNotExist
 		}
 		if at.mode&fs.ModeSymlink == 0 {
@@ -199,8 +201,8 @@ func (t *Tree) Files(dir string) []string {
 
 // Diff lists the files that were added, edited or removed between two revisions.
 //
-// Unchanged files of base are read from head afterwards. That saves a call to git, and
-// checkout filters such as git-crypt then affect both sides alike.
+// Afterwards, base reads its unchanged files from head. That saves a call to git, and checkout filters
+// such as git-crypt then affect both revisions alike.
 func Diff(base, head *Tree) []string {
 	old := map[string]*entry{}
 	base.root.walk(func(e *entry) { old[e.path] = e })

@@ -14,7 +14,7 @@ import (
 // objects at the limit must fit into 512 MB.
 const MaxEntries = 200_000
 
-// TooLarge is the error about a text that exceeds MaxEntries.
+// TooLarge is the error for a document that has more than MaxEntries entries.
 type TooLarge struct {
 	// Line is where the object or document begins, counted from 1.
 	Line int
@@ -24,21 +24,21 @@ func (e *TooLarge) Error() string {
 	return fmt.Sprintf("more than %d keys and list items in one object, far more than an API server stores: split it, or leave the file out", MaxEntries)
 }
 
-// Unwrap makes it a tree.ErrLimit.
+// Unwrap lets errors.Is match tree.ErrLimit.
 func (e *TooLarge) Unwrap() error { return tree.ErrLimit }
 
-// CheckObjects returns a *TooLarge if a Kubernetes object exceeds the limit. Each item of a List
-// is an object of its own. Other documents pass, for a caller that has a cheap way to read them.
+// CheckObjects returns a *TooLargeError if a Kubernetes object exceeds MaxEntries. Each item of a List
+// counts as an object of its own. Documents without a kind are not checked.
 func CheckObjects(text []byte) error {
-	return check(text, MaxEntries, func(d *document) bool { return d.kind != nil })
+	return check(text, MaxEntries, func(doc *document) bool { return doc.kind != nil })
 }
 
-// Check is CheckObjects with the same limit on any other document.
+// Check is like CheckObjects, but also checks documents without a kind.
 func Check(text []byte) error {
 	return check(text, MaxEntries, func(*document) bool { return true })
 }
 
-func check(text []byte, limit int, applies func(*document) bool) error {
+func check(text []byte, limit int, shouldCheck func(*document) bool) error {
 	const minEntryBytes = 2
 	if len(text) <= minEntryBytes*limit {
 		return nil
@@ -46,54 +46,56 @@ func check(text []byte, limit int, applies func(*document) bool) error {
 
 	s := &scanner{text: text}
 	for s.pos < len(text) {
-		d := s.document()
-		if !applies(d) {
+		doc := s.scanDocument()
+		if !shouldCheck(doc) {
 			continue
 		}
-		if largest := d.largestObject(); largest.entries > limit {
+		if largest := doc.largestObject(); largest.entries > limit {
 			return &TooLarge{Line: 1 + bytes.Count(text[:largest.start], []byte("\n"))}
 		}
 	}
 	return nil
 }
 
-// extent is a part of the text with the number of its keys and list items.
+// extent is a part of the text: its byte offset, and the number of its keys and list items.
 type extent struct{ start, entries int }
 
-// document is what the scanner found out about one.
+// document holds the counts that the scanner took of one YAML or JSON document.
 type document struct {
 	whole extent
 	// kind is nil unless the document has that key.
-	kind []byte
-	// key is the latest key of the top level.
-	key []byte
-	// item is the current one of the key "items", and largestItem the largest so far.
-	item, largestItem extent
-	// inItems counts the entries of all items.
-	inItems int
+	kind               []byte
+	currentTopLevelKey []byte
+	// currentItem and largestItem are elements of the top-level list "items".
+	currentItem extent
+	largestItem extent
+
+	entriesInItems int
 }
 
-func (d *document) withinItems() bool { return string(d.key) == "items" }
+func (doc *document) isInItems() bool { return string(doc.currentTopLevelKey) == "items" }
 
-func (d *document) count() {
-	d.whole.entries++
-	if !d.withinItems() {
+func (doc *document) countEntry() {
+	doc.whole.entries++
+	if !doc.isInItems() {
 		return
 	}
-	d.inItems++
-	d.item.entries++
-	if d.item.entries > d.largestItem.entries {
-		d.largestItem = d.item
+
+	doc.entriesInItems++
+	doc.currentItem.entries++
+	if doc.currentItem.entries > doc.largestItem.entries {
+		doc.largestItem = doc.currentItem
 	}
 }
 
-func (d *document) largestObject() extent {
-	if !bytes.HasSuffix(d.kind, []byte("List")) {
-		return d.whole
+func (doc *document) largestObject() extent {
+	if !bytes.HasSuffix(doc.kind, []byte("List")) {
+		return doc.whole
 	}
-	frame := extent{start: d.whole.start, entries: d.whole.entries - d.inItems}
-	if frame.entries > d.largestItem.entries {
-		return frame
+
+	outsideItems := extent{start: doc.whole.start, entries: doc.whole.entries - doc.entriesInItems}
+	if outsideItems.entries > doc.largestItem.entries {
+		return outsideItems
 	}
-	return d.largestItem
+	return doc.largestItem
 }

@@ -42,7 +42,7 @@ func TestTheScannerCountsAsTheParserDoes(t *testing.T) {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &node), text)
 		s := &scanner{text: []byte(text)}
-		assert.Equal(t, parsedEntries(&node), s.document().whole.entries, text)
+		assert.Equal(t, parsedEntries(&node), s.scanDocument().whole.entries, text)
 	}
 }
 
@@ -96,7 +96,7 @@ func FuzzScanner(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		s := &scanner{text: []byte(text)}
 		for s.pos < len(text) {
-			assert.LessOrEqual(t, s.document().whole.entries, len(text))
+			assert.LessOrEqual(t, s.scanDocument().whole.entries, len(text))
 		}
 	})
 }

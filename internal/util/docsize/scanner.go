@@ -2,15 +2,15 @@ package docsize
 
 import "bytes"
 
-// scanner counts keys and list items without building anything. It knows enough of YAML to step
-// over texts and comments, and leaves syntax errors to the parser.
+// scanner counts keys and list items without parsing them. It knows enough YAML to skip scalars and
+// comments, and leaves syntax errors to the parser.
 type scanner struct {
 	text []byte
 	pos  int
 }
 
-// document reads to the end of the next document.
-func (s *scanner) document() *document {
+// scanDocument reads up to the end of the next document, and returns its counts.
+func (s *scanner) scanDocument() *document {
 	d := &document{}
 	rootIndent := -1
 	itemIndent := -1
@@ -30,28 +30,28 @@ func (s *scanner) document() *document {
 			rootIndent = indent
 			d.whole.start = s.pos
 			if s.atCollection() {
-				s.flow(d, true)
+				s.scanFlowCollection(d, true)
 				return d // JSON values may follow each other without a separator
 			}
 		}
 
-		startsItem := s.atDash() && d.withinItems() && (itemIndent < 0 || indent == itemIndent)
+		startsItem := s.atDash() && d.isInItems() && (itemIndent < 0 || indent == itemIndent)
 		if startsItem {
 			itemIndent = indent
-			d.item = extent{start: s.pos}
+			d.currentItem = extent{start: s.pos}
 		}
-		s.line(d, lineStart, indent == rootIndent && !s.atDash())
+		s.scanBlockLine(d, lineStart, indent == rootIndent && !s.atDash())
 	}
 	return d
 }
 
-// line reads a line in block style, with the further lines of its value.
-func (s *scanner) line(d *document, lineStart int, topLevel bool) {
-	// The lines of a text are indented more than its key or dash.
-	parent := s.pos - lineStart
+// scanBlockLine reads a line in block style, and the lines on which its value continues.
+func (s *scanner) scanBlockLine(d *document, lineStart int, topLevel bool) {
+	// The continuation lines of a scalar are indented more than its key or dash.
+	parentColumn := s.pos - lineStart
 	for s.atDash() {
-		d.count()
-		parent = s.pos - lineStart
+		d.countEntry()
+		parentColumn = s.pos - lineStart
 		s.pos++
 		s.skipSpaces()
 	}
@@ -59,16 +59,16 @@ func (s *scanner) line(d *document, lineStart int, topLevel bool) {
 	s.skipProperties()
 	column := s.pos - lineStart
 	if !s.atCollection() && !s.atBlockScalar() {
-		key := s.scalar(false)
+		key := s.scanScalar(false)
 		if !s.skipColon() {
-			s.skipText(parent)
+			s.skipScalarLines(parentColumn)
 			return
 		}
 		if topLevel {
-			d.key = key
+			d.currentTopLevelKey = key
 		}
-		d.count()
-		parent = column
+		d.countEntry()
+		parentColumn = column
 		s.skipProperties()
 	}
 
@@ -76,28 +76,29 @@ func (s *scanner) line(d *document, lineStart int, topLevel bool) {
 	case s.atLineEnd():
 		s.skipLine()
 	case s.atCollection():
-		s.flow(d, false)
+		s.scanFlowCollection(d, false)
 		s.skipLine()
 	default:
-		value := s.scalar(false)
-		if topLevel && string(d.key) == "kind" {
+		value := s.scanScalar(false)
+		if topLevel && string(d.currentTopLevelKey) == "kind" {
 			d.kind = value
 		}
-		s.skipText(parent)
+		s.skipScalarLines(parentColumn)
 	}
 }
 
 // maxParsedDepth is the nesting at which the YAML parser gives up.
 const maxParsedDepth = 10_000
 
-// flow reads a map or list in brackets, which is the whole document if root is true.
-func (s *scanner) flow(d *document, root bool) {
-	// depth is 1 among the keys of the top level, and 2 among their values' entries.
+// scanFlowCollection reads a map or list in brackets.
+func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
+	// The depth is 1 among the top-level keys, and 2 among the entries of their values.
 	depth := 1
-	if root {
+	if isWholeDocument {
 		depth = 0
 	}
-	outside := depth
+
+	startDepth := depth
 	beginsEntry := false
 	for s.pos < len(s.text) {
 		switch s.text[s.pos] {
@@ -115,20 +116,21 @@ func (s *scanner) flow(d *document, root bool) {
 			s.pos++
 			beginsEntry = false
 			depth--
-			if depth == outside {
+			if depth == startDepth {
 				return
 			}
 			continue
 		}
 
 		if depth > maxParsedDepth {
-			s.pos = len(s.text) // the parser ends here, and names the real fault
+			// The parser stops here too, and reports the nesting.
+			s.pos = len(s.text)
 			return
 		}
 
 		isEntry := beginsEntry
 		if isEntry && depth == 2 && s.atCollection() {
-			d.item = extent{start: s.pos}
+			d.currentItem = extent{start: s.pos}
 		}
 		beginsEntry = s.atCollection()
 		switch {
@@ -136,35 +138,36 @@ func (s *scanner) flow(d *document, root bool) {
 			s.pos++
 			depth++
 		case depth > 1:
-			s.scalar(true)
+			s.scanScalar(true)
 		case isEntry:
-			d.key = s.scalar(true)
-		case string(d.key) == "kind":
-			d.kind = s.scalar(true)
+			d.currentTopLevelKey = s.scanScalar(true)
+		case string(d.currentTopLevelKey) == "kind":
+			d.kind = s.scanScalar(true)
 		default:
-			s.scalar(true)
+			s.scanScalar(true)
 		}
 		if isEntry {
-			d.count()
+			d.countEntry()
 		}
 	}
 }
 
-// scalar reads a quoted text, or a plain one as far as it is on this line.
-func (s *scanner) scalar(inFlow bool) []byte {
+// scanScalar reads a quoted scalar, or the part of a plain scalar that is on this line.
+func (s *scanner) scanScalar(inFlow bool) []byte {
 	start := s.pos
 	if s.at('"') || s.at('\'') {
-		return s.quoted()
+		return s.scanQuotedScalar()
 	}
 	for ; s.pos < len(s.text); s.pos++ {
+		// A case that does not continue has found the end of the scalar.
 		switch s.text[s.pos] {
 		case '\n':
 		case ':':
-			if !s.blank(s.pos + 1) {
+			if !s.isSpaceOrEnd(s.pos + 1) {
 				continue
 			}
 		case '#':
-			if s.pos > start && !s.blank(s.pos-1) {
+			if s.pos > start && !s.isSpaceOrEnd(s.pos-1) {
 				continue
 			}
 		case ',', '[', ']', '{', '}':
@@ -179,13 +182,13 @@ func (s *scanner) scalar(inFlow bool) []byte {
 	return bytes.TrimSpace(s.text[start:s.pos])
 }
 
-func (s *scanner) quoted() []byte {
+func (s *scanner) scanQuotedScalar() []byte {
 	quote := s.text[s.pos]
 	start := s.pos + 1
 	for s.pos = start; s.pos < len(s.text); s.pos++ {
 		b := s.text[s.pos]
-		escapes := b == '\\' && quote == '"' || quote == '\'' && bytes.HasPrefix(s.text[s.pos:], []byte("''"))
-		if escapes {
+		startsEscape := b == '\\' && quote == '"' || quote == '\'' && bytes.HasPrefix(s.text[s.pos:], []byte("''"))
+		if startsEscape {
 			s.pos++
 		} else if b == quote {
 			s.pos++
@@ -196,8 +199,8 @@ func (s *scanner) quoted() []byte {
 	return s.text[start:]
 }
 
-// skipText steps over the rest of the line, and the lines below it that are indented more than a column.
-func (s *scanner) skipText(column int) {
+// skipScalarLines skips the rest of the line, and the following lines that are indented past column.
+func (s *scanner) skipScalarLines(column int) {
 	for s.skipLine(); s.pos < len(s.text); s.skipLine() {
 		lineStart := s.pos
 		s.skipSpaces()
@@ -208,10 +211,10 @@ func (s *scanner) skipText(column int) {
 	}
 }
 
-// skipProperties steps over an anchor and a tag.
+// skipProperties skips a YAML anchor and tag.
 func (s *scanner) skipProperties() {
 	for s.at('&') || s.at('!') {
-		for !s.blank(s.pos) {
+		for !s.isSpaceOrEnd(s.pos) {
 			s.pos++
 		}
 		s.skipSpaces()
@@ -244,7 +247,7 @@ func (s *scanner) skipLine() {
 
 func (s *scanner) at(b byte) bool { return s.pos < len(s.text) && s.text[s.pos] == b }
 
-func (s *scanner) atDash() bool { return s.at('-') && s.blank(s.pos+1) }
+func (s *scanner) atDash() bool { return s.at('-') && s.isSpaceOrEnd(s.pos+1) }
 
 func (s *scanner) atCollection() bool { return s.at('{') || s.at('[') }
 
@@ -254,10 +257,10 @@ func (s *scanner) atBlockScalar() bool { return s.at('|') || s.at('>') }
 func (s *scanner) atLineEnd() bool { return s.pos == len(s.text) || s.at('\n') || s.at('#') }
 
 func (s *scanner) atSeparator() bool {
-	return bytes.HasPrefix(s.text[s.pos:], []byte("---")) && s.blank(s.pos+len("---"))
+	return bytes.HasPrefix(s.text[s.pos:], []byte("---")) && s.isSpaceOrEnd(s.pos+len("---"))
 }
 
-func (s *scanner) blank(i int) bool {
+func (s *scanner) isSpaceOrEnd(i int) bool {
 	if i >= len(s.text) {
 		return true
 	}

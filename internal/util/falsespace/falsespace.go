@@ -1,4 +1,5 @@
-// Package falsespace knows the characters that text from a web page or a chat has in place of spaces.
+// Package falsespace detects characters that look like spaces, as in text copied from a web page or a
+// chat.
 package falsespace
 
 import (
@@ -10,7 +11,7 @@ import (
 // Characters look like a space, or like nothing, but are ordinary characters to YAML.
 const Characters = "\u00a0\u2007\u202f\u2002\u2003\u2009\u200b\u3000"
 
-// Repair puts a normal space in the place of each.
+// Repair replaces each of Characters with a normal space.
 func Repair(text []byte) []byte {
 	for _, r := range Characters {
 		text = bytes.ReplaceAll(text, []byte(string(r)), []byte{' '})
@@ -18,7 +19,7 @@ func Repair(text []byte) []byte {
 	return text
 }
 
-// Problem describes the first one in a text, which must have one.
+// Problem returns an error message about the first of Characters in the text, which must contain one.
 func Problem(text []byte) string {
 	r, _ := utf8.DecodeRune(text[bytes.IndexAny(text, Characters):])
 	name := "an invisible Unicode space"

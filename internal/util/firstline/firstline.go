@@ -1,5 +1,5 @@
-// Package firstline finds the lines at the top of a text that are comments to YAML, and
-// that tell cloud-init or the kernel what the text is.
+// Package firstline finds header lines such as "#cloud-config" or "#!/bin/sh". YAML reads them as
+// comments, but they tell cloud-init or the kernel how to treat the text.
 package firstline
 
 import (
@@ -10,46 +10,50 @@ import (
 
 // Only the directive is kept, because the rest of its line may hold a secret.
 var (
-	template  = regexp.MustCompile(`(?i)^##\s*template:\s*\w+`)
-	directive = regexp.MustCompile(`(?i)^(#cloud-config(-archive|-jsonp)?|#cloud-boothook|#part-handler|#include(-once)?\b|#! ?/[\w/.-]+)`)
+	templateHeader = regexp.MustCompile(`(?i)^##\s*template:\s*\w+`)
+	directive      = regexp.MustCompile(`(?i)^(#cloud-config(-archive|-jsonp)?|#cloud-boothook|#part-handler|#include(-once)?\b|#! ?/[\w/.-]+)`)
 )
 
-// Of returns such lines, or "" if there are none. A byte order mark or a document marker before
-// them is part of the result, because cloud-init does not look past it. So is white space before
-// the line of a template, which is rendered only if that line is the very first.
+// Of returns the header lines of the text, or "" if there are none.
+//
+// The result also shows anything before them that makes cloud-init ignore them: a byte order mark, a
+// document marker, or white space before "## template:", which must be the very first line.
 func Of(text []byte) string {
 	if bytes.IndexByte(text, '#') < 0 {
 		return ""
 	}
+
 	text, hasByteOrderMark := bytes.CutPrefix(text, []byte("\xEF\xBB\xBF"))
-	marker := ""
-	var found []string
+	prefix := ""
+	var headers []string
 	for line := range bytes.Lines(text) {
 		line = bytes.TrimSpace(line)
 		if len(line) == 0 {
 			continue
 		}
-		if len(found) == 0 && string(line) == "---" {
-			marker = "---\n"
+		if len(headers) == 0 && string(line) == "---" {
+			prefix = "---\n"
 			continue
 		}
-		if match := template.Find(line); match != nil && len(found) == 0 {
-			if marker == "" && !template.Match(text) {
-				marker = "\n"
+		if match := templateHeader.Find(line); match != nil && len(headers) == 0 {
+			if prefix == "" && !templateHeader.Match(text) {
+				prefix = "\n"
 			}
-			found = append(found, string(match))
+			headers = append(headers, string(match))
 			continue
 		}
 		if match := directive.Find(line); match != nil {
-			found = append(found, string(match))
+			headers = append(headers, string(match))
 		}
 		break
 	}
-	if len(found) == 0 {
+
+	if len(headers) == 0 {
 		return ""
 	}
+
 	if hasByteOrderMark {
-		marker = "<byte order mark>" + marker
+		prefix = "<byte order mark>" + prefix
 	}
-	return marker + strings.Join(found, "\n")
+	return prefix + strings.Join(headers, "\n")
 }

@@ -13,116 +13,124 @@ import (
 )
 
 const (
-	// firstCollection is late enough that most runs end without one.
-	firstCollection = 72 << 20
-	// leastHeap is about what the heap has reached by then. Collecting far below it saves no memory.
-	leastHeap = 64 << 20
-	// leanPercent keeps little garbage. Parsed manifests hold few pointers, so scanning
-	// them often is cheap.
-	leanPercent = 50
-	// A run with many collections mostly produces garbage, as generating topologies and
-	// rendering do. Each collection raises the minimum heap by heapStep, up to busyHeap.
-	heapStep = 5 << 20
-	busyHeap = 140 << 20
-	// After ExpectGarbage, at least renderingRoom of garbage may build up between collections.
-	renderingRoom = 120 << 20
-	// firstRenderingCollection is about what such a run reaches anyway. Most of what it reads first stays alive.
-	firstRenderingCollection = 200 << 20
-	// fleetMemory is a soft limit of the process. Near it, collections come sooner.
-	fleetMemory = 410 << 20
-	// For a larger heap the limit rises, so that the collector does not run without pause:
-	// fleetPercent of the live heap stays for garbage, and runtimeRoom for the runtime itself.
-	fleetPercent = 30
-	runtimeRoom  = 50 << 20
+	// firstCollection is the memory at which the first collection runs. Most runs end before it.
+	firstCollectionLimit = 72 << 20
+	// minHeapTarget is about the heap at the first collection. A lower target saves no memory.
+	minHeapTarget = 64 << 20
+	// minGCPercent is low, because parsed manifests hold few pointers and are cheap to scan.
+	minGCPercent = 50
+	// A run with many collections mostly produces garbage, as rendering does. So each collection raises
+	// the heap target by heapTargetStep, up to maxHeapTarget.
+	heapTargetStep = 5 << 20
+	maxHeapTarget  = 140 << 20
+	// renderingHeadroom is the garbage that may build up between collections after ExpectGarbage.
+	renderingHeadroom = 120 << 20
+	// firstRenderingLimit replaces firstCollectionLimit after ExpectGarbage. Most of what such a run
+	// reads first stays alive, so an earlier collection would free little.
+	firstRenderingLimit = 200 << 20
+	// minSoftLimit is the lowest soft memory limit while rendering.
+	minSoftLimit = 410 << 20
+	// For a larger heap the limit rises, so that the collector does not run constantly. It then allows
+	// garbagePercent of the live heap for garbage, and runtimeOverhead for the runtime.
+	garbagePercent  = 30
+	runtimeOverhead = 50 << 20
 )
 
-var rendering, lasting atomic.Bool
+var expectsGarbage, expectsLongRun atomic.Bool
 
-// first says whether the memory limit still stands for the first collection.
-var first struct {
+// firstCollection is pending until the collector has run once.
+var firstCollection struct {
 	sync.Mutex
 	pending bool
 }
 
-// ExpectLongRun keeps the minimum heap from rising, for a command that runs until it is stopped:
-// its many collections say nothing about its garbage, and its memory should stay flat.
-func ExpectLongRun() { lasting.Store(true) }
+// ExpectLongRun keeps the heap target from rising, for a command that runs until it is stopped. Its
+// memory should stay flat, however many collections it makes.
+func ExpectLongRun() { expectsLongRun.Store(true) }
 
-// ExpectGarbage makes collections rare at once, for work that is known to discard most of
-// what it allocates.
+// ExpectGarbage makes collections rare from now on. Call it before work that discards most of what it
+// allocates, such as rendering.
 func ExpectGarbage() {
-	rendering.Store(true)
+	expectsGarbage.Store(true)
 
-	first.Lock()
-	defer first.Unlock()
-	if first.pending {
-		debug.SetMemoryLimit(firstRenderingCollection)
+	firstCollection.Lock()
+	defer firstCollection.Unlock()
+	if firstCollection.pending {
+		debug.SetMemoryLimit(firstRenderingLimit)
 	}
 }
 
 // Start takes over the collector's target for the rest of the process.
 func Start() {
-	runtime.MemProfileRate = 0 // a dependency links the profiler in, which then samples for nobody
+	// A dependency links the memory profiler in, but nothing reads its samples.
+	runtime.MemProfileRate = 0
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return
 	}
-	debug.SetGCPercent(-1)
-	limit := debug.SetMemoryLimit(firstCollection)
-	first.pending = true
-	afterCollection(func() {
-		first.Lock()
-		defer first.Unlock()
 
-		first.pending = false
-		debug.SetMemoryLimit(limit)
-		adjust(1, -1)
+	// With GOGC off, only the memory limit can start the first collection.
+	debug.SetGCPercent(-1)
+	originalLimit := debug.SetMemoryLimit(firstCollectionLimit)
+	firstCollection.pending = true
+	afterCollection(func() {
+		firstCollection.Lock()
+		defer firstCollection.Unlock()
+
+		firstCollection.pending = false
+		debug.SetMemoryLimit(originalLimit)
+		adjustAfterEachCollection(1, -1)
 	})
 }
 
+// afterCollection calls f once, when the next collection has freed an unreachable object.
 func afterCollection(f func()) {
 	runtime.AddCleanup(new([64]byte), func(f func()) { f() }, f)
 }
 
-// adjust sets the target after every collection, until a command sets its own.
-func adjust(cycle, previous int) {
+// adjustAfterEachCollection sets GOGC, and repeats that after every collection. It stops when GOGC
+// differs from lastSetPercent, which means that a command has set its own value.
+func adjustAfterEachCollection(cycle, lastSetPercent int) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	if lasting.Load() {
+	if expectsLongRun.Load() {
 		cycle = 1
 	}
-	next := percent(cycle, live[0].Value.Uint64())
-	if rendering.Load() {
+
+	next := gcPercent(cycle, live[0].Value.Uint64())
+	if expectsGarbage.Load() {
 		next = renderingPercent(live[0].Value.Uint64())
 	}
-	if current := debug.SetGCPercent(next); current != previous {
+
+	if current := debug.SetGCPercent(next); current != lastSetPercent {
 		debug.SetGCPercent(current)
-		debug.SetMemoryLimit(math.MaxInt64) // nothing would raise it any more
+		// Remove the limit, since nothing would raise it any more.
+		debug.SetMemoryLimit(math.MaxInt64)
 		return
 	}
-	if rendering.Load() {
+	if expectsGarbage.Load() {
 		debug.SetMemoryLimit(renderingLimit(live[0].Value.Uint64()))
 	}
-	afterCollection(func() { adjust(cycle+1, next) })
+	afterCollection(func() { adjustAfterEachCollection(cycle+1, next) })
 }
 
-// percent is the GOGC value after a collection that left some bytes alive.
-func percent(cycle int, live uint64) int {
-	heap := max(leastHeap, min(uint64(cycle)*heapStep, busyHeap))
-	return max(leanPercent, percentFor(heap, live))
+// gcPercent returns the GOGC value to use after the given number of collections.
+func gcPercent(cycle int, liveBytes uint64) int {
+	heap := max(minHeapTarget, min(uint64(cycle)*heapTargetStep, maxHeapTarget))
+	return max(minGCPercent, percentForHeapTarget(heap, liveBytes))
 }
 
 func renderingPercent(live uint64) int {
-	return max(100, percentFor(live+renderingRoom, live))
+	return max(100, percentForHeapTarget(live+renderingHeadroom, live))
 }
 
-// renderingLimit is a soft memory limit. Unlike GOGC, it allows for what is allocated during a
-// collection, so the heap can use all of its room without passing it.
+// renderingLimit returns a soft memory limit. Unlike GOGC, a limit accounts for what is allocated
+// during a collection, so the heap can come close to it without exceeding it.
 func renderingLimit(live uint64) int64 {
-	return int64(max(fleetMemory, live+live*fleetPercent/100+runtimeRoom))
+	return int64(max(minSoftLimit, live+live*garbagePercent/100+runtimeOverhead))
 }
 
-// percentFor is the GOGC value with which the heap grows to a size.
-func percentFor(heap, live uint64) int {
+// percentForHeapTarget returns the GOGC value at which the heap grows to the given size.
+func percentForHeapTarget(heap, live uint64) int {
 	// The runtime scales its minimum heap of 4 MB and the roots by GOGC, too.
 	return int(100*heap/(live+4<<20)) - 100
 }

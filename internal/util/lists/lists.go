@@ -1,4 +1,4 @@
-// Package lists has what package slices lacks.
+// Package lists has the functions on slices that the standard library lacks.
 package lists
 
 import (
@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Map is what a function makes of each element, nil for an empty list.
+// Map returns the result of f for each element, or nil for an empty list.
 func Map[S ~[]E, E, T any](list S, f func(E) T) []T {
 	if len(list) == 0 {
 		return nil
@@ -20,7 +20,7 @@ func Map[S ~[]E, E, T any](list S, f func(E) T) []T {
 	return out
 }
 
-// Filter is a new list of the elements that are kept, nil without any.
+// Filter returns a new list of the elements for which keep is true, or nil if there are none.
 func Filter[S ~[]E, E any](list S, keep func(E) bool) S {
 	var out S
 	for _, x := range list {
@@ -31,21 +31,21 @@ func Filter[S ~[]E, E any](list S, keep func(E) bool) S {
 	return out
 }
 
-// Pick is what a function makes of the elements for which it says so, nil without any.
+// FilterMap returns the results of f for which it also returns true, or nil if there are none.
 func Pick[S ~[]E, E, T any](list S, f func(E) (T, bool)) []T {
 	var out []T
 	for _, x := range list {
-		if made, ok := f(x); ok {
-			out = append(out, made)
+		if result, ok := f(x); ok {
+			out = append(out, result)
 		}
 	}
 	return out
 }
 
-// Concat puts together what a function finds for each element.
+// FlatMap returns the results of f for all elements, concatenated.
 func Concat[S ~[]E, E, T any](list S, f func(E) []T) []T { return slices.Concat(Map(list, f)...) }
 
-// Distinct is a new list with each element once, where it stands first.
+// Distinct returns a new list that has only the first occurrence of each element.
 func Distinct[S ~[]E, E comparable](list S) S {
 	seen := map[E]bool{}
 	return Filter(list, func(x E) bool {
@@ -55,21 +55,24 @@ func Distinct[S ~[]E, E comparable](list S) S {
 	})
 }
 
-// Groups puts elements with the same key together, in the order of the first of each.
+// GroupBy groups the elements by key. The groups are in the order of their first elements.
 func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
 	// Counting first keeps a large group from being copied as it grows.
-	at, groupOf := map[K]int{}, make([]int, len(list))
+	groupByKey := map[K]int{}
+	groupOf := make([]int, len(list))
 	var sizes []int
 	for i, x := range list {
 		k := key(x)
-		group, seen := at[k]
+		group, seen := groupByKey[k]
 		if !seen {
 			group = len(sizes)
-			at[k], sizes = group, append(sizes, 0)
+			groupByKey[k] = group
+			sizes = append(sizes, 0)
 		}
 		groupOf[i] = group
 		sizes[group]++
 	}
+
 	var out []S
 	for _, size := range sizes {
 		out = append(out, make(S, 0, size))
@@ -80,22 +83,22 @@ func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
 	return out
 }
 
-// Set is a new list, sorted and without repetitions.
+// SortedUnique returns a sorted copy of the list without duplicates.
 func Set[S ~[]E, E cmp.Ordered](list S) []E {
 	sorted := append([]E(nil), list...)
 	slices.Sort(sorted)
 	return slices.Compact(sorted)
 }
 
-// Few names the first ones in a sentence and counts the rest.
-func Few(names []string, most int) string {
-	if len(names) <= most {
+// JoinAtMost joins the first names with commas and counts the rest, as in "a, b and 3 more".
+func Few(names []string, limit int) string {
+	if len(names) <= limit {
 		return strings.Join(names, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
 }
 
-// ContainsFold reports whether a list has a text, in any case.
+// ContainsFold reports whether the list contains the text, ignoring case.
 func ContainsFold(list []string, text string) bool {
 	return slices.ContainsFunc(list, func(s string) bool { return strings.EqualFold(s, text) })
 }

@@ -10,8 +10,8 @@ import (
 
 // These bound the memory of a command that watches.
 const (
-	slots       = 512
-	longestKept = 1024
+	slots           = 512
+	maxCachedLength = 1024
 )
 
 type entry[V any] struct {
@@ -19,7 +19,7 @@ type entry[V any] struct {
 	result V
 }
 
-// Cache belongs to one function. The zero value is ready for concurrent use.
+// Cache holds recent results of one function. The zero value is ready for concurrent use.
 type Cache[V any] struct {
 	entries [slots]atomic.Pointer[entry[V]]
 }
@@ -28,18 +28,18 @@ var seed = maphash.MakeSeed()
 
 // Get returns compute(text). Callers share the result, and must not change it.
 func (c *Cache[V]) Get(text string, compute func(string) V) V {
-	if len(text) > longestKept {
+	if len(text) > maxCachedLength {
 		return compute(text)
 	}
 
 	slot := &c.entries[maphash.String(seed, text)%slots]
-	if kept := slot.Load(); kept != nil && kept.text == text {
-		return kept.result
+	if cached := slot.Load(); cached != nil && cached.text == text {
+		return cached.result
 	}
 
 	// The text may be a part of a large document, which must not stay in memory.
 	text = strings.Clone(text)
-	made := &entry[V]{text, compute(text)}
-	slot.Store(made)
-	return made.result
+	computed := &entry[V]{text, compute(text)}
+	slot.Store(computed)
+	return computed.result
 }

@@ -25,7 +25,7 @@ func TestOnlyShortTextsAreKept(t *testing.T) {
 		return calls
 	}
 
-	short := strings.Repeat("x", longestKept)
+	short := strings.Repeat("x", maxCachedLength)
 	assert.Equal(t, 1, cache.Get(short, count))
 	assert.Equal(t, 1, cache.Get(short, count))
 	assert.Equal(t, 2, cache.Get(short+"x", count))

@@ -1,4 +1,4 @@
-// Package parallel has the loop that works on the items of a list at the same time.
+// Package parallel processes the items of a list concurrently.
 package parallel
 
 import (
@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 )
 
-// Processors is the limit for work that computes rather than waits.
+// Processors is the limit that means GOMAXPROCS. Use it for CPU-bound work.
 const Processors = 0
 
 // Each calls do for every item, at most limit at a time. A call should write only to its own

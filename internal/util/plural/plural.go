@@ -3,7 +3,7 @@ package plural
 
 import "strconv"
 
-// Count is "1 pool" or "2 pools".
+// Count returns a phrase such as "1 pool" or "2 pools".
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -11,7 +11,7 @@ func Count(n int, noun string) string {
 	return strconv.Itoa(n) + " " + noun + "s"
 }
 
-// Are is "1 pool is" or "2 pools are".
+// Are returns a phrase such as "1 pool is" or "2 pools are".
 func Are(n int, noun string) string {
 	if n == 1 {
 		return Count(n, noun) + " is"

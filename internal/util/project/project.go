@@ -14,7 +14,7 @@ const module = "github.com/rollout-pin/kubectl-rollout-pin"
 // linker sets it; it is empty if that is unknown or local.
 var Repository string
 
-// Homepage is where the documentation is: in the repository, or else at the module path.
+// Homepage returns the URL of the repository, or else that of the module path.
 func Homepage() string {
 	return cmp.Or(Repository, "https://"+module)
 }
@@ -27,7 +27,8 @@ var Commit string
 
 var (
 	releaseTag = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[\w.-]+)?$`)
-	// untagged matches the version of a snapshot, and Go's pseudo-versions, which end with a commit.
+	// untagged matches Go's pseudo-versions and the versions of untagged release builds. Its group is
+	// the commit, if the version has one.
 	untagged = regexp.MustCompile(`[.-]\d{14}(?:-([0-9a-f]{12}))?(?:\+dirty)?$`)
 )
 
@@ -36,12 +37,12 @@ func IsReleaseTag(version string) bool {
 	return version != Development && releaseTag.MatchString(version)
 }
 
-// FileURL is the page of a file as it was in this build.
+// FileURL returns the URL of a file of the project, at the revision of this build.
 func FileURL(name string) string {
-	return Homepage() + "/blob/" + revision(cmp.Or(Version, moduleVersion())) + "/" + name
+	return Homepage() + "/blob/" + linkRevision(cmp.Or(Version, moduleVersion())) + "/" + name
 }
 
-func revision(version string) string {
+func linkRevision(version string) string {
 	// Without a repository, the commit may exist only in somebody's clone.
 	commit := ""
 	if Repository != "" {

@@ -1,5 +1,4 @@
-// Package shortcut lets tests switch off everything that only saves time, and require the
-// same verdicts from the slow way.
+// Package shortcut lets tests switch off all optimizations, and check that the results stay the same.
 package shortcut
 
 import "sync/atomic"

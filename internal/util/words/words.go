@@ -4,21 +4,23 @@ package words
 
 // Set is a list of words. It is safe for concurrent use.
 type Set struct {
-	// window is the length of the shortest word, up to what a skip can hold.
+	// window is the length of the shortest word, but at most maxWindow.
 	window int
-	// skip says how far a window that ends in a pair of bytes can move without passing a word.
-	skip  [pairs]uint8
+	// skip maps the hash of a window's last two bytes to the distance that the window can move without
+	// missing a word.
+	skip  [hashBuckets]uint8
 	words []string
 }
 
 const (
-	pairs     = 1 << 12
-	maxWindow = 255
+	hashBuckets = 1 << 12
+	maxWindow   = 255
 )
 
-func pair(first, second byte) int { return (int(first)<<5 ^ int(second)) & (pairs - 1) }
+func hashPair(first, second byte) int { return (int(first)<<5 ^ int(second)) & (hashBuckets - 1) }
 
-// New makes a set. It is the algorithm of Wu and Manber, so the shortest word decides the speed.
+// New returns a set that is searched with the Wu-Manber algorithm. The longer its shortest word, the
+// faster the search.
 func New(words ...string) *Set {
 	s := &Set{window: maxWindow, words: words}
 	for _, word := range words {
@@ -32,7 +34,7 @@ func New(words ...string) *Set {
 	}
 	for _, word := range words {
 		for end := 2; end <= s.window; end++ {
-			i := pair(word[end-2], word[end-1])
+			i := hashPair(word[end-2], word[end-1])
 			s.skip[i] = min(s.skip[i], uint8(s.window-end))
 		}
 	}
@@ -42,7 +44,7 @@ func New(words ...string) *Set {
 // In reports whether a text contains a word of the set.
 func In[T string | []byte](s *Set, text T) bool { return Index(s, text) >= 0 }
 
-// Index is the offset of the first word of the set in a text, or -1.
+// Index returns the offset of the first word of the set in the text, or -1.
 func Index[T string | []byte](s *Set, text T) int {
 	for end := s.window; end <= len(text); end++ {
 		end = skipAhead(s, text, end)
@@ -61,13 +63,14 @@ func Index[T string | []byte](s *Set, text T) int {
 
 // skipAhead moves the end of the window to the next place where a word may begin.
 func skipAhead[T string | []byte](s *Set, text T, end int) int {
-	longest := s.window - 1
+	maxSkip := s.window - 1
 	for s.window >= 2 && end <= len(text) {
-		switch skip := int(s.skip[pair(text[end-2], text[end-1])]); skip {
+		switch skip := int(s.skip[hashPair(text[end-2], text[end-1])]); skip {
 		case 0:
 			return end
-		case longest: // the usual case, in which the processor need not wait for the table
-			end += longest
+		case maxSkip:
+			// This is the usual case. Its own branch lets the processor go on before the table is read.
+			end += maxSkip
 		default:
 			end += skip
 		}

@@ -1,4 +1,5 @@
-// Package format defines the versions of the snapshot format and their markers.
+// Package format defines the versions of the files that the snapshot command writes, and the
+// annotations that mark them.
 package format
 
 import (
@@ -11,61 +12,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// The markers are annotations of each object, because a mounted ConfigMap loses its own
+// These marker annotations are set on each stored object, because a mounted ConfigMap loses its own
 // metadata.
 const (
 	// VersionAnnotation holds the version of the format.
 	VersionAnnotation = "rollout-pin.dev/snapshot-format"
 	// PartAnnotation is set where a snapshot spans several ConfigMaps; see Part.
 	PartAnnotation = "rollout-pin.dev/snapshot-part"
-	// ArgumentsAnnotation holds what the patches that are left out say about the arguments of
-	// Kubernetes' components: a JSON map from their fields to lists of documents.
+	// ArgumentsAnnotation keeps the Kubernetes component arguments from patches whose text is omitted.
+	// It is a JSON map from each patch's field to a list of documents.
 	ArgumentsAnnotation = "rollout-pin.dev/snapshot-arguments"
 	// RevisionAnnotation, on the List or ConfigMap, names the source revision.
 	RevisionAnnotation = "rollout-pin.dev/source-revision"
 )
 
 const (
-	// Version is the version that is written: whole specs, with checksums for secrets.
-	// Format 1 had only some fields.
+	// Version is the current format: whole specs, with checksums in place of secrets. Format 1 had only
+	// some fields.
 	Version = "2"
 	// Unversioned marks the items of a List that was written without a format.
 	Unversioned = "unversioned"
 	partLayout  = "%d/%d %s"
 )
 
-// ChecksumPrefix begins the checksum of a text that is left out.
+// ChecksumPrefix begins the checksum that replaces a secret text.
 const ChecksumPrefix = "rollout-pin.dev/left-out:"
 
-// Part is the value of PartAnnotation for a ConfigMap, counted from 1.
+// Part returns the value of PartAnnotation for one ConfigMap of a snapshot, counted from 1.
 func Part(number, total int, name string) string { return fmt.Sprintf(partLayout, number, total, name) }
 
 // Annotate sets an annotation on a manifest.
 func Annotate(manifest *yaml.Node, key, value string) {
-	set(manifest, text(value), "metadata", "annotations", key)
+	setNodeAt(manifest, stringNode(value), "metadata", "annotations", key)
 }
 
-// MarkItems records on the items of a List that it is a snapshot, if it is one.
+// MarkItems marks the items of a List as parts of a snapshot, if the snapshot command wrote that List.
 func MarkItems(list *model.Object, items []*model.Object) {
 	if _, ok := list.Annotation(RevisionAnnotation); !ok {
 		return
 	}
 	for i, o := range items {
 		if _, ok := o.Annotation(VersionAnnotation); !ok {
-			items[i] = edited(o, func(n *yaml.Node) { Annotate(n, VersionAnnotation, Unversioned) })
+			items[i] = editedCopy(o, func(n *yaml.Node) { Annotate(n, VersionAnnotation, Unversioned) })
 		}
 	}
 }
 
-// WithoutMarkers keeps the markers from showing up as changes.
+// WithoutMarkers removes the marker annotations, so that they do not count as changes.
 func WithoutMarkers(o *model.Object) *model.Object {
-	return edited(o, func(n *yaml.Node) {
-		annotations := get(n, "metadata", "annotations")
-		remove(annotations, VersionAnnotation)
-		remove(annotations, PartAnnotation)
-		remove(annotations, ArgumentsAnnotation)
+	return editedCopy(o, func(n *yaml.Node) {
+		annotations := nodeAt(n, "metadata", "annotations")
+		removeKey(annotations, VersionAnnotation)
+		removeKey(annotations, PartAnnotation)
+		removeKey(annotations, ArgumentsAnnotation)
 		if len(annotations.Content) == 0 {
-			remove(get(n, "metadata"), "annotations")
+			removeKey(nodeAt(n, "metadata"), "annotations")
 		}
 	})
 }

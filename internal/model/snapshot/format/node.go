@@ -8,20 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// edited returns a changed copy of an object.
-func edited(o *model.Object, edit func(*yaml.Node)) *model.Object {
-	n, out := o.Node(), *o
+func editedCopy(o *model.Object, edit func(*yaml.Node)) *model.Object {
+	n := o.Node()
+	out := *o
 	edit(n)
 	out.Value = model.NewValue(n)
 	return &out
 }
 
-func text(value string) *yaml.Node {
+func stringNode(value string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: value}
 }
 
-// index is the position of a key in the content of a mapping, or -1.
-func index(n *yaml.Node, key string) int {
+// keyIndex returns the index of a key in the content of a mapping, or -1.
+func keyIndex(n *yaml.Node, key string) int {
 	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == key {
 			return i
@@ -30,10 +30,10 @@ func index(n *yaml.Node, key string) int {
 	return -1
 }
 
-// get returns the zero node for a path that does not exist.
-func get(n *yaml.Node, path ...string) *yaml.Node {
+// nodeAt returns the zero node for a path that does not exist.
+func nodeAt(n *yaml.Node, path ...string) *yaml.Node {
 	for _, key := range path {
-		i := index(n, key)
+		i := keyIndex(n, key)
 		if i < 0 {
 			return &yaml.Node{}
 		}
@@ -42,22 +42,22 @@ func get(n *yaml.Node, path ...string) *yaml.Node {
 	return n
 }
 
-// set creates the mappings on the way.
-func set(n, value *yaml.Node, path ...string) {
+// setNodeAt sets the value at a path, and creates the mappings that are missing.
+func setNodeAt(n, value *yaml.Node, path ...string) {
 	for _, key := range path {
 		if n.Kind != yaml.MappingNode {
 			*n = yaml.Node{Kind: yaml.MappingNode, Tag: "!!map"}
 		}
-		if index(n, key) < 0 {
-			n.Content = append(n.Content, text(key), &yaml.Node{})
+		if keyIndex(n, key) < 0 {
+			n.Content = append(n.Content, stringNode(key), &yaml.Node{})
 		}
-		n = get(n, key)
+		n = nodeAt(n, key)
 	}
 	*n = *value
 }
 
-func remove(n *yaml.Node, key string) {
-	if i := index(n, key); i >= 0 {
+func removeKey(n *yaml.Node, key string) {
+	if i := keyIndex(n, key); i >= 0 {
 		n.Content = slices.Delete(n.Content, i, i+2)
 	}
 }

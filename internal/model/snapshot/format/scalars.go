@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// Scalars visits the scalar values of a manifest with their paths, as checksums and markers have
-// them. Asking each value for its path instead would search its map or list once for every entry.
+// Scalars visits each scalar of a manifest with its path. That is linear, whereas asking each value for
+// its path would be quadratic.
 func Scalars(manifest *yaml.Node, visit func(path string, n *yaml.Node)) {
 	scalarsBelow("", manifest, visit)
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// fieldSet lists dotted paths.
+// fieldSet lists the dotted paths that format 1 of the snapshot command stored for a kind. That format
+// dropped all other fields.
 type fieldSet []string
 
 // v1Kinds has the fields that format 1 stored. It must never change.
@@ -35,7 +36,7 @@ var v1Kinds = map[string]fieldSet{
 
 func isControlPlane(o *model.Object) bool { return strings.HasPrefix(o.Group(), "controlplane.") }
 
-// v1Fields is nil for a kind that format 1 left out.
+// v1Fields returns the fields that format 1 stored of an object, or nil if it omitted the kind.
 func v1Fields(o *model.Object) fieldSet {
 	if isControlPlane(o) {
 		return fieldSet{"spec.version", "spec.replicas", "spec.agentConfig.version"}
@@ -55,36 +56,35 @@ func (f fieldSet) leadsTo(path string) bool {
 	return slices.ContainsFunc(f, func(field string) bool { return strings.HasPrefix(field, path+".") })
 }
 
-// covers reports whether a value has only stored fields.
-func (f fieldSet) covers(path string, v model.Value) bool {
+// storesAllOf reports whether format 1 would have kept every field of a value.
+func (f fieldSet) storesAllOf(path string, v model.Value) bool {
 	for key, field := range v.Fields() {
-		if !f.covers(path+"."+key, field) {
+		if !f.storesAllOf(path+"."+key, field) {
 			return false
 		}
 	}
-	return (f.stores(path) || f.leadsTo(path)) && !slices.ContainsFunc(v.Items(), func(item model.Value) bool { return !f.covers(path, item) })
+	return (f.stores(path) || f.leadsTo(path)) && !slices.ContainsFunc(v.Items(), func(item model.Value) bool { return !f.storesAllOf(path, item) })
 }
 
-// IsV1 reports whether format 1 could have written all of these objects. Snapshots
-// without a marker differ in nothing else.
+// IsV1 reports whether format 1 could have written all of these objects. That is the only way to
+// recognize it in a snapshot without a version marker.
 func IsV1(objects []*model.Object) bool {
-	return !slices.ContainsFunc(objects, func(o *model.Object) bool { return !v1Fields(o).covers("spec", o.Get("spec")) })
+	return !slices.ContainsFunc(objects, func(o *model.Object) bool { return !v1Fields(o).storesAllOf("spec", o.Get("spec")) })
 }
 
 // WholeInV1 reports whether format 1 stored the whole spec of an object.
 func WholeInV1(o *model.Object) bool { return v1Fields(o).stores("spec") }
 
-// FillV1 takes the fields that format 1 dropped from the base's copy of an object, and
-// reports whether there were any.
+// FillV1 completes an object from a snapshot of format 1. It takes the dropped fields from base, the
+// object that it is compared with, so that they do not look removed. It reports whether any were added.
 func FillV1(o, base *model.Object) (whole *model.Object, filled bool) {
-	whole = edited(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
+	whole = editedCopy(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
 	return whole, filled
 }
 
-// fill copies into a mapping what format 1 dropped of the base's field at a path, and
-// reports whether there was any.
+// fill copies the dropped parts of base's field into parent[key], and reports whether there were any.
 func (f fieldSet) fill(parent *yaml.Node, key, path string, base model.Value) bool {
-	n := get(parent, key)
+	n := nodeAt(parent, key)
 	switch {
 	case !base.Exists():
 		return false
@@ -95,10 +95,11 @@ func (f fieldSet) fill(parent *yaml.Node, key, path string, base model.Value) bo
 	case !f.fillBelow(n, path, base):
 		return false
 	}
-	set(parent, n, key)
+	setNodeAt(parent, n, key)
 	return true
 }
 
+// fillBelow calls fill for each child of base. List items are matched by name.
 func (f fieldSet) fillBelow(n *yaml.Node, path string, base model.Value) bool {
 	filled := false
 	for key, field := range base.Fields() {
@@ -106,7 +107,7 @@ func (f fieldSet) fillBelow(n *yaml.Node, path string, base model.Value) bool {
 	}
 	for _, old := range base.Items() {
 		name := old.Get("name").Text()
-		if i := slices.IndexFunc(n.Content, func(item *yaml.Node) bool { return name != "" && get(item, "name").Value == name }); i >= 0 {
+		if i := slices.IndexFunc(n.Content, func(item *yaml.Node) bool { return name != "" && nodeAt(item, "name").Value == name }); i >= 0 {
 			filled = f.fillBelow(n.Content[i], path, old) || filled
 		}
 	}

@@ -12,14 +12,14 @@ func ReadsValue(flag string) bool {
 	if _, isField := kubeletFields[flag]; isField {
 		return true
 	}
-	return forms()[flag] != nil || slices.Contains(pluginFlags, flag)
+	return formatByFlag()[flag] != nil || slices.Contains(pluginFlags, flag)
 }
 
 // IsFlag reports whether any component has or had a flag of this name.
 func IsFlag(name string) bool {
 	name = normalizeFlag(name)
 	return slices.ContainsFunc(Components(), func(c Component) bool {
-		_, listed := flags()[key{c, name}]
+		_, listed := flags()[tableKey{c, name}]
 		return listed
 	})
 }
