@@ -36,7 +36,7 @@ const (
 func soundExamples() map[string]string {
 	return map[string]string{
 		"aws": awsPool(), "google": googlePool(), "azure": azurePool(), "oci": ociPool(), "gke": gkePool(),
-		"ec2": machines(), "hcloud": hetznerPool(), "openstack": openStackPool(),
+		"ec2": singleMachinesPool(), "hcloud": hetznerPool(), "openstack": openStackPool(),
 	}
 }
 

@@ -20,38 +20,38 @@ func poolAutoscalingBounds() Rule {
 			Fix: "While var.autoscaling.enabled is true, set the limits to var.autoscaling.min and var.autoscaling.max. A module without " +
 				"autoscaling can reject it with a precondition.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("? var.autoscaling.max :", "? 10 :")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("? var.autoscaling.max :", "? 10 :")},
 		},
-		Check: eachSink(checkAutoscalingBounds),
+		Check: eachPoolResource(checkAutoscalingBounds),
 	}
 }
 
-// limit is the minimum or the maximum size of a group.
-type limit struct {
+// sizeLimit describes the minimum or the maximum size of a scaling group.
+type sizeLimit struct {
 	// field is the attribute of var.autoscaling that it must follow.
 	field    string
 	argument func(*provider.Bounds) string
-	// opposite is the value of the other attribute in scaledMode.
-	opposite int
+	// oppositeValue is the other limit's sample value, which reveals swapped limits.
+	oppositeValue int
 }
 
-var sizeLimits = []limit{
-	{"min", func(b *provider.Bounds) string { return b.Min }, scaledMax},
-	{"max", func(b *provider.Bounds) string { return b.Max }, scaledMin},
+var sizeLimits = []sizeLimit{
+	{"min", func(b *provider.Bounds) string { return b.Min }, sampleMaxSize},
+	{"max", func(b *provider.Bounds) string { return b.Max }, sampleMinSize},
 }
 
-func checkAutoscalingBounds(in *Input, sink *flow.Node, out *model.Sink) {
-	group := in.scaledGroup(sink)
+func checkAutoscalingBounds(in *Input, pool *flow.Node, out *model.Sink) {
+	group := in.groupWhileAutoscaled(pool)
 	if group == nil {
 		return
 	}
-	if in.boundsOf(sink).unpinned() {
+	if in.boundsOf(pool).lacksRequiredPin() {
 		return // pool/min-max-pin reports the same arguments
 	}
-	holders := append(in.scalersOf(in.flows().In(scaledMode), group), group)
+	groupAndScalers := append(in.scalersOf(in.dataFlow().In(autoscaledMode), group), group)
 	var findings []model.Finding
 	for _, l := range sizeLimits {
-		if f, wrong := in.wrongLimit(group, holders, l); wrong {
+		if f, wrong := in.wrongLimitFinding(group, groupAndScalers, l); wrong {
 			findings = append(findings, f)
 		}
 	}
@@ -66,11 +66,11 @@ func checkAutoscalingBounds(in *Input, sink *flow.Node, out *model.Sink) {
 	out.Report(f)
 }
 
-// wrongLimit reports a limit that is set, but nowhere from var.autoscaling. One such
-// setting is enough, because a scaler may have further profiles, for nights for example.
-func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f model.Finding, wrong bool) {
-	view := in.flows().In(scaledMode)
-	for _, n := range holders {
+// wrongLimitFinding returns a finding if a limit is set, but never from var.autoscaling. One correct
+// setting is enough, because a scaler may have further profiles, such as for nights.
+func (in *Input) wrongLimitFinding(group *flow.Node, groupAndScalers []*flow.Node, l sizeLimit) (f model.Finding, wrong bool) {
+	view := in.dataFlow().In(autoscaledMode)
+	for _, n := range groupAndScalers {
 		arguments := boundArguments(n)
 		if arguments == nil || n.Exists() == flow.No {
 			continue
@@ -78,19 +78,20 @@ func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f 
 		argument := l.argument(arguments)
 		for _, s := range n.Settings(argument) {
 			problem := "does not follow"
-			advice := fmt.Sprintf(whileScaled, argument, "var.autoscaling."+l.field)
+			advice := fmt.Sprintf(autoscaledSizeAdvice, argument, "var.autoscaling."+l.field)
 			value, _ := settingText(s)
 			switch {
 			case n.Ignores(argument):
 				problem = "is under ignore_changes, so it does not follow"
 				advice = "take " + argument + " out of ignore_changes"
-			case view.Of(s.Taint, contract.Autoscaling) == flow.No:
-			case value != strconv.Itoa(l.opposite):
+			case !mayDependOn(view, s.Taint, contract.Autoscaling):
+				// The limit does not depend on var.autoscaling.
+			case value != strconv.Itoa(l.oppositeValue):
 				return model.Finding{}, false
 			}
 			if !wrong {
-				f = found(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s", argument, n.Address(), problem, l.field)
-				f = cure(f, advice, nil)
+				f = newFinding(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s", argument, n.Address(), problem, l.field)
+				f = withAdvice(f, advice)
 				wrong = true
 			}
 		}

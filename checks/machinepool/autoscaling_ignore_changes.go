@@ -22,92 +22,91 @@ func poolAutoscalingIgnoreChanges() Rule {
 				"apply reverts it.",
 			Fix:    "Put the desired count under lifecycle.ignore_changes, and pin the minimum and maximum size to var.replicas while autoscaling is off.",
 			Source: "CAPTF MachinePool role, autoscaling (input) and Drift order; tfcapi-lint pool/autoscaling-ignore-changes",
-			Fails:  model.Example{Args: lint, Files: awsPool("    ignore_changes = [desired_capacity]\n", "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("    ignore_changes = [desired_capacity]\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			if in.scales(sink) {
-				in.checkIgnored(sink.Address(), out)
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			if in.supportsAutoscaling(pool) {
+				in.checkDesiredCountIgnored(pool.Address(), out)
 			}
 		}),
 	}
 }
 
-// scales reports a module that does something with the input, and does not refuse
-// it for a resource.
-func (in *Input) scales(n *flow.Node) bool {
-	return in.usesAutoscaling() && in.refuses(scaledMode, n) != flow.Yes
+// supportsAutoscaling reports whether the module uses var.autoscaling, and does not reject it for n.
+func (in *Input) supportsAutoscaling(n *flow.Node) bool {
+	return in.usesAutoscaling() && in.rejectsMode(autoscaledMode, n) != flow.Yes
 }
 
-// checkIgnored looks for a case in which a scaler exists and the desired count of
-// a group is set. Null leaves a computed count to the cloud, which has the same
-// effect as ignore_changes.
-func (in *Input) checkIgnored(address string, out *model.Sink) {
-	for _, mode := range []string{scaledMode, idleMode, emptyMode} {
-		view := in.flows().In(mode)
+// checkDesiredCountIgnored reports a group whose desired count is set while a scaler exists, for
+// several sample autoscaling ranges. Null has the same effect as ignore_changes if the provider
+// computes the count.
+func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
+	for _, mode := range []string{autoscaledMode, zeroMinMode, zeroMaxMode} {
+		view := in.dataFlow().In(mode)
 		group := view.Node(address)
 		if !hasDesiredCount(group) || group.Ignores(group.Row().Size.Argument) {
 			return
 		}
 		scalers := in.scalersOf(view, group)
-		if len(scalers) == 0 && mode == emptyMode {
+		if len(scalers) == 0 && mode == zeroMaxMode {
 			return
 		}
-		if in.reportContested(group, scalers, out) {
+		if in.reportCompetingCounts(group, scalers, out) {
 			return
 		}
 	}
 }
 
-// scalersOf lists the resources that change the size of a group, those included that
-// are only made in another mode.
+// scalersOf returns the resources that change the size of a group, including those that have no
+// instances with the view's inputs.
 func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 	var out []*flow.Node
-	for _, n := range in.flows().Free().Nodes() {
+	for _, n := range in.allInputsFlow().Nodes() {
 		n = view.Node(n.Address())
-		if n.Managed() && scalerOf(n, group) {
+		if n.Managed() && isScalerOf(n, group) {
 			out = append(out, n)
 		}
 	}
 	return out
 }
 
-func (in *Input) reportContested(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
+func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
 	size := group.Row().Size
 	contested := group.Contested(size.Argument, size.Computed, scalers)
 	for _, s := range contested {
-		f := found(s.Attribute.NameRange, group.Address(),
+		f := newFinding(s.Attribute.NameRange, group.Address(),
 			"%s of %s is not under ignore_changes: with autoscaling on, every apply resets what the cloud's autoscaler decided", size.Argument, group.Address())
-		out.Report(in.leaveCountToScaler(f, group, s))
+		out.Report(in.withDesiredCountFix(f, group, s))
 	}
 	return len(contested) > 0
 }
 
-// leaveCountToScaler advises ignore_changes only if the pool then still follows var.replicas while autoscaling is off.
-func (in *Input) leaveCountToScaler(f model.Finding, group *flow.Node, count flow.Setting) model.Finding {
+// withDesiredCountFix adds a fix to f. It suggests ignore_changes only if the pool then still follows
+// var.replicas while autoscaling is off.
+func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count flow.Setting) model.Finding {
 	size := group.Row().Size
-	fixed := in.flows().In(sampledMode).Node(group.Address())
-	var b bounds
-	in.addAllBounds(&b, fixed)
+	withoutAutoscaling := in.dataFlow().In(fixedSampleSizeMode).Node(group.Address())
+	var b sizeBounds
+	in.addAllBounds(&b, withoutAutoscaling)
 
 	advice := "add " + size.Argument + " to ignore_changes"
 	edits := in.ignoreEdits(group, size.Argument)
 	switch {
-	case fixed.Exists() == flow.No, b.exist && b.pinned != flow.No:
-		return cure(f, advice, edits)
-	case b.exist:
-		return cure(f, advice+", and "+b.advice(), append(edits, lists.Concat(b.loose, in.pinEdits)...))
+	case withoutAutoscaling.Exists() == flow.No, b.hasLimits && b.pinned != flow.No:
+		return withFix(f, advice, edits)
+	case b.hasLimits:
+		return withFix(f, advice+", and "+b.advice(), append(edits, lists.Concat(b.wrongLimits, in.pinEdits)...))
 	}
 
 	reference, isReference := count.Expr.(*hclsyntax.ScopeTraversalExpr)
 	if size.Computed && count.Root && isReference && isVariable(reference, contract.Replicas) {
-		return cure(f, bothModesAdvice(group), in.replace(reference.Range(), "var.autoscaling.enabled ? null : var.replicas"))
+		return withFix(f, switchableAutoscalingAdvice(group), in.replaceEdits(reference.Range(), "var.autoscaling.enabled ? null : var.replicas"))
 	}
-	return cure(f, bothModesAdvice(group), nil)
+	return withAdvice(f, switchableAutoscalingAdvice(group))
 }
 
-// ignoreEdits adds an argument to ignore_changes.
 func (in *Input) ignoreEdits(group *flow.Node, argument string) []model.Edit {
-	file := in.editable(group)
+	file := in.editableFile(group)
 	r := group.Resource()
 	if file == nil || strings.Contains(argument, ".") {
 		return nil

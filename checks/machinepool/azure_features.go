@@ -21,26 +21,26 @@ func moduleAzureFeatures() Rule {
 				"instance of the scale set during the apply, although upgrade_mode is Manual.",
 			Fix:    "Set both to false in the provider's features.virtual_machine_scale_set block, and roll on version changes by including the version in the scale set's name.",
 			Source: "schemas and documentation of the providers",
-			Fails: model.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lintArgs, Files: azurePool(
 				"    virtual_machine_scale_set {\n      roll_instances_when_required = false\n      reimage_on_manual_upgrade    = false\n    }\n", "")},
-			Passes: model.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lintArgs, Files: azurePool()},
 		},
-		Check: reportsPolicy("module/azure-features", addFeaturesFix),
+		Check: forbidBootstrapRollOfRule("module/azure-features", addFeaturesFix),
 	}
 }
 
 var featureFlags = []string{"roll_instances_when_required", "reimage_on_manual_upgrade"}
 
-// addFeaturesFix points at the provider block and writes the flags into it.
-func addFeaturesFix(in *Input, sink *flow.Node, f *model.Finding) {
+// addFeaturesFix adds the provider block to f, with edits that set featureFlags to false.
+func addFeaturesFix(in *Input, pool *flow.Node, f *model.Finding) {
 	const advice = "set roll_instances_when_required and reimage_on_manual_upgrade to false in the provider's features"
-	block := sink.ProviderBlock()
+	block := pool.ProviderBlock()
 	if block == nil {
-		*f = cure(*f, advice, nil)
+		*f = withAdvice(*f, advice)
 		return
 	}
-	f.Related = append(f.Related, related(block.DefRange(), "provider."+block.Labels[0], "the provider configuration"))
-	*f = cure(*f, advice, in.featureEdits(block))
+	f.Related = append(f.Related, relatedPosition(block.DefRange(), "provider."+block.Labels[0], "the provider configuration"))
+	*f = withFix(*f, advice, in.featureEdits(block))
 }
 
 func (in *Input) featureEdits(provider *hclsyntax.Block) []model.Edit {
@@ -49,16 +49,16 @@ func (in *Input) featureEdits(provider *hclsyntax.Block) []model.Edit {
 	if file == nil || file.JSON || features == nil {
 		return nil
 	}
-	set := nestedBlock(features, "virtual_machine_scale_set")
-	if set == nil {
+	scaleSet := nestedBlock(features, "virtual_machine_scale_set")
+	if scaleSet == nil {
 		return insertBlock(file, features, "virtual_machine_scale_set", featureFlags)
 	}
 	var edits []model.Edit
 	for _, flag := range featureFlags {
-		if a := set.Body.Attributes[flag]; a != nil {
+		if a := scaleSet.Body.Attributes[flag]; a != nil {
 			edits = append(edits, fix.Replace(a.Expr.Range(), "false"))
 		} else {
-			edits = append(edits, fix.AddArgument(file, set, flag, "false")...)
+			edits = append(edits, fix.AddArgument(file, scaleSet, flag, "false")...)
 		}
 	}
 	return edits
@@ -73,8 +73,7 @@ func nestedBlock(b *hclsyntax.Block, name string) *hclsyntax.Block {
 	return nil
 }
 
-// insertBlock writes a nested block with flags that are false in front of the
-// closing brace.
+// insertBlock adds a nested block, in which all flags are false, at the end of outer.
 func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags []string) []model.Edit {
 	indent := strings.Repeat(" ", outer.TypeRange.Start.Column-1)
 	var text strings.Builder

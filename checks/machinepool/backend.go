@@ -16,9 +16,9 @@ func moduleBackend() Rule {
 				"state elsewhere when the module is run directly.",
 			Fix:    "Delete the block.",
 			Source: "tfcapi-lint module/backend",
-			Fails:  model.Example{Args: lint, Files: moduleBackendFails},
+			Fails:  model.Example{Args: lintArgs, Files: moduleBackendFails},
 		},
-		Check: stateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Backends }, "a module must not configure a backend"),
+		Check: forbidStateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Backends }, "a module must not configure a backend"),
 	}
 }
 

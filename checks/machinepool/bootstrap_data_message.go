@@ -14,31 +14,33 @@ import (
 
 const (
 	versionHeader = "MIME-Version: 1.0\n"
-	// detectedType lets cloud-init choose by the first line of a part.
-	detectedType = "text/plain"
+	// autodetectType is the content type with which cloud-init detects a part's format by its first
+	// line.
+	autodetectType = "text/plain"
 )
 
-// userData is the analysis of the module's multipart messages, made at first use.
-func (in *Input) userData() *cloudinit.Result {
-	if in.messages == nil {
-		result := in.cloudInit(in.trials().withCloudConfig()...).Analyze()
-		in.messages = &result
+// cloudInitResult returns the cached analysis of the module's multipart user data.
+func (in *Input) cloudInitResult() *cloudinit.Result {
+	if in.cachedCloudInit == nil {
+		result := in.cloudInit(in.scenarios().cloudConfigScenarios()...).Analyze()
+		in.cachedCloudInit = &result
 	}
-	return in.messages
+	return in.cachedCloudInit
 }
 
-// withCloudConfig are the situations with the usual payload whose user data may differ most.
-func (t *trials) withCloudConfig() []*situation {
-	scaled := about(t.all, autoscaled)
-	return []*situation{t.usual, about(t.all, someLabels)[0], scaled[len(scaled)-1]}
+// cloudConfigScenarios returns the scenarios with a cloud-config payload whose user data may differ
+// most.
+func (t *scenarioSet) cloudConfigScenarios() []*scenario {
+	scaled := withTopic(t.all, autoscaled)
+	return []*scenario{t.usual, withTopic(t.all, someLabels)[0], scaled[len(scaled)-1]}
 }
 
-func (in *Input) cloudInit(situations ...*situation) cloudinit.Module {
-	runs := lists.Map(situations, func(s *situation) *trial.Run { return s.Run })
-	return cloudinit.Module{Files: in.files(), Sites: in.trials().sites, Runs: runs}
+func (in *Input) cloudInit(situations ...*scenario) cloudinit.Module {
+	runs := lists.Map(situations, func(s *scenario) *trial.Run { return s.Run })
+	return cloudinit.Module{Files: in.files(), Sites: in.scenarios().sites, Runs: runs}
 }
 
-// insertHeader writes a header above a Content-Type header that has a line of the file to itself.
+// insertHeader adds a header above a Content-Type header, if that is on a line of its own.
 func (in *Input) insertHeader(contentType hcl.Range, header string) []model.Edit {
 	line := in.sourceLine(contentType)
 	indentation, _, isHeader := strings.Cut(strings.ToLower(line), "content-type:")

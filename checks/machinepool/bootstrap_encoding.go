@@ -20,10 +20,10 @@ func poolBootstrapEncoding() Rule {
 				"it decoded. Otherwise the machine gets something that it cannot read, and never joins.",
 			Fix:    "Pass var.bootstrap_data unchanged to arguments that take base64, and base64decode(var.bootstrap_data) to those that take text.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
 		},
-		Check: withSink(func(in *Input, out *model.Sink) {
-			for _, n := range in.flows().Of(contract.BootstrapData).Nodes() {
+		Check: requirePoolResource(func(in *Input, out *model.Sink) {
+			for _, n := range in.dataFlow().Of(contract.BootstrapData).Nodes() {
 				if n.Trust() == flow.Yes {
 					in.checkEncodings(n, out)
 				}
@@ -32,20 +32,21 @@ func poolBootstrapEncoding() Rule {
 	}
 }
 
-// wrongForms are the forms that an argument of an encoding cannot read.
+// wrongForms maps the encoding that an argument expects to the forms of the bootstrap payload that are
+// wrong for it.
 var wrongForms = map[provider.Encoding]flow.Form{
 	provider.Base64: flow.Text | flow.Twice | flow.Mixed,
 	provider.Plain:  flow.AsGiven | flow.Twice | flow.MixedBase64,
 	provider.Either: flow.Twice,
 }
 
-// checkEncodings reports the first payload of a resource that nobody can read.
-// Where the format of the payload says how it is encoded, each is looked at.
+// checkEncodings reports the first user data argument of n that gets the wrong encoding. If the
+// expected encoding is not constant, it is checked for each bootstrap format.
 func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 	for _, p := range n.Row().Payloads {
-		views := []*flow.View{in.flows().Of(contract.BootstrapData)}
+		views := []*flow.View{in.dataFlow().Of(contract.BootstrapData)}
 		if _, known := n.Encodes(p); !known {
-			views = in.accepted(n)
+			views = in.viewsPerAcceptedFormat(n)
 		}
 		for _, view := range views {
 			if in.checkEncoding(view, view.Node(n.Address()), p, out) {
@@ -55,38 +56,39 @@ func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 	}
 }
 
-// accepted follows the payload wherever the module may start members.
-func (in *Input) accepted(n *flow.Node) []*flow.View {
+// viewsPerAcceptedFormat returns the analysis of the payload for each bootstrap format that the module
+// does not reject.
+func (in *Input) viewsPerAcceptedFormat(n *flow.Node) []*flow.View {
 	var out []*flow.View
-	for _, mode := range starts() {
-		if in.refuses(mode, n) != flow.Yes {
-			out = append(out, in.flows().OfIn(contract.BootstrapData, mode))
+	for _, mode := range bootstrapModes() {
+		if in.rejectsMode(mode, n) != flow.Yes {
+			out = append(out, in.dataFlow().OfIn(contract.BootstrapData, mode))
 		}
 	}
 	return out
 }
 
-func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (found bool) {
+func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (reported bool) {
 	want, known := n.Encodes(p)
-	t := n.Written(p.Argument)
-	follows := view.Of(t, contract.BootstrapData)
-	if !known && follows != flow.No {
+	taint := n.Written(p.Argument)
+	getsPayload := view.Of(taint, contract.BootstrapData)
+	if !known && getsPayload != flow.No {
 		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: p.SwitchedBy + " of " + n.Address() + " is unknown, and it determines how " + p.Argument + " is encoded",
 			How: "use a literal value, or give the variable a default",
 		})
 	}
-	wrong := t.Forms() & wrongForms[want]
-	if !known || wrong == 0 || follows != flow.Yes {
+	wrong := taint.Forms() & wrongForms[want]
+	if !known || wrong == 0 || getsPayload != flow.Yes {
 		return false
 	}
-	path := append(t.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
-	f := proved(lastPlace(path), n.Address(), path, "%s of %s takes %s, but gets %s", p.Argument, n.Address(), encodingText(want), formText(wrong))
+	path := append(taint.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+	f := newFindingWithProof(lastArgumentRange(path), n.Address(), path, "%s of %s takes %s, but gets %s", p.Argument, n.Address(), encodingText(want), formText(wrong))
 	edits := in.encodingEdits(n, p.Argument, want, wrong)
-	if wrong == flow.Mixed && t.Forms()&flow.AsGiven != 0 {
-		edits = nil // the branch that is right would be encoded twice
+	if wrong == flow.Mixed && taint.Forms()&flow.AsGiven != 0 {
+		edits = nil // Another branch is correct, and would be encoded twice.
 	}
-	out.Report(cure(f, encodingAdvice(want, wrong), edits))
+	out.Report(withFix(f, encodingAdvice(want, wrong), edits))
 	return true
 }
 
@@ -126,10 +128,10 @@ func encodingAdvice(want provider.Encoding, wrong flow.Form) string {
 	return "wrap the whole text in base64encode()"
 }
 
-// encodingEdits handle the simple cases: one call too many or too few.
+// encodingEdits fixes the simple cases: one call of base64encode or base64decode too many or too few.
 func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Encoding, wrong flow.Form) []model.Edit {
 	settings := n.Settings(argument)
-	file := in.editable(n)
+	file := in.editableFile(n)
 	if len(settings) != 1 || file == nil {
 		return nil
 	}

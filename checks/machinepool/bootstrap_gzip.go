@@ -17,39 +17,41 @@ func poolBootstrapGzip() Rule {
 				"through with an unclear error.",
 			Fix:    "Use an argument that takes base64, or reject payloads that begin with H4sI by a precondition.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails: model.Example{Args: lint, Files: googlePool(
+			Fails: model.Example{Args: lintArgs, Files: googlePool(
 				"      \"user-data\"          = local.user_data\n      \"user-data-encoding\" = \"base64\"\n", "      \"user-data\" = base64decode(var.bootstrap_data)\n")},
-			Passes: model.Example{Args: lint, Files: googlePool()},
+			Passes: model.Example{Args: lintArgs, Files: googlePool()},
 		},
-		Check: eachSink(checkGzip),
+		Check: eachPoolResource(checkGzip),
 	}
 }
 
-func checkGzip(in *Input, sink *flow.Node, out *model.Sink) {
+func checkGzip(in *Input, pool *flow.Node, out *model.Sink) {
 	const advice = "use an argument that takes base64, or reject payloads that begin with H4sI"
 
-	// A trace also leads through the branches whose condition a trial does not know.
-	view := in.flows().Of(contract.BootstrapData)
-	steps := view.Delivers(view.Node(sink.Address()), contract.BootstrapData).Path
+	// The static analysis also covers branches that evaluation with sample inputs cannot decide.
+	view := in.dataFlow().Of(contract.BootstrapData)
+	steps := view.Delivers(view.Node(pool.Address()), contract.BootstrapData).Path
 	decoding := slices.IndexFunc(steps, func(s flow.Step) bool { return s.Kind == flow.Decoded })
 	if decoding >= 0 && !in.mayGuardGzip() {
-		f := proved(steps[decoding].Range, sink.Address(), steps, "base64decode fails on a compressed payload, and nothing guards against one")
-		out.Report(cure(f, advice, nil))
+		f := newFindingWithProof(steps[decoding].Range, pool.Address(), steps, "base64decode fails on a compressed payload, and nothing guards against one")
+		out.Report(withAdvice(f, advice))
 		return
 	}
 
-	t := in.trials()
-	for _, s := range about(t.all, gzipPayload) {
-		for _, fault := range t.faults(s) {
+	scenarios := in.scenarios()
+	for _, s := range withTopic(scenarios.all, gzipPayload) {
+		for _, fault := range scenarios.forbiddenFailures(s) {
 			if !s.DependsOn(fault, contract.BootstrapData) {
 				continue
 			}
-			f := s.failed(fault)
-			f.Subject = sink.Address()
-			out.Report(cure(f, advice, nil))
+			f := s.failureFinding(fault)
+			f.Subject = pool.Address()
+			out.Report(withAdvice(f, advice))
 			return
 		}
 	}
 }
 
-func (in *Input) mayGuardGzip() bool { return in.mentions("H4sI") || in.attempts("base64decode") }
+func (in *Input) mayGuardGzip() bool {
+	return in.hasStringContaining("H4sI") || in.guardsCallOf("base64decode")
+}

@@ -17,43 +17,44 @@ func poolBootstrapIgnition() Rule {
 			Why:    "Ignition reads only its own JSON. If its payload is put into a multipart message, the apply succeeds and no node joins.",
 			Fix:    "Wrap the payload only if var.bootstrap_format is cloud-config, or reject other formats with a precondition.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				`var.bootstrap_format == "cloud-config" ? base64encode(local.multipart) : var.bootstrap_data`, "base64encode(local.multipart)")},
 		},
-		Check: eachSink(checkIgnition),
+		Check: eachPoolResource(checkIgnition),
 	}
 }
 
-func checkIgnition(in *Input, sink *flow.Node, out *model.Sink) {
+func checkIgnition(in *Input, pool *flow.Node, out *model.Sink) {
 	if in.Module.Variable(contract.BootstrapFormat) == nil {
 		return // input/required reports it
 	}
 
-	launches, _ := sink.Launches()
-	for _, s := range about(in.trials().all, ignitionPayload) {
-		for _, holder := range append(launches, sink) {
+	launches, _ := pool.Launches()
+	for _, s := range withTopic(in.scenarios().all, ignitionPayload) {
+		for _, holder := range append(launches, pool) {
 			at, wrapped := in.cloudInit(s).WrapsIgnition(holder.Address())
-			if !wrapped || in.mayRejectIgnition(s, sink) {
+			if !wrapped || in.mayRejectIgnition(s, pool) {
 				continue
 			}
 
-			f := found(at, sink.Address(), "with bootstrap_format ignition, %s still wraps the payload for cloud-init, and no precondition rejects that: no node joins", holder.Address())
-			out.Report(cure(f, `add a precondition that var.bootstrap_format == "cloud-config", or pass any other payload as it is`, nil))
+			f := newFinding(at, pool.Address(), "with bootstrap_format ignition, %s still wraps the payload for cloud-init, and no precondition rejects that: no node joins", holder.Address())
+			out.Report(withAdvice(f, `add a precondition that var.bootstrap_format == "cloud-config", or pass any other payload as it is`))
 			return
 		}
 	}
 }
 
-// mayRejectIgnition also asks the flow analysis, which sees the conditions of a resource whose count is unknown.
-func (in *Input) mayRejectIgnition(s *situation, sink *flow.Node) bool {
-	t := in.trials()
-	if len(t.failures(s, trial.Broken))+len(t.failures(s, trial.Rejected)) > 0 {
+// mayRejectIgnition reports whether the apply may fail in the scenario. It also asks the static
+// analysis, which sees the conditions of a resource whose count is unknown.
+func (in *Input) mayRejectIgnition(s *scenario, pool *flow.Node) bool {
+	scenarios := in.scenarios()
+	if len(scenarios.failuresCausedBy(s, trial.EvaluationError))+len(scenarios.failuresCausedBy(s, trial.ConditionFalse)) > 0 {
 		return true
 	}
 
 	mode := ignitionFormat
 	if s.Inputs[contract.NodeLabels].LengthInt() > 0 {
-		mode += withLabels
+		mode += withLabelsSuffix
 	}
-	return in.refuses(mode, sink) != flow.No || in.flows().In(mode).Node(sink.Address()).Exists() == flow.No
+	return in.rejectsMode(mode, pool) != flow.No || in.dataFlow().In(mode).Node(pool.Address()).Exists() == flow.No
 }

@@ -15,17 +15,17 @@ func poolBootstrapMIMEVersion() Rule {
 				"blank line or indentation comes before its headers. Otherwise it ignores all of it, and the node never joins.",
 			Fix:    "Start the message with `MIME-Version: 1.0`, or let the cloudinit_config data source build it.",
 			Source: "cloud-init, User-data formats",
-			Fails:  model.Example{Args: lint, Files: awsPool(versionHeader, "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool(versionHeader, "")},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			result := in.userData()
+			result := in.cloudInitResult()
 			for _, at := range result.WithoutVersion {
-				f := found(at, "MIME-Version", "this multipart message has no MIME-Version header, so cloud-init ignores all of it")
-				out.Report(cure(f, "start the message with this header: "+strings.TrimSpace(versionHeader), in.insertHeader(at, versionHeader)))
+				f := newFinding(at, "MIME-Version", "this multipart message has no MIME-Version header, so cloud-init ignores all of it")
+				out.Report(withFix(f, "start the message with this header: "+strings.TrimSpace(versionHeader), in.insertHeader(at, versionHeader)))
 			}
 			for _, at := range result.Displaced {
-				f := found(at, "Content-Type", "the headers of this multipart message are indented or follow a blank line, so cloud-init ignores all of it")
-				out.Report(cure(f, "start the text with its headers, and write an indented heredoc with <<-", nil))
+				f := newFinding(at, "Content-Type", "the headers of this multipart message are indented or follow a blank line, so cloud-init ignores all of it")
+				out.Report(withAdvice(f, "start the text with its headers, and write an indented heredoc with <<-"))
 			}
 			if result.VersionUnknown {
 				out.Skip(model.NotEvaluated{

@@ -18,38 +18,37 @@ func poolBootstrapParsed() Rule {
 				"parses or edits it breaks with another provider or release.",
 			Fix:    "Pass the payload unchanged, and add the module's own content separately, for example as a second MIME part.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"= local.user_data", `= base64encode(yamlencode(merge(yamldecode(base64decode(var.bootstrap_data)), { labels = local.labels })))`)},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			view := in.flows().Of(contract.BootstrapData)
+			view := in.dataFlow().Of(contract.BootstrapData)
 			for _, n := range view.Nodes() {
 				t, edited := editedPayload(n)
 				if !edited {
 					continue
 				}
 				path := t.Steps()
-				at := lastPlace(path)
+				at := lastArgumentRange(path)
 				if i := slices.IndexFunc(path, func(s flow.Step) bool { return s.Kind == flow.Parsed }); i >= 0 {
 					at = path[i].Range
 				}
-				f := proved(at, n.Address(), path, "the payload is parsed or edited before it reaches %s, but it is opaque", n.Address())
-				out.Report(cure(f, "pass the payload unchanged", nil))
+				f := newFindingWithProof(at, n.Address(), path, "the payload is parsed or edited before it reaches %s, but it is opaque", n.Address())
+				out.Report(withAdvice(f, "pass the payload unchanged"))
 				return
 			}
 		},
 	}
 }
 
-// editedPayload is the argument of a resource that gets an edited payload. What
-// only tells one payload from the next (a version, a digest, a trigger) may be
-// made from it in any way.
+// editedPayload returns the taint of the first argument of n that gets a parsed or edited bootstrap
+// payload. It skips arguments that only detect a change, such as a digest or a trigger.
 func editedPayload(n *flow.Node) (t flow.Taint, edited bool) {
 	if !n.Managed() {
 		return t, false
 	}
 	for _, name := range n.Arguments() {
-		if slices.ContainsFunc(markers, func(m string) bool { return strings.Contains(name, m) }) {
+		if slices.ContainsFunc(changeDetectorWords, func(m string) bool { return strings.Contains(name, m) }) {
 			continue
 		}
 		if t = n.Written(name); t.Forms()&flow.Edited != 0 {
@@ -59,5 +58,4 @@ func editedPayload(n *flow.Node) (t flow.Taint, edited bool) {
 	return t, false
 }
 
-// markers are parts of the names of arguments that hold no payload.
-var markers = []string{"version", "hash", "etag", "md5", "sha256", "checksum", "trigger", "keepers"}
+var changeDetectorWords = []string{"version", "hash", "etag", "md5", "sha256", "checksum", "trigger", "keepers"}

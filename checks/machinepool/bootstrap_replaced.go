@@ -22,12 +22,12 @@ func poolBootstrapReplaced() Rule {
 			Fix: "Give the later part the merge type `" + cloudinit.Append + "`: as merge_type in cloudinit_config, as a Merge-Type header, " +
 				"or as merge_how in its content.",
 			Source: "cloud-init, Merging user data sections",
-			Fails:  model.Example{Args: lint, Files: awsPool(mergeHeader, "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool(mergeHeader, "")},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			result := in.userData()
+			result := in.cloudInitResult()
 			for _, conflict := range result.Conflicts {
-				out.Report(in.mergeConflict(conflict))
+				out.Report(in.mergeConflictFinding(conflict))
 			}
 			if result.MergeUnknown {
 				out.Skip(model.NotEvaluated{
@@ -40,28 +40,28 @@ func poolBootstrapReplaced() Rule {
 	}
 }
 
-func (in *Input) mergeConflict(c cloudinit.Conflict) model.Finding {
-	f := found(c.At, c.Key, "cloud-init keeps the %s of this part instead of the payload's, so the node never joins", c.Key)
+func (in *Input) mergeConflictFinding(c cloudinit.Conflict) model.Finding {
+	f := newFinding(c.At, c.Key, "cloud-init keeps the %s of this part instead of the payload's, so the node never joins", c.Key)
 	if !c.PayloadLost {
-		f = rated(found(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), model.Info)
+		f = withSeverity(newFinding(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), model.Info)
 	}
 	switch c.Remedy {
 	case cloudinit.ChangeMergeType:
-		return cure(f, "change the merge type of the later part to "+cloudinit.Append, nil)
+		return withAdvice(f, "change the merge type of the later part to "+cloudinit.Append)
 	case cloudinit.MergeInContent:
-		return cure(f, "put this part after the payload, with this key in its content: merge_how: "+cloudinit.Append, nil)
+		return withAdvice(f, "put this part after the payload, with this key in its content: merge_how: "+cloudinit.Append)
 	case cloudinit.AppendInPatch:
-		return cure(f, "append to the list, with the operation add and the path /"+c.Key+"/-", nil)
+		return withAdvice(f, "append to the list, with the operation add and the path /"+c.Key+"/-")
 	case cloudinit.MoveToOwnPart:
-		return cure(f, "move this key to a part of its own after the payload, with the merge type "+cloudinit.Append, nil)
+		return withAdvice(f, "move this key to a part of its own after the payload, with the merge type "+cloudinit.Append)
 	case cloudinit.AddMergeType:
 	}
 	if header := c.Later.Header(); header.Filename != "" {
-		return cure(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))
+		return withFix(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))
 	}
 	var edits []model.Edit
 	if block := c.Later.Block(); block != nil && block.Body.Attributes["merge_type"] == nil {
 		edits = fix.AddArgument(in.fileOf(block.DefRange()), block, "merge_type", strconv.Quote(cloudinit.Append))
 	}
-	return cure(f, "set merge_type = "+strconv.Quote(cloudinit.Append)+" in the later part", edits)
+	return withFix(f, "set merge_type = "+strconv.Quote(cloudinit.Append)+" in the later part", edits)
 }

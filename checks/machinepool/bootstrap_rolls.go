@@ -16,11 +16,11 @@ func poolBootstrapRolls() Rule {
 				"all-instances metadata with minimal_action REFRESH on Google, the features flags off on Azure, a pool that only swaps its " +
 				"instance configuration on OCI.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
-			Fails:  model.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			reportsRolls(contract.BootstrapData, tokenHarm, ownRule)(in, out)
-			in.skipCommands(contract.BootstrapData, out)
+			forbidRollOn(contract.BootstrapData, tokenHarm, hasSpecificRule)(in, out)
+			in.noteProvisionerCommands(contract.BootstrapData, out)
 		},
 	}
 }

@@ -22,63 +22,63 @@ func poolBootstrapStale() Rule {
 			Fix: "Write the bootstrap data to the launch configuration on every apply, and make the group use it: do not put user data in " +
 				"ignore_changes, and use \"$Latest\" or update_default_version = true.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
-			Fails:  model.Example{Args: lint, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
-			Passes: model.Example{Args: lint, Files: awsPool("    version = \"$Latest\"\n", "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
+			Passes: model.Example{Args: lintArgs, Files: awsPool("    version = \"$Latest\"\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
 			if in.Module.Variable(contract.BootstrapData) == nil {
 				return
 			}
-			lost, open := in.lacks(sink, contract.BootstrapData)
+			missing, undecided := in.findMissingDelivery(pool, contract.BootstrapData)
 			switch {
-			case lost != nil && lost.Stuck == "" && inService(sink):
+			case missing != nil && missing.Stuck == "" && isManagedNodePool(pool):
 				// The service joins nodes that are given no payload.
-			case lost != nil:
-				out.Report(cure(staleFinding(sink, lost), in.staleAdvice(sink, lost), nil))
-			case open:
-				in.skipSink(sink, contract.BootstrapData, out)
+			case missing != nil:
+				out.Report(withAdvice(staleFinding(pool, missing), in.staleAdvice(pool, missing)))
+			case undecided:
+				in.noteUnknownEffect(pool, contract.BootstrapData, out)
 			}
 		}),
 	}
 }
 
-func staleFinding(sink *flow.Node, d *lacking) model.Finding {
-	at, why := d.At.Range, d.Stuck
-	if why == "" {
-		at, why = sink.Resource().Block.DefRange(), "nothing that "+sink.Address()+" launches contains var."+contract.BootstrapData
+func staleFinding(pool *flow.Node, missing *missingDelivery) model.Finding {
+	at, reason := missing.At.Range, missing.Stuck
+	if reason == "" {
+		at, reason = pool.Resource().Block.DefRange(), "nothing that "+pool.Address()+" launches contains var."+contract.BootstrapData
 	}
-	path := append(slices.Clone(d.Path), flow.Step{Text: "new instances start with an old payload", Range: at, Kind: flow.Effect})
+	path := append(slices.Clone(missing.Path), flow.Step{Text: "new instances start with an old payload", Range: at, Kind: flow.Effect})
 	if at == (hcl.Range{}) {
-		at = sink.Resource().Block.DefRange()
+		at = pool.Resource().Block.DefRange()
 	}
-	return proved(at, sink.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", sink.Address(), d.inFormat(), why)
+	return newFindingWithProof(at, pool.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", pool.Address(), missing.formatSuffix(), reason)
 }
 
-// staleAdvice goes by the place at which the old payload stays.
-func (in *Input) staleAdvice(sink *flow.Node, d *lacking) string {
-	for _, n := range in.resources() {
-		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == d.At.Range {
+// staleAdvice returns advice for the setting that keeps the old payload.
+func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
+	for _, n := range in.managedResources() {
+		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == missing.At.Range {
 			return "take what carries the payload out of ignore_changes of " + n.Address()
 		}
 		for _, argument := range lists.Filter(n.Arguments(), n.WriteOnly) {
-			if n.RangeOf(argument) == d.At.Range {
+			if n.RangeOf(argument) == missing.At.Range {
 				return "derive the version of " + argument + " from the payload: parseint(substr(sha256(var.bootstrap_data), 0, 8), 16)"
 			}
 		}
 	}
 
-	for _, l := range sink.Row().Launches {
-		if d.Stuck != "" && len(l.Latest) > 0 && len(lists.Concat(l.Arguments, sink.Settings)) > 0 {
+	for _, l := range pool.Row().Launches {
+		if missing.Stuck != "" && len(l.Latest) > 0 && len(lists.Concat(l.Arguments, pool.Settings)) > 0 {
 			return "set " + l.Version + " = " + strconv.Quote(l.Latest[0])
 		}
 	}
-	return "pass var.bootstrap_data in " + userDataArgument(sink) + d.inFormat()
+	return "pass var.bootstrap_data in " + userDataArgument(pool) + missing.formatSuffix()
 }
 
-// userDataArgument names the usual place of the user data of a sink.
-func userDataArgument(sink *flow.Node) string {
-	launches, _ := sink.Launches()
-	for _, n := range append([]*flow.Node{sink}, launches...) {
+// userDataArgument names the argument that usually holds the pool's user data, for advice.
+func userDataArgument(pool *flow.Node) string {
+	launches, _ := pool.Launches()
+	for _, n := range append([]*flow.Node{pool}, launches...) {
 		if payloads := n.Row().Payloads; len(payloads) > 0 {
 			return payloads[0].Argument + " of " + n.Address()
 		}

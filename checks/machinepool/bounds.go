@@ -15,47 +15,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// bounds says what sets the size of a group in fixed mode.
-type bounds struct {
-	// needed is true when the desired count does not do it; ignored when that is
-	// because of ignore_changes.
-	needed, ignored bool
-	// exist is true when arguments for the smallest or largest size exist,
-	// pinned how certain they are both the number of replicas.
-	exist  bool
+// sizeBounds describes the minimum and maximum size of a scaling group while autoscaling is off.
+// If the group does not set its desired count, both must be pinned (set) to var.replicas.
+type sizeBounds struct {
+	// mustBePinned is true if the desired count is unset or, with countIgnored, in ignore_changes.
+	mustBePinned, countIgnored bool
+	// hasLimits is true if the group or its scaler sets a minimum and a maximum.
+	hasLimits bool
+	// pinned is how certain it is that both equal var.replicas.
 	pinned flow.Certainty
-	// loose are settings that are certainly something else.
-	loose []flow.Setting
-	// frozen are the limits under ignore_changes.
-	frozen []string
+	// wrongLimits certainly differ from var.replicas.
+	wrongLimits []flow.Setting
+	// ignoredLimits are in ignore_changes.
+	ignoredLimits []string
 }
 
-// unpinned reports limits that must hold a fixed pool at its size, and do not.
-func (b bounds) unpinned() bool { return b.needed && b.exist && b.pinned == flow.No }
+// lacksRequiredPin reports whether the limits must equal var.replicas, and do not.
+func (b sizeBounds) lacksRequiredPin() bool {
+	return b.mustBePinned && b.hasLimits && b.pinned == flow.No
+}
 
-func (in *Input) boundsOf(sink *flow.Node) bounds {
-	view := in.flows().In(sampledMode)
-	group := view.Node(sink.Address())
+func (in *Input) boundsOf(pool *flow.Node) sizeBounds {
+	view := in.dataFlow().In(fixedSampleSizeMode)
+	group := view.Node(pool.Address())
 	if !hasDesiredCount(group) || group.Exists() == flow.No {
-		return bounds{}
+		return sizeBounds{}
 	}
-	b := bounds{ignored: group.Ignores(group.Row().Size.Argument)}
-	b.needed = b.ignored || unset(group.Settings(group.Row().Size.Argument))
-	if b.needed {
+	b := sizeBounds{countIgnored: group.Ignores(group.Row().Size.Argument)}
+	b.mustBePinned = b.countIgnored || allUnset(group.Settings(group.Row().Size.Argument))
+	if b.mustBePinned {
 		in.addAllBounds(&b, group)
 	}
 	return b
 }
 
-func (in *Input) addAllBounds(b *bounds, group *flow.Node) {
-	for _, n := range in.flows().In(sampledMode).Nodes() {
-		if n == group || scalerOf(n, group) {
+func (in *Input) addAllBounds(b *sizeBounds, group *flow.Node) {
+	for _, n := range in.dataFlow().In(fixedSampleSizeMode).Nodes() {
+		if n == group || isScalerOf(n, group) {
 			in.addBounds(b, n)
 		}
 	}
 }
 
-func unset(settings []flow.Setting) bool {
+func allUnset(settings []flow.Setting) bool {
 	return !slices.ContainsFunc(settings, func(s flow.Setting) bool { return !s.Unset })
 }
 
@@ -66,14 +68,14 @@ func boundArguments(n *flow.Node) *provider.Bounds {
 		return nil
 	}
 	limits := n.Row().Bounds
-	if limits.Or != nil && !unset(n.Settings(limits.Or.Max)) {
+	if limits.Or != nil && !allUnset(n.Settings(limits.Or.Max)) {
 		return limits.Or
 	}
 	return limits
 }
 
-// addBounds judges the limits that one resource has.
-func (in *Input) addBounds(b *bounds, n *flow.Node) {
+// addBounds adds the limits of one group or scaler to b.
+func (in *Input) addBounds(b *sizeBounds, n *flow.Node) {
 	limits := boundArguments(n)
 	if limits == nil {
 		return
@@ -82,24 +84,24 @@ func (in *Input) addBounds(b *bounds, n *flow.Node) {
 	if len(low) == 0 || len(high) == 0 {
 		return
 	}
-	b.exist = true
+	b.hasLimits = true
 	pinned := flow.Yes
-	if frozen := lists.Filter([]string{limits.Min, limits.Max}, n.Ignores); len(frozen) > 0 {
-		b.frozen = frozen
+	if ignored := lists.Filter([]string{limits.Min, limits.Max}, n.Ignores); len(ignored) > 0 {
+		b.ignoredLimits = ignored
 		pinned = flow.No
 	}
 	for _, s := range append(low, high...) {
-		c := in.pinned(n, s)
+		c := in.equalsReplicas(n, s)
 		if c == flow.No {
-			b.loose = append(b.loose, s)
+			b.wrongLimits = append(b.wrongLimits, s)
 		}
 		pinned = min(pinned, c)
 	}
 	b.pinned = max(b.pinned, pinned)
 }
 
-// pinned is how certain a limit is the number of replicas in fixed mode.
-func (in *Input) pinned(n *flow.Node, s flow.Setting) flow.Certainty {
+// equalsReplicas returns how certain it is that a limit equals var.replicas while autoscaling is off.
+func (in *Input) equalsReplicas(n *flow.Node, s flow.Setting) flow.Certainty {
 	v := s.Value
 	if !v.IsWhollyKnown() {
 		v = s.Usual
@@ -110,44 +112,45 @@ func (in *Input) pinned(n *flow.Node, s flow.Setting) flow.Certainty {
 		}
 		return flow.No
 	}
-	view := in.flows().OfIn(contract.Replicas, fixedMode)
-	same := view.Node(n.Address())
+	// The value is unknown. It can equal var.replicas only if it depends on it.
+	view := in.dataFlow().OfIn(contract.Replicas, fixedSizeMode)
+	inView := view.Node(n.Address())
 	limits := boundArguments(n)
-	for _, other := range slices.Concat(same.Settings(limits.Min), same.Settings(limits.Max)) {
-		if other.Attribute == s.Attribute && view.Of(other.Taint, contract.Replicas) == flow.No {
+	for _, other := range slices.Concat(inView.Settings(limits.Min), inView.Settings(limits.Max)) {
+		if other.Attribute == s.Attribute && !mayDependOn(view, other.Taint, contract.Replicas) {
 			return flow.No
 		}
 	}
 	return flow.Maybe
 }
 
-func (in *Input) boundsFinding(sink *flow.Node, b bounds) model.Finding {
-	at := sink.Resource().Block.DefRange()
+func (in *Input) boundsFinding(pool *flow.Node, b sizeBounds) model.Finding {
+	at := pool.Resource().Block.DefRange()
 	problem := "are under ignore_changes"
-	if len(b.loose) > 0 {
-		at = b.loose[0].Attribute.NameRange
+	if len(b.wrongLimits) > 0 {
+		at = b.wrongLimits[0].Attribute.NameRange
 		problem = "are not var.replicas"
 	}
-	f := found(at, sink.Address(),
-		"while autoscaling is off, the minimum and maximum size of %s %s, and its desired count is not set: the pool ignores spec.replicas", sink.Address(), problem)
-	return cure(f, b.advice(), lists.Concat(b.loose, in.pinEdits))
+	f := newFinding(at, pool.Address(),
+		"while autoscaling is off, the minimum and maximum size of %s %s, and its desired count is not set: the pool ignores spec.replicas", pool.Address(), problem)
+	return withFix(f, b.advice(), lists.Concat(b.wrongLimits, in.pinEdits))
 }
 
-// advice says how to make the limits hold a fixed pool at its size.
-func (b bounds) advice() string {
+func (b sizeBounds) advice() string {
 	var steps []string
-	if len(b.frozen) > 0 {
-		steps = append(steps, "take "+enumerate(b.frozen)+" out of ignore_changes")
+	if len(b.ignoredLimits) > 0 {
+		steps = append(steps, "take "+joinWithAnd(b.ignoredLimits)+" out of ignore_changes")
 	}
-	if len(b.loose) > 0 {
-		names := lists.Map(b.loose, func(s flow.Setting) string { return s.Attribute.Name })
-		steps = append(steps, "set "+enumerate(lists.Distinct(names))+" to var.replicas while autoscaling is off")
+	if len(b.wrongLimits) > 0 {
+		names := lists.Map(b.wrongLimits, func(s flow.Setting) string { return s.Attribute.Name })
+		steps = append(steps, "set "+joinWithAnd(lists.Distinct(names))+" to var.replicas while autoscaling is off")
 	}
 	return strings.Join(steps, ", and ")
 }
 
-// bothModesAdvice says how a group without limits of its own can follow var.replicas and a scaler in turn.
-func bothModesAdvice(group *flow.Node) string {
+// switchableAutoscalingAdvice says how a group without limits can follow var.replicas while autoscaling
+// is off, and a scaler while it is on.
+func switchableAutoscalingAdvice(group *flow.Node) string {
 	size := group.Row().Size
 	switch {
 	case size.Computed:
@@ -158,7 +161,7 @@ func bothModesAdvice(group *flow.Node) string {
 	return "use one group for each value of var.autoscaling.enabled, and ignore " + size.Argument + " only in the autoscaled one"
 }
 
-// pinEdits makes a limit that is var.autoscaling.min or max conditional.
+// pinEdits makes a limit that is var.autoscaling.min or max fall back to var.replicas.
 func (in *Input) pinEdits(s flow.Setting) []model.Edit {
 	if s.Expr == nil || !s.Root {
 		return nil
@@ -174,23 +177,22 @@ func (in *Input) pinEdits(s flow.Setting) []model.Edit {
 	return []model.Edit{fix.Replace(s.Expr.Range(), "var.autoscaling.enabled ? "+text+" : var.replicas")}
 }
 
-// unsized reports a group that ignores its desired count and has no limits either.
-func (b bounds) unsized() bool { return b.ignored && !b.exist }
+func (b sizeBounds) nothingSetsSize() bool { return b.countIgnored && !b.hasLimits }
 
-func hasDesiredCount(n *flow.Node) bool { return isGroup(n) && n.Row().Size != nil }
+func hasDesiredCount(n *flow.Node) bool { return isScalingGroup(n) && n.Row().Size != nil }
 
-func scalerOf(n, group *flow.Node) bool {
+func isScalerOf(n, group *flow.Node) bool {
 	return n.Kind() == provider.Scaler && n.Targets(group) != flow.No
 }
 
-// scaledGroup returns a sink as it is while autoscaling is on. It is nil for single
-// machines, and for a group that does not exist in that mode or rejects it.
-func (in *Input) scaledGroup(sink *flow.Node) *flow.Node {
-	if !isGroup(sink) || in.Module.Variable(contract.Autoscaling) == nil {
+// groupWhileAutoscaled returns the pool's resource as it is while autoscaling is on. It is nil for
+// single machines, and for a group that then does not exist or is rejected.
+func (in *Input) groupWhileAutoscaled(pool *flow.Node) *flow.Node {
+	if !isScalingGroup(pool) || in.Module.Variable(contract.Autoscaling) == nil {
 		return nil
 	}
-	group := in.flows().In(scaledMode).Node(sink.Address())
-	if group.Exists() == flow.No || in.refuses(scaledMode, sink) == flow.Yes {
+	group := in.dataFlow().In(autoscaledMode).Node(pool.Address())
+	if group.Exists() == flow.No || in.rejectsMode(autoscaledMode, pool) == flow.Yes {
 		return nil
 	}
 	return group

@@ -15,9 +15,9 @@ func moduleCloud() Rule {
 			Why:    "The generated root module owns the state. Terraform and OpenTofu silently ignore a cloud block in a child module.",
 			Fix:    "Delete the block.",
 			Source: "tfcapi-lint module/cloud",
-			Fails:  model.Example{Args: lint, Files: moduleCloudFails},
+			Fails:  model.Example{Args: lintArgs, Files: moduleCloudFails},
 		},
-		Check: stateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Clouds }, "a module must not have a cloud block"),
+		Check: forbidStateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Clouds }, "a module must not have a cloud block"),
 	}
 }
 

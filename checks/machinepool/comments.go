@@ -11,14 +11,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 )
 
-// ignoreMark begins a comment that accepts findings:
-// "rollout-pin:ignore ID REASON".
+// ignoreMark begins a comment that suppresses findings: "rollout-pin:ignore ID REASON".
 const ignoreMark = "rollout-pin:ignore"
 
-// Comments lists the comments of a module, and of the local modules that it
-// calls, that accept findings. A comment speaks of the line that it ends, or
-// else of the next line that is no comment, and of the whole argument or block
-// that begins there.
+// Comments returns the suppression comments of a module and of the local modules that it calls. A
+// comment applies to its own line if that has code, or else to the next such line, and to the whole
+// argument or block that begins there.
 func Comments(m *module.Module) []suppress.Comment {
 	var out []suppress.Comment
 	m.Walk(func(m *module.Module) {
@@ -33,26 +31,26 @@ func Comments(m *module.Module) []suppress.Comment {
 
 func fileComments(f *module.File) []suppress.Comment {
 	tokens, _ := hclsyntax.LexConfig(f.Source, f.Name, hcl.InitialPos)
-	code := map[int]bool{}
+	hasCode := map[int]bool{}
 	for _, t := range tokens {
 		switch t.Type {
 		case hclsyntax.TokenComment, hclsyntax.TokenNewline, hclsyntax.TokenEOF:
 		default:
 			for line := t.Range.Start.Line; line <= t.Range.End.Line; line++ {
-				code[line] = true
+				hasCode[line] = true
 			}
 		}
 	}
 	last := strings.Count(string(f.Source), "\n") + 1
 	var out []suppress.Comment
 	for _, t := range tokens {
-		c, ok := ignoreComment(string(t.Bytes))
+		c, ok := parseIgnoreComment(string(t.Bytes))
 		if t.Type != hclsyntax.TokenComment || !ok {
 			continue
 		}
 		c.Position = module.Position(t.Range)
 		c.From = t.Range.Start.Line
-		for !code[c.From] && c.From < last {
+		for !hasCode[c.From] && c.From < last {
 			c.From++
 		}
 		c.To = constructEnd(f.Blocks, f.Name, c.From)
@@ -61,8 +59,7 @@ func fileComments(f *module.File) []suppress.Comment {
 	return out
 }
 
-// ignoreComment reads the rule and the reason of a comment.
-func ignoreComment(text string) (c suppress.Comment, ok bool) {
+func parseIgnoreComment(text string) (c suppress.Comment, ok bool) {
 	text = strings.TrimSpace(text)
 	if inner, block := strings.CutPrefix(text, "/*"); block {
 		text = strings.TrimSuffix(inner, "*/")
@@ -80,7 +77,7 @@ func ignoreComment(text string) (c suppress.Comment, ok bool) {
 	return c, true
 }
 
-// constructEnd is the last line of what begins on a line.
+// constructEnd returns the last line of the block or argument that begins on a line.
 func constructEnd(blocks []*hclsyntax.Block, file string, line int) int {
 	end := line
 	for _, b := range blocks {

@@ -10,14 +10,14 @@ func moduleConfigurationAliases() Rule {
 			Why:    "The generated root module passes no providers, so init fails with a missing provider configuration.",
 			Fix:    "Configure the second provider inside the module with an alias.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: moduleConfigurationAliasesFails},
-			Passes: model.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleConfigurationAliasesFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleConfigurationAliasesPasses},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, p := range in.Module.Settings.RequiredProviders {
 				if len(p.Aliases) > 0 {
-					f := found(p.AliasesRange, "required_providers."+p.Name, "%s has configuration_aliases, but the generated root module passes no providers: init fails", p.Name)
-					out.Report(cure(f, "configure the provider inside the module", nil))
+					f := newFinding(p.AliasesRange, "required_providers."+p.Name, "%s has configuration_aliases, but the generated root module passes no providers: init fails", p.Name)
+					out.Report(withAdvice(f, "configure the provider inside the module"))
 				}
 			}
 		},

@@ -21,12 +21,12 @@ func poolCreateBeforeDestroy() Rule {
 				"with the old resource.",
 			Fix:    "Set create_before_destroy = true and use name_prefix, or no name at all.",
 			Source: "schemas and documentation of the providers",
-			Fails:  model.Example{Args: lint, Files: ociPool("    create_before_destroy = true\n", "")},
-			Passes: model.Example{Args: lint, Files: ociPool()},
+			Fails:  model.Example{Args: lintArgs, Files: ociPool("    create_before_destroy = true\n", "")},
+			Passes: model.Example{Args: lintArgs, Files: ociPool()},
 		},
-		Check: withSink(func(in *Input, out *model.Sink) {
-			for _, n := range in.resources() {
-				if (n.Kind() == provider.Launch || isGroup(n)) && n.Trust() == flow.Yes {
+		Check: requirePoolResource(func(in *Input, out *model.Sink) {
+			for _, n := range in.managedResources() {
+				if (n.Kind() == provider.Launch || isScalingGroup(n)) && n.Trust() == flow.Yes {
 					in.checkReplacement(n.Address(), out)
 				}
 			}
@@ -34,8 +34,7 @@ func poolCreateBeforeDestroy() Rule {
 	}
 }
 
-// immutable reports a launch resource that new user data replaces.
-func immutable(row *provider.Row) bool {
+func isReplacedByUserData(row *provider.Row) bool {
 	return slices.ContainsFunc(row.Payloads, func(p provider.Payload) bool {
 		return slices.ContainsFunc(row.Replaces, func(e provider.Effect) bool {
 			return slices.ContainsFunc(e.Arguments, func(a string) bool {
@@ -45,56 +44,57 @@ func immutable(row *provider.Row) bool {
 	})
 }
 
-// checkReplacement looks at what a rotation or an upgrade does to one group or
-// launch resource. A group uses only the latter.
+// checkReplacement reports a group or launch template that a new token or version replaces in a way
+// that fails: while it is in use, or under the same name.
 func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
-		view := in.flows().Of(input)
+		view := in.dataFlow().Of(input)
 		n := view.Node(address)
-		t := n.Replacement()
-		if view.Of(t, input) != flow.Yes {
+		replacement := n.Replacement()
+		if !certainlyDependsOn(view, replacement, input) {
 			continue
 		}
-		switch first, heir := view.CreatesFirst(n); {
-		case (!first || heir != nil) && n.Kind() == provider.Launch && immutable(n.Row()):
-			f := proved(n.RangeOf("lifecycle"), address, t.Steps(), "%s", replacedInUse(address, input, heir))
-			if fixedName(view, n, input) {
-				out.Report(cure(f, "set create_before_destroy = true, and "+renameAdvice(n, input), nil))
+		createsFirst, inheritedFrom := view.CreatesFirst(n)
+		lacksOwnSetting := !createsFirst || inheritedFrom != nil
+		switch {
+		case lacksOwnSetting && n.Kind() == provider.Launch && isReplacedByUserData(n.Row()):
+			f := newFindingWithProof(n.RangeOf("lifecycle"), address, replacement.Steps(), "%s", replacedInUseMessage(address, input, inheritedFrom))
+			if hasFixedName(view, n, input) {
+				out.Report(withAdvice(f, "set create_before_destroy = true, and "+renameAdvice(n, input)))
 			} else {
-				out.Report(cure(f, "set create_before_destroy = true", in.createFirstEdits(n)))
+				out.Report(withFix(f, "set create_before_destroy = true", in.createFirstEdits(n)))
 			}
 			return
-		case first && fixedName(view, n, input):
-			named := nameOf(n.Row())
-			f := proved(n.RangeOf(named.Argument), address, t.Steps(),
+		case createsFirst && hasFixedName(view, n, input):
+			named := uniqueNameArgument(n.Row())
+			f := newFindingWithProof(n.RangeOf(named.Argument), address, replacement.Steps(),
 				"a change to var.%s replaces %s, and its fixed name collides with the old resource", input, address)
-			out.Report(cure(f, renameAdvice(n, input), nil))
+			out.Report(withAdvice(f, renameAdvice(n, input)))
 			return
 		}
 	}
 }
 
 func renameAdvice(n *flow.Node, input string) string {
-	if named := nameOf(n.Row()); named.Prefix != "" {
+	if named := uniqueNameArgument(n.Row()); named.Prefix != "" {
 		return "use " + named.Prefix + " instead of " + named.Argument + " in " + n.Address()
 	}
 	return "let the name of " + n.Address() + " change with var." + input
 }
 
-// replacedInUse tells what is missing. The runtimes hand create_before_destroy
-// down from resources that depend on this one; that holds only as long as those
-// keep it.
-func replacedInUse(address, input string, heir *flow.Node) string {
+// replacedInUseMessage also covers a resource that only inherits create_before_destroy from a dependent
+// resource, which may lose that setting.
+func replacedInUseMessage(address, input string, inheritedFrom *flow.Node) string {
 	text := "a change to var." + input + " replaces " + address + " while a group uses it, and it has no create_before_destroy"
-	if heir != nil {
-		return text + " of its own: only the setting inherited from " + heir.Address() + " keeps the old resource until the new one exists"
+	if inheritedFrom != nil {
+		return text + " of its own: only the setting inherited from " + inheritedFrom.Address() + " keeps the old resource until the new one exists"
 	}
 	return text + ": the old one is deleted first, which the cloud rejects"
 }
 
-// nameOf says which argument names a resource, nil for types whose names may be
-// the same: a name that cannot be changed is an identity.
-func nameOf(row *provider.Row) *provider.Named {
+// uniqueNameArgument returns the argument that names a resource, or nil if names need not be unique. A
+// name whose change forces a replacement is assumed to be unique.
+func uniqueNameArgument(row *provider.Row) *provider.Named {
 	identity := slices.ContainsFunc(row.Replaces, func(e provider.Effect) bool { return slices.Contains(e.Arguments, "name") })
 	if row.Named == nil && identity {
 		return &provider.Named{Argument: "name"}
@@ -102,17 +102,17 @@ func nameOf(row *provider.Row) *provider.Named {
 	return row.Named
 }
 
-// fixedName reports a name that the replacement keeps.
-func fixedName(view *flow.View, n *flow.Node, input string) bool {
-	named := nameOf(n.Row())
+// hasFixedName reports whether the resource's name stays the same when the input changes.
+func hasFixedName(view *flow.View, n *flow.Node, input string) bool {
+	named := uniqueNameArgument(n.Row())
 	if named == nil {
 		return false
 	}
-	return slices.ContainsFunc(n.Settings(named.Argument), func(s flow.Setting) bool { return !s.Unset && view.Of(s.Taint, input) == flow.No })
+	return slices.ContainsFunc(n.Settings(named.Argument), func(s flow.Setting) bool { return !s.Unset && !mayDependOn(view, s.Taint, input) })
 }
 
 func (in *Input) createFirstEdits(n *flow.Node) []model.Edit {
-	file, block := in.editable(n), n.Resource().Lifecycle.Block
+	file, block := in.editableFile(n), n.Resource().Lifecycle.Block
 	if file == nil || block == nil || block.Body.Attributes["create_before_destroy"] != nil {
 		return nil
 	}

@@ -10,72 +10,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// declared is a declaration as text that is equal for equal meaning: without
-// comments and layout.
-type declared struct {
+// normalizedDeclaration is the text of a declaration without comments and layout, for comparison.
+type normalizedDeclaration struct {
 	at   hcl.Range
 	text string
 }
 
-// declarations lists what a module declares, by address.
-func declarations(m *module.Module) map[string]declared {
-	d := &describer{sources: map[string][]byte{}, out: map[string]declared{}}
+// normalizedDeclarations returns all declarations of a module, by address.
+func normalizedDeclarations(m *module.Module) map[string]normalizedDeclaration {
+	d := &normalizer{sources: map[string][]byte{}, out: map[string]normalizedDeclaration{}}
 	for _, f := range m.Files {
 		d.sources[f.Name] = f.Source
 	}
 	for _, v := range m.Variables {
-		d.block("var."+v.Name, v.Block)
+		d.addBlock("var."+v.Name, v.Block)
 	}
 	for _, o := range m.Outputs {
-		d.block("output."+o.Name, o.Block)
+		d.addBlock("output."+o.Name, o.Block)
 	}
 	for _, l := range m.Locals {
-		d.out["local."+l.Name] = declared{l.NameRange, d.expression(l.Expr)}
+		d.out["local."+l.Name] = normalizedDeclaration{l.NameRange, d.expression(l.Expr)}
 	}
 	for _, list := range [][]*module.Resource{m.Resources, m.Data, m.Ephemerals} {
 		for _, r := range list {
-			d.block(r.Address(), r.Block)
+			d.addBlock(r.Address(), r.Block)
 		}
 	}
 	for _, c := range m.Calls {
-		d.block("module."+c.Name, c.Block)
+		d.addBlock("module."+c.Name, c.Block)
 	}
 	for _, p := range m.Providers {
-		d.block("provider."+p.Address(), p.Block)
+		d.addBlock("provider."+p.Address(), p.Block)
 	}
-	d.settings(m.Settings.Blocks)
+	d.addTerraformBlocks(m.Settings.Blocks)
 	return d.out
 }
 
-type describer struct {
+type normalizer struct {
 	sources map[string][]byte
-	out     map[string]declared
+	out     map[string]normalizedDeclaration
 }
 
-func (d *describer) block(address string, b *hclsyntax.Block) {
-	d.out[address] = declared{b.DefRange(), d.body(b.Body)}
+func (d *normalizer) addBlock(address string, b *hclsyntax.Block) {
+	d.out[address] = normalizedDeclaration{b.DefRange(), d.body(b.Body)}
 }
 
-// settings describes the terraform blocks argument by argument, because they
-// may be spread over several.
-func (d *describer) settings(blocks []*hclsyntax.Block) {
+// addTerraformBlocks adds each argument separately, because they may be spread over several blocks.
+func (d *normalizer) addTerraformBlocks(blocks []*hclsyntax.Block) {
 	for _, b := range blocks {
 		for _, a := range module.SortedAttributes(b.Body) {
-			d.out["terraform."+a.Name] = declared{a.NameRange, d.expression(a.Expr)}
+			d.out["terraform."+a.Name] = normalizedDeclaration{a.NameRange, d.expression(a.Expr)}
 		}
 		for _, n := range b.Body.Blocks {
 			if n.Type != "required_providers" {
-				d.block("terraform."+n.Type, n)
+				d.addBlock("terraform."+n.Type, n)
 				continue
 			}
 			for _, a := range module.SortedAttributes(n.Body) {
-				d.out["required_providers."+a.Name] = declared{a.NameRange, d.expression(a.Expr)}
+				d.out["required_providers."+a.Name] = normalizedDeclaration{a.NameRange, d.expression(a.Expr)}
 			}
 		}
 	}
 }
 
-func (d *describer) body(b *hclsyntax.Body) string {
+func (d *normalizer) body(b *hclsyntax.Body) string {
 	var out strings.Builder
 	names := make(map[string]string, len(b.Attributes))
 	for name, a := range b.Attributes {
@@ -91,7 +89,7 @@ func (d *describer) body(b *hclsyntax.Body) string {
 }
 
 // expression returns the tokens of an expression's text.
-func (d *describer) expression(expr hclsyntax.Expression) string {
+func (d *normalizer) expression(expr hclsyntax.Expression) string {
 	r := expr.Range()
 	src := d.sources[r.Filename]
 	if r.End.Byte > len(src) || r.Start.Byte > r.End.Byte {

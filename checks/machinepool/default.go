@@ -18,8 +18,8 @@ func inputDefault() Rule {
 				"passes null: kubernetes_version, and captf_cluster_outputs with null or {}.",
 			Fix:    "Remove the default.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/default",
-			Fails:  model.Example{Args: lint, Files: inputDefaultFails},
-			Passes: model.Example{Args: lint, Files: inputDefaultPasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputDefaultFails},
+			Passes: model.Example{Args: lintArgs, Files: inputDefaultPasses},
 		},
 		Check: eachInput(checkInputDefault),
 	}
@@ -29,17 +29,17 @@ func checkInputDefault(in *Input, want contract.Input, v *module.Variable, out *
 	if v.Default == nil || allowedDefault(want, v) {
 		return
 	}
-	f := found(v.Default.NameRange, "var."+want.Name, "%s has a default: the root module always sets it, so a default only hides a mistake", want.Name)
+	f := newFinding(v.Default.NameRange, "var."+want.Name, "%s has a default: the root module always sets it, so a default only hides a mistake", want.Name)
 	if want.Default == contract.NoDefault {
-		out.Report(cure(f, "remove the default", fix.RemoveArgument(in.fileOf(v.Default.NameRange), v.Default)))
+		out.Report(withFix(f, "remove the default", fix.RemoveArgument(in.fileOf(v.Default.NameRange), v.Default)))
 		return
 	}
 	f.Message = want.Name + " has a default other than null: the root module passes null where there is no value, and never leaves it out"
-	out.Report(cure(f, "use null", in.replace(v.Default.Expr.Range(), "null")))
+	out.Report(withFix(f, "use null", in.replaceEdits(v.Default.Expr.Range(), "null")))
 }
 
 func allowedDefault(want contract.Input, v *module.Variable) bool {
-	value, ok := constant(v.Default)
+	value, ok := constantValue(v.Default)
 	switch {
 	case !ok || want.Default == contract.NoDefault:
 		return false

@@ -7,62 +7,60 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 )
 
-// lacking is a format of the payload in which new members do not get an input.
-type lacking struct {
+// missingDelivery says that new instances of a pool do not get the current value of an input.
+type missingDelivery struct {
 	flow.Delivery
-	// format is empty when it is so in every format that the module takes.
+	// format is the affected bootstrap format. It is empty if all that the module accepts are affected.
 	format string
 }
 
-// lacks looks for a format in which new members of a sink certainly do not get
-// an input, without labels or with some. open is true when that cannot be told.
-// What the module refuses is left out.
-func (in *Input) lacks(sink *flow.Node, input string) (out *lacking, open bool) {
-	taken, lost := 0, 0
-	for _, mode := range starts() {
-		format, labelled := strings.CutSuffix(mode, withLabels)
+// findMissingDelivery looks for a bootstrap format, with or without labels, in which new instances
+// certainly do not get an input. It skips those that the module rejects. undecided is true if that is
+// unknown for some.
+func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missingDelivery, undecided bool) {
+	acceptedModes, missingModes := 0, 0
+	for _, mode := range bootstrapModes() {
+		format, labelled := strings.CutSuffix(mode, withLabelsSuffix)
 		if input == contract.NodeLabels && !labelled {
 			continue
 		}
-		refused := in.refuses(mode, sink)
+		refused := in.rejectsMode(mode, pool)
 		if refused == flow.Yes {
 			continue
 		}
-		taken++
+		acceptedModes++
 
-		d := in.delivery(in.flows().OfIn(input, mode), sink, input)
+		d := in.delivery(in.dataFlow().OfIn(input, mode), pool, input)
 		switch {
 		case d.Certainty == flow.Yes:
 		case d.Certainty == flow.Maybe, refused == flow.Maybe:
-			open = true
+			undecided = true
 		default:
-			lost++
+			missingModes++
 			if out == nil {
-				out = &lacking{d, format}
+				out = &missingDelivery{d, format}
 			}
 		}
 	}
 
-	if out != nil && lost == taken {
+	if out != nil && missingModes == acceptedModes {
 		out.format = ""
 	}
-	return out, open
+	return out, undecided
 }
 
-// inFormat is the end of a message about a format.
-func (l *lacking) inFormat() string {
-	if l.format == "" {
+// formatSuffix names the affected format at the end of a message.
+func (m *missingDelivery) formatSuffix() string {
+	if m.format == "" {
 		return ""
 	}
-	return " (bootstrap_format " + l.format + ")"
+	return " (bootstrap_format " + m.format + ")"
 }
 
-// delivery says whether new members of a sink get an input: in what they are
-// launched with, or from an object store. What goes into resources that nothing
-// is known of may reach them too.
-func (in *Input) delivery(view *flow.View, sink *flow.Node, input string) flow.Delivery {
-	group := view.Node(sink.Address())
-	if input == contract.NodeLabels && inService(group) {
+// delivery reports whether new instances get an input, in their user data or from an object store.
+func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.Delivery {
+	group := view.Node(pool.Address())
+	if input == contract.NodeLabels && isManagedNodePool(group) {
 		if c := view.Of(group.Argument(group.Row().Service.NodeLabels), input); c != flow.No {
 			return flow.Delivery{Certainty: c}
 		}
@@ -75,21 +73,21 @@ func (in *Input) delivery(view *flow.View, sink *flow.Node, input string) flow.D
 		d = fetched
 	}
 	if d.Certainty == flow.No {
-		d.Certainty = in.aside(view, input)
+		d.Certainty = in.mayReachIndirectly(view, input)
 	}
 	return d
 }
 
-// aside tells whether an input may reach members in a way that cannot be
-// followed.
-func (in *Input) aside(view *flow.View, input string) flow.Certainty {
+// mayReachIndirectly returns Maybe if an input goes into a remote module, a provisioner, a provider
+// configuration or a resource of unknown type, and otherwise No.
+func (in *Input) mayReachIndirectly(view *flow.View, input string) flow.Certainty {
 	remote, _ := view.Remote()
 	out := min(flow.Maybe, max(view.Of(remote, input), view.Of(view.Provisioned(), input)))
 	for _, n := range view.Nodes() {
-		if !n.Managed() || !unknownCloudType(n) {
+		if !n.Managed() || !isUnknownCloudType(n) {
 			continue
 		}
-		if view.Of(n.Argument("*"), input) != flow.No {
+		if mayDependOn(view, n.Argument("*"), input) {
 			out = flow.Maybe
 		}
 	}

@@ -15,48 +15,49 @@ func poolDomainsEmpty() Rule {
 				"such a pool never gets an instance.",
 			Fix:    "Use var.cluster_failure_domains when var.failure_domains is empty.",
 			Source: "CAPTF MachinePool role, failure_domains (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.failure_domains")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.failure_domains")},
 		},
-		Check: withOrWithoutSink(checkDomainsEmpty),
+		Check: preferPoolResource(checkDomainsEmpty),
 	}
 }
 
 func checkDomainsEmpty(in *Input, out *model.Sink) {
 	const advice = "use var.cluster_failure_domains when var.failure_domains is empty"
 
-	t := in.trials()
-	s := about(t.all, noDomains)[0]
-	if faults := t.faults(s); len(faults) > 0 {
-		out.Report(cure(s.failed(faults[0]), advice, nil))
+	scenarios := in.scenarios()
+	s := withTopic(scenarios.all, noDomains)[0]
+	if faults := scenarios.forbiddenFailures(s); len(faults) > 0 {
+		out.Report(withAdvice(s.failureFinding(faults[0]), advice))
 		return
 	}
 
-	for _, sink := range in.sinks() {
+	for _, pool := range in.poolResources() {
 		// Google and Azure choose by themselves.
-		if sink.File().Provider != "aws" {
+		if pool.File().Provider != "aws" {
 			continue
 		}
-		if p := in.emptyPlacement(s, sink); p != nil {
-			f := s.finding(p.At, sink.Address(), "%s of %s is empty, so the pool gets no instances", p.Path, sink.Address())
-			out.Report(cure(f, advice, nil))
+		if p := in.emptyPlacement(s, pool); p != nil {
+			f := s.newFinding(p.At, pool.Address(), "%s of %s is empty, so the pool gets no instances", p.Path, pool.Address())
+			out.Report(withAdvice(f, advice))
 		}
 	}
 
-	if sink := in.onlySink(t.usual); sink != nil && t.accepts(s) {
-		if len(in.sinks()) == 1 && s.Absent(sink.Resource()) {
-			out.Report(cure(s.finding(sink.Resource().Block.DefRange(), sink.Address(), "%s has no instance", sink.Address()), advice, nil))
+	if pool := in.onlyPoolResource(scenarios.usual); pool != nil && scenarios.applySucceeds(s) {
+		if len(in.poolResources()) == 1 && s.HasNoInstances(pool.Resource()) {
+			out.Report(withAdvice(s.newFinding(pool.Resource().Block.DefRange(), pool.Address(), "%s has no instance", pool.Address()), advice))
 		}
 	}
 }
 
-// emptyPlacement is the argument that leaves a sink without any zone, or nil.
-func (in *Input) emptyPlacement(s *situation, sink *flow.Node) *trial.Argument {
-	usual := in.trials().usual
-	if s.Uncounted(sink.Address()) {
+// emptyPlacement returns the argument that leaves the pool without any zone in a scenario (a set of
+// sample inputs), or nil.
+func (in *Input) emptyPlacement(s *scenario, pool *flow.Node) *trial.Argument {
+	usual := in.scenarios().usual
+	if s.HasUnknownCount(pool.Address()) {
 		s = in.withStandIns(s)
 		usual = in.withStandIns(usual)
 	}
-	if p := s.placement(sink); p.empty() && !usual.placement(sink).empty() {
+	if p := s.placement(pool); p.empty() && !usual.placement(pool).empty() {
 		return &p.Argument
 	}
 	return nil

@@ -16,55 +16,58 @@ func poolDomainsMismatch() Rule {
 				"away from their volumes.",
 			Fix:    "Use every entry of var.failure_domains and no other zone, and keep that argument out of ignore_changes.",
 			Source: "CAPTF MachinePool role, failure_domains (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("? var.failure_domains :", "? [var.failure_domains[0]] :")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("? var.failure_domains :", "? [var.failure_domains[0]] :")},
 		},
-		Check: firstBreach(placedAsListed),
+		Check: reportFirstViolation(checkPlacement),
 	}
 }
 
-func placedAsListed(in *Input, s *situation) *breach {
+// checkPlacement compares the pool's zones or subnets with failure_domains in one scenario (a set of
+// sample inputs).
+func checkPlacement(in *Input, s *scenario) *violation {
 	if s.topic != usualPool && s.topic != otherDomains {
 		return nil
 	}
-	sink := in.onlySink(s)
-	if sink == nil {
+	pool := in.onlyPoolResource(s)
+	if pool == nil {
 		return nil
 	}
-	p := s.placement(sink)
-	if p == nil || p.empty() {
+	placement := s.placement(pool)
+	if placement == nil || placement.empty() {
 		return nil
 	}
 
-	t := in.trials()
-	wanted := texts(s.Inputs[failureDomains])
-	wrong := func(format string, args ...any) *breach {
-		b := breachAt(p.At, sink.Address(), "%s of %s %s", p.Path, sink.Address(), fmt.Sprintf(format, args...))
-		b.with = fmt.Sprintf("%d of the cluster's 3 zones in failure_domains", len(wanted))
-		return b.advising("derive %s from every entry of var.failure_domains, and from no other zone", p.Path)
+	scenarios := in.scenarios()
+	wanted := knownStrings(s.Inputs[failureDomains])
+	wrong := func(format string, args ...any) *violation {
+		v := newViolation(placement.At, pool.Address(), "%s of %s %s", placement.Path, pool.Address(), fmt.Sprintf(format, args...))
+		v.inputDescription = fmt.Sprintf("%d of the cluster's 3 zones in failure_domains", len(wanted))
+		return v.withAdvice("derive %s from every entry of var.failure_domains, and from no other zone", placement.Path)
 	}
 
-	for _, entry := range p.entries {
-		if slices.Contains(t.zones, entry) && !slices.Contains(wanted, entry) {
+	for _, entry := range placement.entries {
+		if slices.Contains(scenarios.zones, entry) && !slices.Contains(wanted, entry) {
 			return wrong("has a zone that is not among them")
 		}
 	}
-	if n := mostDistinct(p.entries); n < len(wanted) {
+	if n := maxDistinct(placement.entries); n < len(wanted) {
 		return wrong("has only %d", n)
 	}
-	if !isGroup(sink) {
+	if !isScalingGroup(pool) {
 		return nil
 	}
 
-	// A zone may have several subnets, so only a number that does not fall with the zones tells.
-	if usual := t.usual.placement(sink); usual != nil && len(wanted) == 1 {
-		if len(p.entries) == len(t.zones) && len(usual.entries) == len(t.zones) {
+	// A zone may have several subnets, so too many entries are wrong only if their number stays the
+	// same with fewer zones.
+	if usual := scenarios.usual.placement(pool); usual != nil && len(wanted) == 1 {
+		if len(placement.entries) == len(scenarios.zones) && len(usual.entries) == len(scenarios.zones) {
 			return wrong("still has 3 entries")
 		}
 	}
 
-	// Elsewhere new zones replace the group, which is a reason to ignore them.
-	if sink.Resource().Type == "aws_autoscaling_group" && sink.Ignores(p.Path) {
-		return wrong("keeps its first value, because it is under ignore_changes").advising("take %s out of ignore_changes", p.Path)
+	// On other clouds new zones replace the group, which is a valid reason to ignore them.
+	if pool.Resource().Type == "aws_autoscaling_group" && pool.Ignores(placement.Path) {
+		return wrong("keeps its first value, because it is under ignore_changes").withAdvice("take %s out of ignore_changes", placement.Path)
 	}
 	return nil
 }

@@ -13,14 +13,14 @@ func moduleDuplicate() Rule {
 			Why:    "Terraform and OpenTofu reject a second declaration of one address at init. Override files are merged and do not count.",
 			Fix:    "Remove one of the two.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: moduleDuplicateFails},
-			Passes: model.Example{Args: lint, Files: moduleDuplicatePasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleDuplicateFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleDuplicatePasses},
 		},
 		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, d := range m.Duplicates {
-				f := found(d.Second, d.Address, "%s is declared twice: init fails", d.Address)
-				f.Related = []model.Related{related(d.First, d.Address, "first declared here")}
-				out.Report(cure(f, "remove one of the declarations", nil))
+				f := newFinding(d.Second, d.Address, "%s is declared twice: init fails", d.Address)
+				f.Related = []model.Related{relatedPosition(d.First, d.Address, "first declared here")}
+				out.Report(withAdvice(f, "remove one of the declarations"))
 			}
 		}),
 	}

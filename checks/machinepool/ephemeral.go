@@ -17,19 +17,19 @@ func inputEphemeral() Rule {
 				"any other use fails the plan.",
 			Fix:    "Remove ephemeral = true, or use the input only in write-only arguments.",
 			Source: "Terraform and OpenTofu, ephemeral values",
-			Fails:  model.Example{Args: lint, Files: inputEphemeralFails},
-			Passes: model.Example{Args: lint, Files: inputEphemeralPasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputEphemeralFails},
+			Passes: model.Example{Args: lintArgs, Files: inputEphemeralPasses},
 		},
 		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
-			if !flag(v.Ephemeral, false) {
+			if !boolArgument(v.Ephemeral, false) {
 				return
 			}
-			view := in.flows().Of(want.Name)
+			view := in.dataFlow().Of(want.Name)
 			for _, n := range view.Nodes() {
 				if stored := storedArgument(view, n, want.Name); stored != "" {
-					f := proved(v.Ephemeral.NameRange, "var."+want.Name, n.Written(stored).Steps(),
+					f := newFindingWithProof(v.Ephemeral.NameRange, "var."+want.Name, n.Written(stored).Steps(),
 						"var.%s is ephemeral, but %s of %s is stored: the plan fails", want.Name, stored, n.Address())
-					out.Report(cure(f, "take ephemeral = true away", fix.RemoveArgument(in.fileOf(v.Ephemeral.NameRange), v.Ephemeral)))
+					out.Report(withFix(f, "take ephemeral = true away", fix.RemoveArgument(in.fileOf(v.Ephemeral.NameRange), v.Ephemeral)))
 					return
 				}
 			}
@@ -37,14 +37,14 @@ func inputEphemeral() Rule {
 	}
 }
 
-// storedArgument is an argument of a managed resource that follows an input and
-// is kept in the state, "" without one.
+// storedArgument returns an argument of a managed resource that depends on the input and is stored in
+// the state, or "".
 func storedArgument(view *flow.View, n *flow.Node, input string) string {
 	if !n.Managed() {
 		return ""
 	}
 	for _, name := range n.Arguments() {
-		if !n.WriteOnly(name) && view.Of(n.Written(name), input) == flow.Yes {
+		if !n.WriteOnly(name) && certainlyDependsOn(view, n.Written(name), input) {
 			return name
 		}
 	}

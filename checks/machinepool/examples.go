@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// The examples are whole modules that keep the contract, one for each way of
-// doing so; the failing example of a rule differs from one in a few words.
+// Each example is a complete module that meets the contract on one platform. A rule's failing example
+// changes a few words of one.
 var (
 	//go:embed examples/contract.txtar
 	contractExample string
@@ -24,21 +24,21 @@ var (
 	gkeExample string
 )
 
-func awsPool(changes ...string) string    { return changed(awsExample, changes) }
-func googlePool(changes ...string) string { return changed(googleExample, changes) }
-func azurePool(changes ...string) string  { return changed(azureExample, changes) }
-func ociPool(changes ...string) string    { return changed(ociExample, changes) }
-func machines(changes ...string) string   { return changed(machinesExample, changes) }
+func awsPool(changes ...string) string            { return editedExample(awsExample, changes) }
+func googlePool(changes ...string) string         { return editedExample(googleExample, changes) }
+func azurePool(changes ...string) string          { return editedExample(azureExample, changes) }
+func ociPool(changes ...string) string            { return editedExample(ociExample, changes) }
+func singleMachinesPool(changes ...string) string { return editedExample(machinesExample, changes) }
 
-// gkePool needs no payload, so it takes only the inputs of the contract's part.
+// gkePool omits payload.tf, because GKE joins the nodes itself.
 func gkePool(changes ...string) string {
 	_, rest, _ := strings.Cut(contractExample, "-- module/payload.tf --\n")
-	return changed(gkeExample, append([]string{"-- module/payload.tf --\n" + rest, ""}, changes...))
+	return editedExample(gkeExample, append([]string{"-- module/payload.tf --\n" + rest, ""}, changes...))
 }
 
-// changed puts the contract's part in front and replaces old text by new text,
-// given in pairs, at their first place.
-func changed(example string, pairs []string) string {
+// editedExample joins the contract's declarations and an example. pairs holds old and new texts, and
+// each is replaced once.
+func editedExample(example string, pairs []string) string {
 	text := contractExample + example
 	for n := 0; n+1 < len(pairs); n += 2 {
 		text = strings.Replace(text, pairs[n], pairs[n+1], 1)
@@ -46,9 +46,8 @@ func changed(example string, pairs []string) string {
 	return text
 }
 
-// skeleton is the smallest module that keeps the contract: it manages nothing
-// native and reports made-up members. Examples pass with it.
-const skeleton = `-- module/contract.tf --
+// minimalModule is the smallest module that meets the contract. It manages no cloud resources.
+const minimalModule = `-- module/contract.tf --
 variable "captf_contract" { type = string }
 variable "captf_cluster" { type = object({ name = string, namespace = string }) }
 variable "captf_object" { type = object({ kind = string, name = string, namespace = string }) }

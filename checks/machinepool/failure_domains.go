@@ -21,7 +21,7 @@ var placementArguments = []string{
 	"placement_configurations.availability_domain", "availability_zone", "zone",
 }
 
-// placement is where the instances of a sink may start.
+// placement holds the zones in which a pool's instances may start.
 type placement struct {
 	trial.Argument
 	// entries are zones or subnets, each of which may be unknown.
@@ -30,29 +30,30 @@ type placement struct {
 
 func (p *placement) empty() bool { return p != nil && len(p.entries) == 0 }
 
-// placement is nil where not even the number of entries is known.
-func (s *situation) placement(sink *flow.Node) *placement {
+// placement returns the pool's zones in the scenario, or nil if not even their number is known.
+func (s *scenario) placement(pool *flow.Node) *placement {
 	var p *placement
-	for _, r := range s.instancesOf(sink) {
+	for _, r := range s.instancesOf(pool) {
 		for _, a := range r.Find(placementArguments...) {
 			if p == nil {
 				p = &placement{Argument: a}
 			}
-			items, isList := trial.List(a.Value)
+			items, isList := trial.AsList(a.Value)
 			if !isList && a.Value.Type() != cty.String {
 				return nil
 			}
 			if !isList {
 				items = []cty.Value{a.Value}
 			}
-			p.entries = append(p.entries, lists.Map(items, trial.Sketch)...)
+			p.entries = append(p.entries, lists.Map(items, trial.KnownText)...)
 		}
 	}
 	return p
 }
 
-// mostDistinct counts different texts. Any that has a gap may differ from all others.
-func mostDistinct(list []string) int {
-	whole := lists.Filter(list, func(text string) bool { return !strings.Contains(text, trial.Gap) })
-	return len(list) - len(whole) + len(lists.Set(whole))
+// maxDistinct returns how many different strings the list may have. A partly unknown one may differ
+// from all others.
+func maxDistinct(list []string) int {
+	fullyKnown := lists.Filter(list, func(text string) bool { return !strings.Contains(text, trial.UnknownMark) })
+	return len(list) - len(fullyKnown) + len(lists.Set(fullyKnown))
 }

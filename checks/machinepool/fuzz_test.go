@@ -33,7 +33,7 @@ func judge(name string, text []byte) (loaded bool, broken []model.NotEvaluated) 
 
 // FuzzModule holds the parsers, the evaluator and all rules to any text.
 func FuzzModule(f *testing.F) {
-	for _, example := range []string{awsPool(), googlePool(), azurePool(), ociPool(), machines()} {
+	for _, example := range []string{awsPool(), googlePool(), azurePool(), ociPool(), singleMachinesPool()} {
 		for _, file := range txtar.Parse([]byte(example)).Files {
 			if file.Name == "module/main.tf" || file.Name == "module/outputs.tf" {
 				f.Add(file.Data, false)

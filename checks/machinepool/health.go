@@ -13,11 +13,11 @@ func outputHealth() Rule {
 			Why:    "Every module reports its health; a pool counts as provisioned once it is no longer pending.",
 			Fix:    "Declare the output.",
 			Source: "tfcapi-lint output/health",
-			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lintArgs, Files: inputRequiredFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			if want, known := in.Contract.Output(contract.Health); known && in.Module.Output(want.Name) == nil {
-				out.Report(missingOutput(in, want, "output %s is not declared: every module must report its health", want.Name))
+				out.Report(missingOutputFinding(in, want, "output %s is not declared: every module must report its health", want.Name))
 			}
 		},
 	}

@@ -13,19 +13,19 @@ func outputHealthConstant() Rule {
 			Why:    "A health output that depends on no resource or data source never changes, so a failed pool looks healthy.",
 			Fix:    "Derive health from the group and its instances.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  model.Example{Args: lint, Files: outputHealthConstantFails},
-			Passes: model.Example{Args: lint, Files: outputHealthConstantPasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputHealthConstantFails},
+			Passes: model.Example{Args: lintArgs, Files: outputHealthConstantPasses},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			value, ok := in.observedOutput(contract.Health, out)
+			value, ok := in.outputIfPoolKnown(contract.Health, out)
 			if !ok || len(healthProblems(in)) > 0 {
 				return
 			}
-			if s := in.flows().Free().SourcesOf(value); s.Unknown || len(s.Nodes) > 0 {
+			if s := in.allInputsFlow().SourcesOf(value); s.Unknown || len(s.Nodes) > 0 {
 				return
 			}
-			f := found(value.Expr.Range(), "output."+contract.Health, "health depends on no resource or data source, so a failed pool looks healthy")
-			out.Report(cure(f, "derive health from the group and its instances", nil))
+			f := newFinding(value.Expr.Range(), "output."+contract.Health, "health depends on no resource or data source, so a failed pool looks healthy")
+			out.Report(withAdvice(f, "derive health from the group and its instances"))
 		},
 	}
 }

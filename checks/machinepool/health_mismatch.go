@@ -23,33 +23,34 @@ func outputHealthMismatch() Rule {
 				"that.",
 			Fix:    "Derive health from the group's desired count and the states of all its instances.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  model.Example{Args: lint, Files: awsPool("length(local.ids) == local.desired", "length(local.ids) == var.replicas")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("length(local.ids) == local.desired", "length(local.ids) == var.replicas")},
 		},
-		Check: firstBreach(healthyWhenSettled, unhealthyWhenShort, worstInstanceCounts, statesAsInCloud),
+		Check: reportFirstViolation(checkHealthyWhenStable, checkUnhealthyBelowCapacity, checkHealthMatchesInstances, checkStoppedInstanceState),
 	}
 }
 
 // reportedHealth is the value of the health output.
 type reportedHealth struct {
 	// state is empty if it is unknown.
-	state         string
-	flag, reasons cty.Value
+	state                 string
+	healthyValue, reasons cty.Value
 }
 
-func (h reportedHealth) healthy() bool { return h.flag.RawEquals(cty.True) }
+func (h reportedHealth) healthy() bool { return h.healthyValue.RawEquals(cty.True) }
 
-func (h reportedHealth) unhealthy() bool { return h.flag.RawEquals(cty.False) }
+func (h reportedHealth) unhealthy() bool { return h.healthyValue.RawEquals(cty.False) }
 
 func (h reportedHealth) notRunning() bool { return h.state != "" && h.state != "running" }
 
-func (s *situation) health() reportedHealth {
-	v := trial.Exact(s.Output(contract.Health))
-	state, _ := trial.Text(trial.Field(v, "state"))
+func (s *scenario) health() reportedHealth {
+	v := trial.PartialToUnknown(s.Output(contract.Health))
+	state, _ := trial.AsString(trial.Field(v, "state"))
 	return reportedHealth{state, trial.Field(v, "healthy"), trial.Field(v, "reasons")}
 }
 
-// settled reports a group with a desired count in its range, and that many running members.
-func (s *situation) settled() bool {
+// isStable reports whether the simulated group has exactly its desired number of running, up-to-date
+// instances, within its limits.
+func (s *scenario) isStable() bool {
 	if low, high, _ := s.sizeRange(); s.Cloud.Desired < low || s.Cloud.Desired > high {
 		return false
 	}
@@ -61,28 +62,30 @@ func (s *situation) settled() bool {
 	return len(s.Cloud.Members) == s.Cloud.Desired
 }
 
-func healthyWhenSettled(in *Input, s *situation) *breach {
-	if !in.hasCloud(s) || !s.settled() {
+// checkHealthyWhenStable and the other checks below each inspect the module's outputs in one scenario:
+// sample inputs with a simulated cloud.
+func checkHealthyWhenStable(in *Input, s *scenario) *violation {
+	if !in.seesSimulatedCloud(s) || !s.isStable() {
 		return nil
 	}
 	h := s.health()
 	reportedAtZero := h.unhealthy() || h.state == "pending"
 	if s.replicas() == 0 && reportedAtZero {
-		return nil // by pool/zero-replicas or output/health-pending
+		return nil // pool/zero-replicas or output/health-pending reports it
 	}
 
 	switch {
 	case h.notRunning():
-		return in.outputBreach(contract.Health, "health.state is %s although all desired instances run", shown(h.state)).
-			advising("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
+		return in.outputViolation(contract.Health, "health.state is %s although all desired instances run", quoteOutputValue(h.state)).
+			withAdvice("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
 	case h.unhealthy():
-		return in.outputBreach(contract.Health, "healthy is false although all desired instances run").
-			advising("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
+		return in.outputViolation(contract.Health, "healthy is false although all desired instances run").
+			withAdvice("report running and healthy once as many instances run as the group desires; compare with its desired count, not with var.replicas")
 	}
 	return nil
 }
 
-func unhealthyWhenShort(in *Input, s *situation) *breach {
+func checkUnhealthyBelowCapacity(in *Input, s *scenario) *violation {
 	if s.Platform() == nil || !s.ObservesMembers(contract.Health) {
 		return nil
 	}
@@ -90,25 +93,25 @@ func unhealthyWhenShort(in *Input, s *situation) *breach {
 		return nil
 	}
 	if len(s.Cloud.Members) > 0 && !in.healthReadsStates() {
-		return nil // the role lets such a module report a working group as healthy
+		return nil // The contract exempts a module that reads no instance states.
 	}
-	return in.outputBreach(contract.Health, "healthy is true although the group has not reached its desired capacity").
-		advising("let healthy also require as many instances as the group desires")
+	return in.outputViolation(contract.Health, "healthy is true although the group has not reached its desired capacity").
+		withAdvice("let healthy also require as many instances as the group desires")
 }
 
 func (in *Input) healthReadsStates() bool {
-	return slices.ContainsFunc(in.trials().accepted, func(s *situation) bool { return in.has(s, trial.Stopped) && s.health().unhealthy() })
+	return slices.ContainsFunc(in.scenarios().succeeding, func(s *scenario) bool { return in.hasInstanceInState(s, trial.Stopped) && s.health().unhealthy() })
 }
 
-// worstInstanceCounts compares health with what the module itself reports of its instances.
-func worstInstanceCounts(in *Input, s *situation) *breach {
+// checkHealthMatchesInstances compares health with the module's own instances output.
+func checkHealthMatchesInstances(in *Input, s *scenario) *violation {
 	h := s.health()
 	if h.state == "pending" && s.Cloud.Desired == 0 {
 		return nil // output/health-pending reports it
 	}
 	if h.healthy() && h.notRunning() {
-		return in.outputBreach(contract.Health, "healthy is true while health.state is %s", shown(h.state)).
-			advising("set healthy to true only while state is running")
+		return in.outputViolation(contract.Health, "healthy is true while health.state is %s", quoteOutputValue(h.state)).
+			withAdvice("set healthy to true only while state is running")
 	}
 
 	for _, state := range s.instanceStates() {
@@ -117,75 +120,80 @@ func worstInstanceCounts(in *Input, s *situation) *breach {
 		}
 		switch {
 		case h.healthy():
-			return in.outputBreach(contract.Health, "healthy is true although instances has one that is %s", state).
-				advising("let healthy also require that every instance runs")
+			return in.outputViolation(contract.Health, "healthy is true although instances has one that is %s", state).
+				withAdvice("let healthy also require that every instance runs")
 		case h.state == "running":
-			return in.outputBreach(contract.Health, "health.state is running although instances has one that is %s", state).
-				advising("set state to that of the worst instance")
-		case h.unhealthy() && trial.Sketch(h.reasons) == "":
-			return in.outputBreach(contract.Health, "health.reasons is empty although instances has one that is %s", state).
-				advising("name the instances that do not run in reasons")
+			return in.outputViolation(contract.Health, "health.state is running although instances has one that is %s", state).
+				withAdvice("set state to that of the worst instance")
+		case h.unhealthy() && trial.KnownText(h.reasons) == "":
+			return in.outputViolation(contract.Health, "health.reasons is empty although instances has one that is %s", state).
+				withAdvice("name the instances that do not run in reasons")
 		}
 	}
-	return stoppedMemberCounts(in, s)
+	return checkOneStoppedInstance(in, s)
 }
 
-// stoppedMemberCounts looks for health that notices when all members are stopped, but not when one is.
-func stoppedMemberCounts(in *Input, s *situation) *breach {
-	if !in.has(s, trial.Stopped) || !s.health().healthy() {
+// checkOneStoppedInstance finds a health output that is false when all instances are stopped, but true
+// when only one is.
+func checkOneStoppedInstance(in *Input, s *scenario) *violation {
+	if !in.hasInstanceInState(s, trial.Stopped) || !s.health().healthy() {
 		return nil
 	}
 
-	all := &situation{cloud: &trial.Cloud{Desired: s.Cloud.Desired}}
+	allStopped := &scenario{cloud: &trial.Cloud{Desired: s.Cloud.Desired}}
 	for _, m := range s.Cloud.Members {
 		m.State = trial.Stopped
-		all.cloud.Members = append(all.cloud.Members, m)
+		allStopped.cloud.Members = append(allStopped.cloud.Members, m)
 	}
-	in.trials().start(all)
-	if all.health().unhealthy() {
-		return in.outputBreach(contract.Health, "healthy is true as long as another instance runs").
-			advising("let healthy require that every instance runs, as with alltrue()")
+	in.scenarios().start(allStopped)
+	if allStopped.health().unhealthy() {
+		return in.outputViolation(contract.Health, "healthy is true as long as another instance runs").
+			withAdvice("let healthy require that every instance runs, as with alltrue()")
 	}
 	return nil
 }
 
-// instanceStates are those that the instances output gives, if known.
-func (s *situation) instanceStates() []string {
-	instances, _ := trial.List(s.Output(contract.Instances))
-	return lists.Pick(instances, func(v cty.Value) (string, bool) { return trial.Text(trial.Exact(trial.Field(v, "state"))) })
+// instanceStates returns the known states in the instances output.
+func (s *scenario) instanceStates() []string {
+	instances, _ := trial.AsList(s.Output(contract.Instances))
+	return lists.Pick(instances, func(v cty.Value) (string, bool) {
+		return trial.AsString(trial.PartialToUnknown(trial.Field(v, "state")))
+	})
 }
 
-// statesAsInCloud looks for a stopped instance that passes for another kind, in a module that tells states apart.
-func statesAsInCloud(in *Input, s *situation) *breach {
+// checkStoppedInstanceState finds a stopped instance that is reported as terminated or, by a module
+// that distinguishes states, as running.
+func checkStoppedInstanceState(in *Input, s *scenario) *violation {
 	states := s.instanceStates()
-	if !in.has(s, trial.Stopped) || len(states) != len(s.Cloud.Members) {
+	if !in.hasInstanceInState(s, trial.Stopped) || len(states) != len(s.Cloud.Members) {
 		return nil
 	}
 	if slices.Contains(states, "terminated") {
-		return in.outputBreach(contract.Instances, "instances says that it is terminated").
-			advising("give a stopped instance the state stopped")
+		return in.outputViolation(contract.Instances, "instances says that it is terminated").
+			withAdvice("give a stopped instance the state stopped")
 	}
 
 	allRunning := slices.Equal(lists.Set(states), []string{"running"})
-	for _, other := range about(in.trials().accepted, refreshed) {
+	for _, other := range withTopic(in.scenarios().succeeding, cloudChanged) {
 		if allRunning && len(lists.Set(other.instanceStates())) > 1 {
-			return in.outputBreach(contract.Instances, "instances says that it is running").
-				advising("give a stopped instance the state stopped")
+			return in.outputViolation(contract.Instances, "instances says that it is running").
+				withAdvice("give a stopped instance the state stopped")
 		}
 	}
 	return nil
 }
 
-// healthPlace is where an attribute of the health output gets a literal value, or else any value.
-func (in *Input) healthPlace(attribute, value string) hcl.Range {
-	output, _ := in.output(contract.Health)
+// healthAttributeRange returns where an attribute of the health output is set to the literal value, or
+// else where it is last set.
+func (in *Input) healthAttributeRange(attribute, value string) hcl.Range {
+	output, _ := in.outputExpr(contract.Health)
 	at := output.Expr.Range()
 	for _, a := range shape.Attribute(output, attribute) {
 		if a.Expr == nil || a.Expr.Range().Filename == "" {
 			continue
 		}
 		at = a.Expr.Range()
-		if v, ok := literal(a.Expr); ok && trial.Sketch(v) == value {
+		if v, ok := literalValue(a.Expr); ok && trial.KnownText(v) == value {
 			break
 		}
 	}

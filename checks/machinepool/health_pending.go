@@ -14,19 +14,19 @@ func outputHealthPending() Rule {
 				"the controller already refreshes every 30 seconds, and reporting pending makes the health flap.",
 			Fix:    "Report pending only while the group does not exist or should have instances and has none.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  model.Example{Args: lint, Files: outputHealthPendingFails},
-			Passes: model.Example{Args: lint, Files: outputHealthPendingPasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputHealthPendingFails},
+			Passes: model.Example{Args: lintArgs, Files: outputHealthPendingPasses},
 		},
 		Check: checkHealthPending,
 	}
 }
 
 func checkHealthPending(in *Input, out *model.Sink) {
-	if _, ok := in.observedOutput(contract.Health, out); !ok {
+	if _, ok := in.outputIfPoolKnown(contract.Health, out); !ok {
 		return
 	}
 
-	for _, s := range about(in.trials().all, usualPool, zeroReplicas, refreshed) {
+	for _, s := range withTopic(in.scenarios().all, usualPool, zeroReplicas, cloudChanged) {
 		var harm string
 		switch {
 		case s.topic == zeroReplicas:
@@ -38,9 +38,9 @@ func checkHealthPending(in *Input, out *model.Sink) {
 		}
 
 		s = in.withStandIns(s)
-		if in.hasCloud(s) && s.health().state == "pending" {
-			f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
-			out.Report(cure(f, "report pending only while the desired count is above 0 and no instance is listed", nil))
+		if in.seesSimulatedCloud(s) && s.health().state == "pending" {
+			f := s.newFinding(in.healthAttributeRange("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
+			out.Report(withAdvice(f, "report pending only while the desired count is above 0 and no instance is listed"))
 			return
 		}
 	}

@@ -23,7 +23,7 @@ func outputHealthShape() Rule {
 				"optionally message (a string or null) and reasons (a list of strings). Anything else makes the outputs invalid.",
 			Fix:    "Use the structure and values that the contract defines.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: outputHealthShapeFails},
+			Fails:  model.Example{Args: lintArgs, Files: outputHealthShapeFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, f := range healthProblems(in) {
@@ -33,33 +33,32 @@ func outputHealthShape() Rule {
 	}
 }
 
-// healthProblems lists what is wrong with the form of the health output.
+// healthProblems checks the structure of every value that the health output may have.
 func healthProblems(in *Input) []model.Finding {
-	value, ok := in.output(contract.Health)
+	value, ok := in.outputExpr(contract.Health)
 	if !ok {
 		return nil
 	}
 	c := &shapeChecker{in: in, subject: "output." + contract.Health, fallback: value.Expr.Range()}
 	for _, form := range shape.Alternatives(value) {
-		if !c.isObject(form, "health") {
+		if !c.checkIsObject(form, "health") {
 			continue
 		}
 		for _, key := range []string{"state", "healthy"} {
-			c.required(form, key, healthKeys, "health")
+			c.checkRequiredKey(form, key, healthKeys, "health")
 		}
-		c.states(form, "health.state")
-		c.attribute(form, "healthy", "health.healthy", "a boolean", cty.Bool, false)
-		c.attribute(form, "message", "health.message", "a string or null", cty.String, true)
-		c.reasons(form)
-		c.typos(form)
+		c.checkState(form, "health.state")
+		c.checkAttributeType(form, "healthy", "health.healthy", "a boolean", cty.Bool, false)
+		c.checkAttributeType(form, "message", "health.message", "a string or null", cty.String, true)
+		c.checkReasons(form)
+		c.checkMisspeltKeys(form)
 	}
-	return c.found
+	return c.findings
 }
 
 var healthKeys = []string{"state", "healthy", "message", "reasons"}
 
-// reasons checks that reasons is a list of strings.
-func (c *shapeChecker) reasons(form shape.Alternative) {
+func (c *shapeChecker) checkReasons(form shape.Alternative) {
 	for _, a := range shape.Attribute(form.Node, "reasons") {
 		if isScalarLiteral(a.Expr) {
 			c.report(a, "health.reasons must be a list of strings", "", "")
@@ -68,23 +67,22 @@ func (c *shapeChecker) reasons(form shape.Alternative) {
 		if !shape.IsCollection(a.Expr) {
 			continue
 		}
-		_, written := a.Expr.(*hclsyntax.TupleConsExpr)
+		_, isListLiteral := a.Expr.(*hclsyntax.TupleConsExpr)
 		for _, e := range shape.Elements(a.Node) {
-			v, ok := literal(e.Expr)
+			v, ok := literalValue(e.Expr)
 			if !ok || v.Type() == cty.String {
 				continue
 			}
 			// A filter or compact() may remove a null; output/invalid-value sees whether it does.
-			if written || !v.IsNull() {
+			if isListLiteral || !v.IsNull() {
 				c.report(e, "an entry of health.reasons must be a string", "", "")
 			}
 		}
 	}
 }
 
-// typos reports optional keys that are misspelt, since the controller ignores
-// keys that it does not know.
-func (c *shapeChecker) typos(form shape.Alternative) {
+// checkMisspeltKeys reports misspelt optional keys, which the controller would ignore.
+func (c *shapeChecker) checkMisspeltKeys(form shape.Alternative) {
 	o, ok := form.Expr.(*hclsyntax.ObjectConsExpr)
 	if !ok {
 		return
@@ -99,7 +97,7 @@ func (c *shapeChecker) typos(form shape.Alternative) {
 	}
 }
 
-// similarKey finds a key of an object that is unknown and close to a known one.
+// similarKey finds a key of o that is not in known and resembles key.
 func similarKey(o *hclsyntax.ObjectConsExpr, key string, known []string) (string, hclsyntax.Expression) {
 	for _, item := range o.Items {
 		name := module.KeyText(item.KeyExpr)

@@ -14,19 +14,19 @@ func poolIgnoreWithoutScaler() Rule {
 				"nothing.",
 			Fix:    "Keep an autoscale setting with its limits at var.replicas while autoscaling is off, or use two groups of which only one ignores its count.",
 			Source: "CAPTF MachinePool role",
-			Fails: model.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lintArgs, Files: azurePool(
 				"resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n", "resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n  count               = var.autoscaling.enabled ? 1 : 0\n")},
-			Passes: model.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lintArgs, Files: azurePool()},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			if in.boundsOf(sink).unsized() {
-				f := found(sink.RangeOf("lifecycle"), sink.Address(),
-					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", sink.Address())
-				advice := bothModesAdvice(sink)
-				if in.scaledGroup(sink) == nil {
-					advice = "take " + sink.Row().Size.Argument + " out of ignore_changes: this group is never autoscaled"
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			if in.boundsOf(pool).nothingSetsSize() {
+				f := newFinding(pool.RangeOf("lifecycle"), pool.Address(),
+					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", pool.Address())
+				advice := switchableAutoscalingAdvice(pool)
+				if in.groupWhileAutoscaled(pool) == nil {
+					advice = "take " + pool.Row().Size.Argument + " out of ignore_changes: this group is never autoscaled"
 				}
-				out.Report(cure(f, advice, nil))
+				out.Report(withAdvice(f, advice))
 			}
 		}),
 	}

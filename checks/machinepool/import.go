@@ -15,9 +15,9 @@ func moduleImport() Rule {
 			Why:    "Import blocks are allowed only in a root module. In a child module, init fails.",
 			Fix:    "Delete the block, and import existing resources manually.",
 			Source: "measured with Terraform 1.11",
-			Fails:  model.Example{Args: lint, Files: moduleImportFails},
+			Fails:  model.Example{Args: lintArgs, Files: moduleImportFails},
 		},
-		Check: stateBlocks("", func(m *module.Module) []*hclsyntax.Block { return m.Imports }, "a module must not have an import block"),
+		Check: forbidStateBlocks("", func(m *module.Module) []*hclsyntax.Block { return m.Imports }, "a module must not have an import block"),
 	}
 }
 

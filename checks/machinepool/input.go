@@ -15,7 +15,7 @@ import (
 )
 
 func inputRules() []Rule {
-	return passing(skeleton, []Rule{
+	return withPassingExample(minimalModule, []Rule{
 		inputRequired(),
 		inputTagsDeclared(),
 		inputType(),
@@ -30,7 +30,8 @@ func inputRules() []Rule {
 	})
 }
 
-// eachInput makes a rule body from one about a contract input that is declared.
+// eachInput returns a rule's Check function that calls check for each contract input that the module
+// declares.
 func eachInput(check func(in *Input, want contract.Input, v *module.Variable, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		for _, want := range in.Contract.Inputs {
@@ -41,9 +42,8 @@ func eachInput(check func(in *Input, want contract.Input, v *module.Variable, ou
 	}
 }
 
-// eachOwnVariable makes a rule body from one about a variable that is no
-// contract input.
-func eachOwnVariable(check func(in *Input, v *module.Variable, out *model.Sink)) func(*Input, *model.Sink) {
+// eachUserVariable is like eachInput, for the variables that are not part of the contract.
+func eachUserVariable(check func(in *Input, v *module.Variable, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
 		for _, v := range in.Module.Variables {
 			if _, known := in.Contract.Input(v.Name); !known {
@@ -53,17 +53,15 @@ func eachOwnVariable(check func(in *Input, v *module.Variable, out *model.Sink))
 	}
 }
 
-// missingInput tells that a contract input is not declared, at the place where
-// the others are.
-func missingInput(in *Input, want contract.Input, format string, args ...any) model.Finding {
-	at := in.variablesEnd()
-	f := found(at, "var."+want.Name, format, args...)
-	return cure(f, "declare it with the type that the root module passes", fix.Append(in.fileOf(at), declaration(want)))
+// missingInputFinding returns a finding with a fix that declares a contract input next to the others.
+func missingInputFinding(in *Input, want contract.Input, format string, args ...any) model.Finding {
+	at := in.lastVariableRange()
+	f := newFinding(at, "var."+want.Name, format, args...)
+	return withFix(f, "declare it with the type that the root module passes", fix.Append(in.fileOf(at), variableBlockText(want)))
 }
 
-// variablesEnd is the last variable of the file that declares most of the
-// contract's inputs.
-func (in *Input) variablesEnd() hcl.Range {
+// lastVariableRange returns the last variable of the file that declares the most contract inputs.
+func (in *Input) lastVariableRange() hcl.Range {
 	count, last := map[string]int{}, map[string]hcl.Range{}
 	best := ""
 	for _, v := range in.Module.Variables {
@@ -79,13 +77,12 @@ func (in *Input) variablesEnd() hcl.Range {
 		}
 	}
 	if best == "" {
-		return in.start()
+		return in.moduleRange()
 	}
 	return last[best]
 }
 
-// declaration writes the variable block of a contract input.
-func declaration(want contract.Input) string {
+func variableBlockText(want contract.Input) string {
 	arguments := [][2]string{{"type", want.Written}}
 	if want.Default != contract.NoDefault {
 		arguments = append(arguments, [2]string{"default", "null"})
@@ -101,9 +98,8 @@ func declaration(want contract.Input) string {
 	return text + "}\n"
 }
 
-// constant evaluates an argument that must be a constant; ok is false for an
-// absent argument and for anything else.
-func constant(a *hclsyntax.Attribute) (v cty.Value, ok bool) {
+// constantValue evaluates an argument. ok is false if it is absent or not constant.
+func constantValue(a *hclsyntax.Attribute) (v cty.Value, ok bool) {
 	if a == nil {
 		return cty.NilVal, false
 	}
@@ -111,15 +107,14 @@ func constant(a *hclsyntax.Attribute) (v cty.Value, ok bool) {
 	return v, !diags.HasErrors() && v.IsWhollyKnown()
 }
 
-// flag evaluates a constant boolean argument.
-func flag(a *hclsyntax.Attribute, absent bool) bool {
-	v, ok := constant(a)
+func boolArgument(a *hclsyntax.Attribute, fallback bool) bool {
+	v, ok := constantValue(a)
 	if !ok {
-		return absent
+		return fallback
 	}
 	b, err := convert.Convert(v, cty.Bool)
 	if err != nil || b.IsNull() {
-		return absent
+		return fallback
 	}
 	return b.True()
 }

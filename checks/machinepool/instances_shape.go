@@ -18,7 +18,7 @@ func outputInstancesShape() Rule {
 				"failure_domain and state. A bad state or address type makes the outputs invalid.",
 			Fix:    "Use the structure and values that the contract defines.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: outputInstancesShapeFails},
+			Fails:  model.Example{Args: lintArgs, Files: outputInstancesShapeFails},
 		},
 		Check: checkInstancesShape,
 	}
@@ -27,7 +27,7 @@ func outputInstancesShape() Rule {
 var (
 	instanceKeys = []string{"provider_id", "instance_id", "addresses", "failure_domain", "state"}
 	addressKeys  = []string{"type", "address"}
-	// addressSynonyms are words of clouds for the address types.
+	// addressSynonyms maps the names that clouds use to the contract's address types.
 	addressSynonyms = map[string]string{
 		"privateip": "InternalIP", "private": "InternalIP", "internal": "InternalIP", "private_ip": "InternalIP",
 		"publicip": "ExternalIP", "public": "ExternalIP", "external": "ExternalIP", "public_ip": "ExternalIP",
@@ -37,7 +37,7 @@ var (
 )
 
 func checkInstancesShape(in *Input, out *model.Sink) {
-	value, ok := in.output(contract.Instances)
+	value, ok := in.outputExpr(contract.Instances)
 	if !ok {
 		return
 	}
@@ -48,10 +48,10 @@ func checkInstancesShape(in *Input, out *model.Sink) {
 			continue
 		}
 		for _, e := range shape.Elements(form.Node) {
-			c.instance(e)
+			c.checkInstance(e)
 		}
 	}
-	for _, f := range c.found {
+	for _, f := range c.findings {
 		out.Report(f)
 	}
 }
@@ -66,14 +66,15 @@ func isMap(expr hclsyntax.Expression) bool {
 	return false
 }
 
-func (c *shapeChecker) instance(a shape.Alternative) {
-	if !c.isObject(a, "an entry of instances") {
+func (c *shapeChecker) checkInstance(a shape.Alternative) {
+	if !c.checkIsObject(a, "an entry of instances") {
 		return
 	}
-	c.required(a, "provider_id", instanceKeys, "an entry of instances")
-	c.attribute(a, "provider_id", "provider_id of an instance", "a string", cty.String, false)
-	if !allNull(shape.Attribute(a.Node, "state")) { // an optional one may be left out by being null
-		c.states(a, "state of an instance")
+	c.checkRequiredKey(a, "provider_id", instanceKeys, "an entry of instances")
+	c.checkAttributeType(a, "provider_id", "provider_id of an instance", "a string", cty.String, false)
+	// The state is optional, so it may be null.
+	if !allNull(shape.Attribute(a.Node, "state")) {
+		c.checkState(a, "state of an instance")
 	}
 	for _, list := range shape.Attribute(a.Node, "addresses") {
 		if isScalarLiteral(list.Expr) {
@@ -81,19 +82,19 @@ func (c *shapeChecker) instance(a shape.Alternative) {
 			continue
 		}
 		for _, e := range shape.Elements(list.Node) {
-			c.address(e)
+			c.checkAddress(e)
 		}
 	}
 }
 
-func (c *shapeChecker) address(a shape.Alternative) {
-	if !c.isObject(a, "an address of an instance") {
+func (c *shapeChecker) checkAddress(a shape.Alternative) {
+	if !c.checkIsObject(a, "an address of an instance") {
 		return
 	}
 	for _, key := range addressKeys {
-		c.required(a, key, addressKeys, "an address of an instance")
+		c.checkRequiredKey(a, key, addressKeys, "an address of an instance")
 	}
-	c.words(a, "type", "the type of an address", c.in.Contract.AddressTypes, addressSynonyms)
+	c.checkAllowedValues(a, "type", "the type of an address", c.in.Contract.AddressTypes, addressSynonyms)
 }
 
 const outputInstancesShapeFails = `-- module/outputs.tf --

@@ -22,9 +22,9 @@ func outputInvalidValue() Rule {
 				"in the place of 0 or an empty list makes all outputs invalid.",
 			Fix:    "Map every state of the cloud to one of the contract, and report 0 and [] for an empty pool.",
 			Source: "CAPTF MachinePool role, Outputs",
-			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
 		},
-		Check: firstBreach(validOutputs),
+		Check: reportFirstViolation(checkOutputValues),
 	}
 }
 
@@ -32,48 +32,50 @@ func outputInvalidValue() Rule {
 type valueSchema struct {
 	required bool
 	// scalar is set for a string, number or boolean, items for a list, and fields for an object.
-	scalar cty.Type
-	items  *valueSchema
-	fields map[string]valueSchema
-	words  []string
-	// id is a string of 1 to maxIDLength characters.
-	id bool
+	scalar        cty.Type
+	items         *valueSchema
+	fields        map[string]valueSchema
+	allowedValues []string
+	// isID requires 1 to maxIDLength characters.
+	isID bool
 }
 
 const maxIDLength = 512
 
 func outputSchemas(c contract.Contract) map[string]valueSchema {
 	text := valueSchema{scalar: cty.String}
-	id := valueSchema{required: true, scalar: cty.String, id: true}
-	address := valueSchema{fields: map[string]valueSchema{"type": {required: true, scalar: cty.String, words: c.AddressTypes}, "address": id}}
+	id := valueSchema{required: true, scalar: cty.String, isID: true}
+	address := valueSchema{fields: map[string]valueSchema{"type": {required: true, scalar: cty.String, allowedValues: c.AddressTypes}, "address": id}}
 	instance := valueSchema{fields: map[string]valueSchema{
 		"provider_id": id, "instance_id": text, "failure_domain": text,
-		"state": {scalar: cty.String, words: c.States}, "addresses": {items: &address},
+		"state": {scalar: cty.String, allowedValues: c.States}, "addresses": {items: &address},
 	}}
 	return map[string]valueSchema{
-		contract.ProviderID:     {scalar: cty.String, id: true},
+		contract.ProviderID:     {scalar: cty.String, isID: true},
 		contract.ProviderIDList: {required: true, items: &id},
 		contract.Replicas:       {required: true, scalar: cty.Number},
 		contract.Instances:      {items: &instance},
 		contract.Health: {required: true, fields: map[string]valueSchema{
-			"state": {required: true, scalar: cty.String, words: c.States}, "healthy": {required: true, scalar: cty.Bool},
+			"state": {required: true, scalar: cty.String, allowedValues: c.States}, "healthy": {required: true, scalar: cty.Bool},
 			"message": text, "reasons": {items: &valueSchema{required: true, scalar: cty.String}},
 		}},
 	}
 }
 
-func validOutputs(in *Input, s *situation) *breach {
-	t := in.trials()
+// checkOutputValues validates the outputs that the module computes in one scenario (a set of sample
+// inputs).
+func checkOutputValues(in *Input, s *scenario) *violation {
+	scenarios := in.scenarios()
 	for _, o := range in.Contract.Outputs {
-		if first := t.accepted[0]; s != first && s.SharesOutput(o.Name, first.Run) {
-			continue // it was valid there
+		if first := scenarios.succeeding[0]; s != first && s.SharesOutput(o.Name, first.Run) {
+			continue // The same value was checked in the first scenario.
 		}
-		problem := t.outputs[o.Name].problem(o.Name, s.Output(o.Name))
+		problem := scenarios.outputSchemas[o.Name].problem(o.Name, s.Output(o.Name))
 		if problem == "" {
 			continue
 		}
-		if _, hasValue := in.output(o.Name); hasValue { // output/null-literal reports the others
-			return in.outputBreach(o.Name, "%s", problem).advising("%s", in.valueAdvice(o.Name))
+		if _, hasValue := in.outputExpr(o.Name); hasValue { // output/null-literal reports the others
+			return in.outputViolation(o.Name, "%s", problem).withAdvice("%s", in.valueAdvice(o.Name))
 		}
 	}
 	return nil
@@ -94,7 +96,7 @@ func (in *Input) valueAdvice(output string) string {
 	return "report healthy as a boolean and reasons as a list of strings, and " + states
 }
 
-// problem is empty for a value that is valid or unknown.
+// problem describes how v violates the schema. It returns "" if v is valid or unknown.
 func (want valueSchema) problem(name string, v cty.Value) string {
 	keyed := v.Type().IsObjectType() || v.Type().IsMapType()
 	switch {
@@ -121,7 +123,7 @@ func (want valueSchema) problem(name string, v cty.Value) string {
 		}
 	case v.Type() != want.scalar:
 		return name + " is not a " + want.scalar.FriendlyName()
-	case v.Type() == cty.String && trial.Certain(v):
+	case v.Type() == cty.String && trial.FullyKnown(v):
 		return want.textProblem(name, v.AsString())
 	}
 	return ""
@@ -129,12 +131,12 @@ func (want valueSchema) problem(name string, v cty.Value) string {
 
 func (want valueSchema) textProblem(name, text string) string {
 	switch {
-	case want.id && text == "":
+	case want.isID && text == "":
 		return name + " is empty"
-	case want.id && len(text) > maxIDLength:
+	case want.isID && len(text) > maxIDLength:
 		return fmt.Sprintf("%s has more than %d characters", name, maxIDLength)
-	case want.words != nil && !slices.Contains(want.words, text):
-		return name + " is " + shown(text) + ", which the contract does not allow"
+	case want.allowedValues != nil && !slices.Contains(want.allowedValues, text):
+		return name + " is " + quoteOutputValue(text) + ", which the contract does not allow"
 	}
 	return ""
 }

@@ -21,52 +21,54 @@ func poolLabelsMismatch() Rule {
 				"syntax, or with a restricted label that the module adds.",
 			Fix:    "Render all labels unchanged into --node-labels, and apply the filter for restricted keys last.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
 		},
-		Check: judging(theLabels, firstBreach(eachUserData(noOwnRestrictedLabel), eachUserData(labelsArrive))),
+		Check: notingBlindSpot(labelsAspect, reportFirstViolation(eachUserData(checkNoRestrictedLabelAdded), eachUserData(checkLabelsArrive))),
 	}
 }
 
-func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) *breach {
+// checkNoRestrictedLabelAdded finds a restricted label that the module itself adds to the user data of
+// a scenario (a set of sample inputs).
+func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violation {
 	if s.topic == restrictedLabel {
-		return nil // pool/labels-restricted is about those of the input
+		return nil // pool/labels-restricted covers restricted labels in the input.
 	}
 	for _, key := range data.labelKeys {
 		if userdata.Restricted(key) {
-			return data.breach("registers the restricted label %s, with which no kubelet starts", key).advising("remove the label %s", key)
+			return data.violation("registers the restricted label %s, with which no kubelet starts", key).withAdvice("remove the label %s", key)
 		}
 	}
 	return nil
 }
 
-// registration matches what else than the word kubelet may take labels there, in lower case.
-var registration = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
+// mayRegisterLabels matches lower-case text, other than "kubelet", that may pass labels to the kubelet.
+var mayRegisterLabels = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
 
-// intoFile matches the ways to write the labels to a file.
-var intoFile = regexp.MustCompile(`write_files|` + sampleLabels[0] + `.*>`)
+var writesLabelsToFile = regexp.MustCompile(`write_files|` + sampleLabelKey + `.*>`)
 
-func onlyStored(code string) bool {
+func labelsAreOnlyStored(code string) bool {
 	lower := strings.ToLower(code)
-	if strings.Contains(lower, "kubelet") || registration.MatchString(lower) {
+	if strings.Contains(lower, "kubelet") || mayRegisterLabels.MatchString(lower) {
 		return false
 	}
-	return intoFile.MatchString(code)
+	return writesLabelsToFile.MatchString(code)
 }
 
-func labelsArrive(in *Input, s *situation, data *userData) *breach {
+func checkLabelsArrive(in *Input, s *scenario, data *userData) *violation {
 	problem := labelsProblem(in, s, data)
 	if problem == "" {
 		return nil
 	}
-	return data.breach("%s", problem).advising(`pass join(",", [for k, v in LABELS : "${k}=${v}"]) to the kubelet's --node-labels, and leave out only restricted keys`)
+	return data.violation("%s", problem).withAdvice(`pass join(",", [for k, v in LABELS : "${k}=${v}"]) to the kubelet's --node-labels, and leave out only restricted keys`)
 }
 
-func labelsProblem(in *Input, s *situation, data *userData) string {
+// labelsProblem describes how the user data fails to pass node_labels to the kubelet, or returns "".
+func labelsProblem(in *Input, s *scenario, data *userData) string {
 	labels := s.Inputs[contract.NodeLabels].AsValueMap()
 	if len(labels) == 0 || s.topic == restrictedLabel {
 		return ""
 	}
-	if inService(data.sink) {
+	if isManagedNodePool(data.pool) {
 		return ""
 	}
 
@@ -74,39 +76,40 @@ func labelsProblem(in *Input, s *situation, data *userData) string {
 	for _, key := range sortedKeys(labels) {
 		value := labels[key].AsString()
 		pairs = append(pairs, key+"="+value)
-		if !strings.Contains(data.code, key) || !strings.Contains(data.code, value) {
+		if !strings.Contains(data.withoutComments, key) || !strings.Contains(data.withoutComments, value) {
 			missing = append(missing, key+"="+value)
 		}
 	}
 
-	if len(missing) == len(labels) && !in.allInUserData(data, contract.NodeLabels) {
+	if len(missing) == len(labels) && !in.canOnlyArriveInUserData(data, contract.NodeLabels) {
 		return ""
 	}
 	if len(missing) > 0 {
-		if s.mayReject(contract.NodeLabels) || s.mayReject(contract.BootstrapData) && !s.topic.ordinary() {
+		// A condition whose value is unknown may reject these inputs.
+		if s.mayReject(contract.NodeLabels) || s.mayReject(contract.BootstrapData) && !s.topic.appliesToEveryPool() {
 			return ""
 		}
 		return fmt.Sprintf("lacks the label %q", missing[0])
 	}
-	if data.complete() && onlyStored(data.code) {
+	if data.isFullyKnown() && labelsAreOnlyStored(data.withoutComments) {
 		return "writes the labels to a file, but passes them to no kubelet"
 	}
-	return wrongLabelFlags(data.code, pairs)
+	return wrongLabelFlags(data.withoutComments, pairs)
 }
 
 // quotedValue matches a sample label in quotes, which a shell may remove.
-var quotedValue = regexp.MustCompile(sampleLabels[0] + `(=|=` + sampleLabels[1] + `\\?["'],)\\?["']`)
+var quotedValue = regexp.MustCompile(sampleLabelKey + `(=|=` + sampleLabelValue + `\\?["'],)\\?["']`)
 
-// wrongLabelFlags compares the labels with --node-labels, if they are written right there.
+// wrongLabelFlags compares the key=value pairs with --node-labels, if its value is literal.
 func wrongLabelFlags(code string, pairs []string) string {
 	flags := strings.Join(userdata.LabelFlags(code), ",")
 	if flags == "{" || flags == "[" {
 		return "passes JSON to --node-labels"
 	}
-	if strings.ContainsAny(flags, "$%`"+trial.Gap) || quotedValue.MatchString(code) {
+	if strings.ContainsAny(flags, "$%`"+trial.UnknownMark) || quotedValue.MatchString(code) {
 		return ""
 	}
-	if !strings.Contains(flags, sampleLabels[0]) {
+	if !strings.Contains(flags, sampleLabelKey) {
 		return ""
 	}
 

@@ -18,26 +18,26 @@ func poolLabelsNotRendered() Rule {
 			Fix: "Render the labels beside the payload (a second MIME part with a kubelet drop-in, for example), or reject labels with a " +
 				"precondition.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("--node-labels=${labels}", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
 			v := in.Module.Variable(contract.NodeLabels)
 			if v == nil {
 				return
 			}
-			lost, open := in.lacks(sink, contract.NodeLabels)
+			missing, undecided := in.findMissingDelivery(pool, contract.NodeLabels)
 			switch {
-			case lost != nil && lost.Stuck == "":
-				f := found(sink.Resource().Block.DefRange(), sink.Address(),
-					"var.%s does not reach the user data of %s, and no precondition rejects labels%s: they are silently ignored", contract.NodeLabels, sink.Address(), lost.inFormat())
-				f.Related = append(f.Related, related(v.Block.DefRange(), "var."+v.Name, "the input"))
-				advice := "pass the labels to the kubelet's --node-labels in " + userDataArgument(sink) + ", or reject them with a precondition"
-				if lost.format != "" {
-					advice = "add a precondition: var.bootstrap_format != " + strconv.Quote(lost.format) + " || length(var.node_labels) == 0"
+			case missing != nil && missing.Stuck == "":
+				f := newFinding(pool.Resource().Block.DefRange(), pool.Address(),
+					"var.%s does not reach the user data of %s, and no precondition rejects labels%s: they are silently ignored", contract.NodeLabels, pool.Address(), missing.formatSuffix())
+				f.Related = append(f.Related, relatedPosition(v.Block.DefRange(), "var."+v.Name, "the input"))
+				advice := "pass the labels to the kubelet's --node-labels in " + userDataArgument(pool) + ", or reject them with a precondition"
+				if missing.format != "" {
+					advice = "add a precondition: var.bootstrap_format != " + strconv.Quote(missing.format) + " || length(var.node_labels) == 0"
 				}
-				out.Report(cure(f, advice, nil))
-			case lost == nil && open:
-				in.skipSink(sink, contract.NodeLabels, out)
+				out.Report(withAdvice(f, advice))
+			case missing == nil && undecided:
+				in.noteUnknownEffect(pool, contract.NodeLabels, out)
 			}
 		}),
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// allowedLabel is true for exactly the keys k that a kubelet may set.
+// allowedLabel is a Terraform condition that is true for exactly the keys k that a kubelet may set.
 const allowedLabel = `!can(regex("(^|[.])(kubernetes|k8s)[.]io/", k)) || can(regex("(^|[.])(node|kubelet)[.]kubernetes[.]io/|` +
 	`^(kubernetes[.]io/(hostname|os|arch)|beta[.]kubernetes[.]io/(instance-type|os|arch)|` +
 	`(topology|failure-domain[.]beta)[.]kubernetes[.]io/(zone|region))$", k))`
@@ -29,74 +29,76 @@ func poolLabelsRestricted() Rule {
 				"must filter them out.",
 			Fix:    "Leave out keys below kubernetes.io and k8s.io, except those that a kubelet may set, such as node.kubernetes.io/*.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("{ for k, v in var.node_labels : k => v if "+coarseFilter+" }", "var.node_labels")},
-			Passes: model.Example{Args: lint, Files: awsPool(coarseFilter, allowedLabel)},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("{ for k, v in var.node_labels : k => v if "+coarseFilter+" }", "var.node_labels")},
+			Passes: model.Example{Args: lintArgs, Files: awsPool(coarseFilter, allowedLabel)},
 		},
-		Check: eachSink(checkLabelsRestricted),
+		Check: eachPoolResource(checkLabelsRestricted),
 	}
 }
 
-// shellFilter matches a command or a case pattern that sorts out labels at boot.
+// shellFilter matches a command or a case pattern that filters labels at boot.
 var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W+k8s)?\W+io|\*\.?kubernetes\.io/?\*`)
 
-func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
-	t := in.trials()
-	for _, s := range about(t.all, restrictedLabel) {
-		if !in.passesLabel(s, sink) {
+func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
+	scenarios := in.scenarios()
+	for _, s := range withTopic(scenarios.all, restrictedLabel) {
+		if !in.passesLabel(s, pool) {
 			continue
 		}
-		if in.hasText(shellFilter) {
+		if in.anyFileMatches(shellFilter) {
 			return
 		}
 
-		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
-		f := proved(cmp.Or(lastPlace(steps), t.userData(s, sink).at), sink.Address(), steps,
-			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
-		out.Report(cure(f, "filter the labels with: if "+allowedLabel, nil))
+		steps := labelDelivery(in.dataFlow().Of(contract.NodeLabels), pool).Path
+		f := newFindingWithProof(cmp.Or(lastArgumentRange(steps), scenarios.userData(s, pool).at), pool.Address(), steps,
+			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.description, pool.Address())
+		out.Report(withAdvice(f, "filter the labels with: if "+allowedLabel))
 		return
 	}
 }
 
-// passesLabel reports that the only label of a situation reaches the kubelet. It is traced if unknown
-// values hide the labels from a trial.
-func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
-	t := in.trials()
-	if t.rejects(s) || s.mayReject(contract.NodeLabels) {
+// passesLabel reports whether the restricted label of a scenario (a set of sample inputs) reaches the
+// kubelet. If unknown values hide the labels in the evaluated user data, it falls back to the static
+// analysis.
+func (in *Input) passesLabel(s *scenario, pool *flow.Node) bool {
+	scenarios := in.scenarios()
+	if scenarios.rejectsScenario(s) || s.mayReject(contract.NodeLabels) {
 		return false
 	}
 
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
-	data := t.userData(s, sink)
-	allowed := t.userData(about(t.all, someLabels)[0], sink)
+	data := scenarios.userData(s, pool)
+	withAllowedLabels := scenarios.userData(withTopic(scenarios.all, someLabels)[0], pool)
 	switch {
-	case slices.Contains(allowed.labelKeys, sampleLabels[0]):
-		// What the kubelet gets can be seen, so a copy elsewhere, as in the metadata, does not count.
+	case slices.Contains(withAllowedLabels.labelKeys, sampleLabelKey):
+		// The kubelet's labels are visible, so a copy elsewhere, as in the metadata, does not count.
 		return slices.Contains(data.labelKeys, key)
-	case strings.Contains(data.code, key) && strings.Contains(data.code, restrictedValue):
+	case strings.Contains(data.withoutComments, key) && strings.Contains(data.withoutComments, restrictedValue):
 		return true
-	case strings.Contains(allowed.code, sampleLabels[0]):
+	case strings.Contains(withAllowedLabels.withoutComments, sampleLabelKey):
 		return false
 	}
-	return in.tracesLabel(sink, key)
+	return in.labelFlowsToInstances(pool, key)
 }
 
-// tracesLabel follows one label. Its key changes too, since a filter may look at keys alone.
-func (in *Input) tracesLabel(sink *flow.Node, key string) bool {
-	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
+// labelFlowsToInstances tracks one label statically. The sample change alters its key too, since a
+// filter may look only at keys.
+func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
+	if labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No {
 		return false
 	}
 
-	view := in.flows().Following(withLabel(key), flow.Source{
+	view := in.dataFlow().Following(restrictedLabelMode(key), flow.Source{
 		Name:  contract.NodeLabels,
 		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
 		Mark:  key,
 	})
-	return labelsIn(view, sink).Certainty == flow.Yes && in.refuses(withLabel(key), sink) == flow.No
+	return labelDelivery(view, pool).Certainty == flow.Yes && in.rejectsMode(restrictedLabelMode(key), pool) == flow.No
 }
 
-// labelsIn looks at the user data, and at the objects that it fetches.
-func labelsIn(view *flow.View, sink *flow.Node) flow.Delivery {
-	group := view.Node(sink.Address())
+// labelDelivery reports whether node_labels reaches the user data, or an object that it fetches.
+func labelDelivery(view *flow.View, pool *flow.Node) flow.Delivery {
+	group := view.Node(pool.Address())
 	if d := view.Delivers(group, contract.NodeLabels); d.Certainty != flow.No {
 		return d
 	}

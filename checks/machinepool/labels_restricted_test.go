@@ -69,8 +69,8 @@ func TestShippedModulesKeepWhatAKubeletMaySet(t *testing.T) {
 		in := input(t, files, module.Terraform)
 
 		for _, key := range keys {
-			run := trial.New(in.Module, in.Contract).Try(inputs{"node_labels": stringMap(key, "a")}, trial.Cloud{})
-			kept, known := trial.Int(run.Output("kept"))
+			run := trial.New(in.Module, in.Contract).Start(inputs{"node_labels": stringMap(key, "a")}, trial.Cloud{})
+			kept, known := trial.AsInt(run.Output("kept"))
 			require.True(t, known)
 			assert.Equal(t, !userdata.Restricted(key), kept == 1, "%s in %s", key, example)
 		}

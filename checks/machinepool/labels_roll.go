@@ -14,8 +14,8 @@ func poolLabelsRoll() Rule {
 				"change that rolls the group restarts every workload.",
 			Fix:    "Deliver the labels like the payload, in user data that is updated in place.",
 			Source: "CAPTF MachinePool role, Lifecycle (node_labels)",
-			Fails:  model.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},
-		Check: reportsRolls(contract.NodeLabels, "a label edit must not replace instances", noRule),
+		Check: forbidRollOn(contract.NodeLabels, "a label edit must not replace instances", noSpecificRule),
 	}
 }

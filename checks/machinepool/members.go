@@ -11,112 +11,114 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// nodes are the members of a situation as the cloud has them. They are unknown for a type that the table
-// does not describe, and for a module with several groups.
-func (in *Input) nodes(s *situation) (nodes []trial.Node, known bool) {
+// simulatedNodes returns the pool's instances in a scenario (sample inputs with a simulated cloud).
+// known is false for a resource type that cannot be simulated, and for several groups.
+func (in *Input) simulatedNodes(s *scenario) (nodes []trial.Node, known bool) {
 	if s.Platform() != nil {
 		return s.Nodes(), true
 	}
-	sinks := in.sinks()
-	if slices.ContainsFunc(sinks, isGroup) || in.uncountedSink(s) != nil {
+	pools := in.poolResources()
+	if slices.ContainsFunc(pools, isScalingGroup) || in.poolWithUnknownCount(s) != nil {
 		return nil, false
 	}
 
-	for _, r := range s.instancesOf(sinks...) {
+	for _, r := range s.instancesOf(pools...) {
 		if r.Node == nil {
 			return nil, false
 		}
 		nodes = append(nodes, *r.Node)
 	}
-	return nodes, len(sinks) > 0
+	return nodes, len(pools) > 0
 }
 
-// uncountedSink is a sink whose instances are unknown, or nil.
-func (in *Input) uncountedSink(s *situation) *flow.Node {
-	for _, sink := range in.sinks() {
-		if s.Uncounted(sink.Address()) {
-			return sink
+// poolWithUnknownCount returns a pool resource whose count or for_each is unknown, or nil.
+func (in *Input) poolWithUnknownCount(s *scenario) *flow.Node {
+	for _, pool := range in.poolResources() {
+		if s.HasUnknownCount(pool.Address()) {
+			return pool
 		}
 	}
 	return nil
 }
 
-// has reports whether the module sees a member in a state.
-func (in *Input) has(s *situation, state trial.State) bool {
-	nodes, _ := in.nodes(s)
+func (in *Input) hasInstanceInState(s *scenario, state trial.State) bool {
+	nodes, _ := in.simulatedNodes(s)
 	return slices.ContainsFunc(nodes, func(n trial.Node) bool { return n.State == state })
 }
 
-func (s *situation) liveMembers() []trial.Member {
+func (s *scenario) liveMembers() []trial.Member {
 	return lists.Filter(s.Cloud.Members, func(m trial.Member) bool { return m.State != trial.Terminated })
 }
 
-// hasCloud reports whether the module sees the cloud that a situation describes.
-func (in *Input) hasCloud(s *situation) bool {
-	if s.topic == noDomains || len(in.sinks()) == 0 {
+// seesSimulatedCloud reports whether the module's resources can reflect the scenario's simulated
+// instances.
+func (in *Input) seesSimulatedCloud(s *scenario) bool {
+	if s.topic == noDomains || len(in.poolResources()) == 0 {
 		return false
 	}
-	if s.standIns && slices.ContainsFunc(in.sinks(), isGroup) {
+	if s.hasStandIns && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return true
 	}
 	return s.Platform() != nil || len(s.Cloud.Members) == s.replicas()
 }
 
-// staysInFewerZones reports a group that the module keeps out of some of the zones in which its made-up members are.
-func (in *Input) staysInFewerZones(s *situation) bool {
-	sink := in.onlySink(s)
-	if sink == nil || !isGroup(sink) {
+// usesFewerZones reports whether the group uses fewer zones than failure_domains lists.
+func (in *Input) usesFewerZones(s *scenario) bool {
+	pool := in.onlyPoolResource(s)
+	if pool == nil || !isScalingGroup(pool) {
 		return false
 	}
-	p := s.placement(sink)
-	return p != nil && mostDistinct(p.entries) < len(texts(s.Inputs[failureDomains]))
+	placement := s.placement(pool)
+	return placement != nil && maxDistinct(placement.entries) < len(knownStrings(s.Inputs[failureDomains]))
 }
 
-// ownZones are those in which a module that ignores failure_domains looks for its members, provided that its
-// group has no further ones. They are nil for any other module.
-func (in *Input) ownZones(t *trials) []string {
-	if in.used(failureDomains) || t.base.Platform() == nil {
+// hardcodedZones returns the zones in which a module that ignores failure_domains looks for its
+// instances. It returns nil for any other module, or if the group has further zones.
+func (in *Input) hardcodedZones(scenarios *scenarioSet) []string {
+	if in.usesInput(failureDomains) || scenarios.baseRun.Platform() == nil {
 		return nil
 	}
-	base := &situation{Run: t.base, size: sizeWith(nil)}
-	sink := in.onlySink(base)
-	if sink == nil {
+	base := &scenario{Run: scenarios.baseRun, size: requestedSize(nil)}
+	pool := in.onlyPoolResource(base)
+	if pool == nil {
 		return nil
 	}
-	p := base.placement(sink)
-	if p == nil {
+	placement := base.placement(pool)
+	if placement == nil {
 		return nil
 	}
 
+	// Put all instances into each zone in turn, and see whether the module lists them.
 	var listed []string
-	for _, zone := range t.zones {
-		run := t.base.With(nil, *running(usualReplicas, usualReplicas, []string{zone}))
-		if len(texts(run.Output(contract.ProviderIDList))) > 0 {
+	for _, zone := range scenarios.zones {
+		run := scenarios.baseRun.With(nil, *runningCloud(usualReplicas, usualReplicas, []string{zone}))
+		if len(knownStrings(run.Output(contract.ProviderIDList))) > 0 {
 			listed = append(listed, zone)
-		} else if slices.Contains(p.entries, zone) {
+		} else if slices.Contains(placement.entries, zone) {
 			return nil
 		}
 	}
-	if mostDistinct(p.entries) > len(listed) {
+	if maxDistinct(placement.entries) > len(listed) {
 		return nil
 	}
 	return listed
 }
 
-// setsOwnProviderID reports user data that tells the kubelet its provider ID, which may then have any form.
+// setsOwnProviderID reports whether the user data gives the kubelet a provider ID, which may then have
+// any format.
 func (in *Input) setsOwnProviderID() bool {
-	t := in.trials()
-	return slices.ContainsFunc(in.sinks(), func(sink *flow.Node) bool {
-		code := t.userData(t.usual, sink).code
+	scenarios := in.scenarios()
+	return slices.ContainsFunc(in.poolResources(), func(pool *flow.Node) bool {
+		code := scenarios.userData(scenarios.usual, pool).withoutComments
 		return strings.Contains(code, "provider-id") || strings.Contains(code, "providerID")
 	})
 }
 
-// memberQuery is the aws_instances behind a list, if there is just one.
+// memberQuery returns the aws_instances data source that a list is built from, if there is exactly one.
 func (in *Input) memberQuery(list shape.Node) *flow.Node {
-	read := in.flows().Free().SourcesOf(list).Nodes
-	read = lists.Distinct(slices.Concat(read, lists.Concat(read, (*flow.Node).Behind)))
-	sources := lists.Filter(read, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
+	dependencies := in.allInputsFlow().SourcesOf(list).Nodes
+	dependencies = lists.Distinct(slices.Concat(dependencies, lists.Concat(dependencies, (*flow.Node).Behind)))
+	sources := lists.Filter(dependencies, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
 	if len(sources) != 1 {
 		return nil
 	}

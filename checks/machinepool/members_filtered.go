@@ -19,15 +19,15 @@ func poolMembersFiltered() Rule {
 				"that are starting, stopped or briefly unhealthy, and their Nodes are deleted.",
 			Fix:    "List every instance that is not terminated; aws_instances needs instance_state_names with all live states.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"  instance_state_names = [\"pending\", \"running\", \"stopping\", \"stopped\"]\n", "")},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			// A filter drops members wherever the group is defined, but what cannot be read may hide more.
-			if len(in.sinks()) == 0 {
-				in.skipUnknown(out)
+			// A filter is wrong even if the group was not found, so only add a note.
+			if len(in.poolResources()) == 0 {
+				in.noteMissingPoolResource(out)
 			}
-			restrictions, _ := in.flows().Free().Restrictions(contract.ProviderIDList)
+			restrictions, _ := in.allInputsFlow().Restrictions(contract.ProviderIDList)
 			for _, r := range restrictions {
 				out.Report(in.filteredFinding(r))
 			}
@@ -38,30 +38,30 @@ func poolMembersFiltered() Rule {
 func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	missing := strings.Join(r.Missing, ", ")
 	if r.Source == nil {
-		f := found(r.At, "output."+contract.ProviderIDList,
+		f := newFinding(r.At, "output."+contract.ProviderIDList,
 			"a filter in provider_id_list excludes instances (%s): Cluster API deletes the Nodes of instances that leave the list", missing)
 		switch {
 		case missing == "unhealthy":
 			f.Severity = model.Warning // only the name of a flag suggests it
-		case len(in.sinks()) == 0:
-			f.Severity = model.Warning // without a group that can be read, it is unknown which states its instances have
+		case len(in.poolResources()) == 0:
+			f.Severity = model.Warning // Without a known group, the cloud's states are unknown.
 		}
-		return cure(f, "remove this condition, or let it exclude only terminated instances", nil)
+		return withAdvice(f, "remove this condition, or let it exclude only terminated instances")
 	}
 
 	what := "lists only some states"
 	if r.Default {
 		what = "lists only running machines by default"
 	}
-	f := found(r.At, r.Source.Address(), "%s %s and leaves out %s: Cluster API deletes the Nodes of instances that leave provider_id_list", r.Source.Address(), what, missing)
+	f := newFinding(r.At, r.Source.Address(), "%s %s and leaves out %s: Cluster API deletes the Nodes of instances that leave provider_id_list", r.Source.Address(), what, missing)
 
 	members := r.Source.Row().Members
 	if !r.Default && r.At != r.Source.RangeOf(members.States) {
-		return cure(f, "remove this filter", nil)
+		return withAdvice(f, "remove this filter")
 	}
 	if len(members.Default) == 0 {
-		return cure(f, "remove "+members.States, nil) // it takes one state, and all are listed without it
+		return withAdvice(f, "remove "+members.States) // Without it, all states are listed.
 	}
 	states := "[" + strings.Join(lists.Map(members.Live, strconv.Quote), ", ") + "]"
-	return cure(f, "set "+members.States+" = "+states, in.setArgument(r.Source, members.States, states))
+	return withFix(f, "set "+members.States+" = "+states, in.setArgumentEdits(r.Source, members.States, states))
 }

@@ -20,85 +20,87 @@ func outputMembersMismatch() Rule {
 				"foreign instance in the list keeps the pool from converging, which is a warning.",
 			Fix:    "List every instance of the group that is not terminated, whatever the desired count, its zone or its age.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
-			Fails:  model.Example{Args: lint, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
 		},
-		Check: judging(theMembers, firstBreach(listsLiveMembers, listsLargePool, listsOwnMembers)),
+		Check: notingBlindSpot(membersAspect, reportFirstViolation(checkLiveInstancesListed, checkLargePoolListed, checkOnlyOwnInstancesListed)),
 	}
 }
 
-func listsLiveMembers(in *Input, s *situation) *breach {
+// checkLiveInstancesListed compares the length of provider_id_list with the live instances of a
+// scenario (sample inputs with a simulated cloud).
+func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 	if s.topic == noDomains {
 		return nil // the module chose the zones, and may look only there
 	}
 
 	live := len(s.liveMembers())
-	doubt := s.GuessesMembers(contract.ProviderIDList)
+	uncertain := s.GuessesMembers(contract.ProviderIDList)
 	if s.Platform() == nil {
-		// Single machines are their own list.
-		sinks := in.sinks()
-		if len(sinks) == 0 || slices.ContainsFunc(sinks, isGroup) {
+		// There is no group to simulate. Count the single machines instead.
+		pools := in.poolResources()
+		if len(pools) == 0 || slices.ContainsFunc(pools, isScalingGroup) {
 			return nil
 		}
-		if live != len(s.Cloud.Members) || in.uncountedSink(s) != nil {
+		if live != len(s.Cloud.Members) || in.poolWithUnknownCount(s) != nil {
 			return nil
 		}
-		live = len(s.instancesOf(sinks...))
-		doubt = len(sinks) > 1 // some may be no Nodes
+		live = len(s.instancesOf(pools...))
+		uncertain = len(pools) > 1 // Some of the machines may not be Nodes.
 	}
 
-	ids, known := trial.List(s.Output(contract.ProviderIDList))
+	ids, known := trial.AsList(s.Output(contract.ProviderIDList))
 	if !known {
 		return nil
 	}
 
 	// The controller removes duplicates.
-	listed := lists.Map(ids, trial.Sketch)
-	if n := mostDistinct(listed); n < live {
-		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live).
-			advising("list every instance that is not terminated, whatever its state, zone or age and the desired count").suspectedIf(doubt || in.staysInFewerZones(s))
+	listed := lists.Map(ids, trial.KnownText)
+	if n := maxDistinct(listed); n < live {
+		return in.outputViolation(contract.ProviderIDList, "provider_id_list has %d of %d live instances: Cluster API deletes the Nodes of the others", n, live).
+			withAdvice("list every instance that is not terminated, whatever its state, zone or age and the desired count").asWarningIf(uncertain || in.usesFewerZones(s))
 	}
 	if n := len(lists.Set(listed)); n > live {
-		return in.outputBreach(contract.ProviderIDList, "provider_id_list has %d entries for %d live instances", n, live).
-			advising("list only the instances of the pool, and leave out terminated ones").suspectedIf(true)
+		return in.outputViolation(contract.ProviderIDList, "provider_id_list has %d entries for %d live instances", n, live).
+			withAdvice("list only the instances of the pool, and leave out terminated ones").asWarningIf(true)
 	}
 	return nil
 }
 
-// mayCut matches the ways to cut a list at a fixed length.
-var mayCut = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
+var mayTruncateList = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
 
-// listsLargePool tries more members than status.instances holds. That is slow, so only a module that may cut a list gets it.
-func listsLargePool(in *Input, s *situation) *breach {
+// checkLargePoolListed tries more instances than status.instances holds. That is slow, so it runs only
+// for a module that may truncate a list.
+func checkLargePoolListed(in *Input, s *scenario) *violation {
 	const size = 1001
 
 	if s.topic != usualPool || s.Platform() == nil {
 		return nil
 	}
-	if !in.hasText(mayCut) {
+	if !in.anyFileMatches(mayTruncateList) {
 		return nil
 	}
 
-	large := withReplicas(otherSize, size)
-	apart := trials{sample: in.trials().sample, evaluator: trial.New(in.Module, in.Contract)}
-	apart.base = apart.evaluator.Try(s.Inputs, trial.Cloud{})
-	apart.start(large)
-	b := listsLiveMembers(in, large)
-	if b == nil || !in.trials().accepts(large) {
+	large := replicasScenario(otherSize, size)
+	separate := scenarioSet{sampleValues: in.scenarios().sampleValues, evaluator: trial.New(in.Module, in.Contract)}
+	separate.baseRun = separate.evaluator.Start(s.Inputs, trial.Cloud{})
+	separate.start(large)
+	v := checkLiveInstancesListed(in, large)
+	if v == nil || !in.scenarios().applySucceeds(large) {
 		return nil
 	}
-	b.with = large.with
-	return b
+	v.inputDescription = large.description
+	return v
 }
 
 // poolTag matches a tag that may tell pools apart.
 var poolTag = regexp.MustCompile(`(?i)group|pool|name`)
 
-// listsOwnMembers looks for a query that is the same for every pool of a cluster.
-func listsOwnMembers(in *Input, s *situation) *breach {
+// checkOnlyOwnInstancesListed finds a query that selects the instances of every pool in the cluster.
+func checkOnlyOwnInstancesListed(in *Input, s *scenario) *violation {
 	if s.topic != usualPool {
 		return nil
 	}
-	list, declared := in.output(contract.ProviderIDList)
+	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
 		return nil
 	}
@@ -108,14 +110,14 @@ func listsOwnMembers(in *Input, s *situation) *breach {
 	}
 
 	address := source.Address()
-	query := s.written(address, "filter", "instance_tags")
-	if strings.Contains(query, trial.Gap) || strings.Contains(query, samplePool) {
+	query := s.argumentText(address, "filter", "instance_tags")
+	if strings.Contains(query, trial.UnknownMark) || strings.Contains(query, samplePool) {
 		return nil
 	}
 	if !strings.Contains(query, sampleCluster) || poolTag.MatchString(query) {
 		return nil
 	}
-	b := breachAt(source.Resource().Block.DefRange(), address, "%s lists the instances of both", address)
-	b.with = "two pools in one cluster"
-	return b.advising("filter by the tag aws:autoscaling:groupName").suspectedIf(true)
+	v := newViolation(source.Resource().Block.DefRange(), address, "%s lists the instances of both", address)
+	v.inputDescription = "two pools in one cluster"
+	return v.withAdvice("filter by the tag aws:autoscaling:groupName").asWarningIf(true)
 }

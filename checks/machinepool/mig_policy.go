@@ -13,10 +13,10 @@ func moduleMIGPolicy() Rule {
 			Fix: "Keep the payload in all_instances_config.metadata with minimal_action = \"REFRESH\", or make the policy OPPORTUNISTIC and " +
 				"let the version replace the group.",
 			Source: "schemas and documentation of the providers",
-			Fails: model.Example{Args: lint, Files: googlePool(
+			Fails: model.Example{Args: lintArgs, Files: googlePool(
 				"  metadata = {}\n", "  metadata = {\n    \"user-data\"          = local.user_data\n    \"user-data-encoding\" = \"base64\"\n  }\n", `"REFRESH"`, `"REPLACE"`)},
-			Passes: model.Example{Args: lint, Files: googlePool()},
+			Passes: model.Example{Args: lintArgs, Files: googlePool()},
 		},
-		Check: reportsPolicy("module/mig-policy", nil),
+		Check: forbidBootstrapRollOfRule("module/mig-policy", nil),
 	}
 }

@@ -14,14 +14,14 @@ func poolMinMaxPin() Rule {
 				"autoscaling is off. var.autoscaling.min and max are 0 in that mode, so using them directly scales the pool to zero.",
 			Fix:    "min_size = var.autoscaling.enabled ? var.autoscaling.min : var.replicas, and max_size alike.",
 			Source: "CAPTF MachinePool role, Module note",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"var.autoscaling.enabled ? var.autoscaling.min : var.replicas", "var.autoscaling.min",
 				"var.autoscaling.enabled ? var.autoscaling.max : var.replicas", "var.autoscaling.max")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			b := in.boundsOf(sink)
-			if b.unpinned() {
-				out.Report(in.boundsFinding(sink, b))
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			b := in.boundsOf(pool)
+			if b.lacksRequiredPin() {
+				out.Report(in.boundsFinding(pool, b))
 			}
 		}),
 	}

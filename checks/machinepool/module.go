@@ -9,7 +9,7 @@ import (
 )
 
 func moduleRules() []Rule {
-	return passing(skeleton, []Rule{
+	return withPassingExample(minimalModule, []Rule{
 		moduleBackend(),
 		moduleCloud(),
 		moduleImport(),
@@ -26,12 +26,12 @@ func moduleRules() []Rule {
 	})
 }
 
-// stateBlocks refuses blocks that say where the state is.
-func stateBlocks(subject string, of func(*module.Module) []*hclsyntax.Block, refusal string) func(*Input, *model.Sink) {
+// forbidStateBlocks returns a rule's Check function that reports each block that blocksOf returns.
+func forbidStateBlocks(subject string, blocksOf func(*module.Module) []*hclsyntax.Block, message string) func(*Input, *model.Sink) {
 	return eachModule(func(in *Input, m *module.Module, out *model.Sink) {
-		for _, b := range of(m) {
-			f := found(b.DefRange(), subject+b.Type, "%s: the generated root module owns the state", refusal)
-			out.Report(cure(f, "delete the "+b.Type+" block", fix.RemoveBlock(in.fileOf(b.DefRange()), b)))
+		for _, b := range blocksOf(m) {
+			f := newFinding(b.DefRange(), subject+b.Type, "%s: the generated root module owns the state", message)
+			out.Report(withFix(f, "delete the "+b.Type+" block", fix.RemoveBlock(in.fileOf(b.DefRange()), b)))
 		}
 	})
 }

@@ -17,40 +17,40 @@ func poolMovingValue() Rule {
 			Fix: "Select a fixed value, such as an image by its full name or zones from var.failure_domains. To keep the lookup, store its " +
 				"result in a terraform_data with ignore_changes = [input] that only a new Kubernetes version replaces.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"triggers_replace = var.kubernetes_version", "triggers_replace = [var.kubernetes_version, data.aws_ami.node.id]")},
 		},
-		Check: eachSink(checkMovingValue),
+		Check: eachPoolResource(checkMovingValue),
 	}
 }
 
-func checkMovingValue(in *Input, sink *flow.Node, out *model.Sink) {
-	if !slices.ContainsFunc(in.flows().Free().Nodes(), (*flow.Node).MayMove) {
+func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
+	if !slices.ContainsFunc(in.allInputsFlow().Nodes(), (*flow.Node).MayMove) {
 		return
 	}
-	view := in.flows().Of(flow.Moving)
-	rolls := view.Rolls(view.Node(sink.Address()), flow.Moving)
+	view := in.dataFlow().Of(flow.Moving)
+	rolls := view.Rolls(view.Node(pool.Address()), flow.Moving)
 	if len(rolls) == 0 {
 		return
 	}
-	told := in.toldElsewhere(sink)
-	open := false
+	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
+	undecided := false
 	for _, r := range rolls {
-		certainty := min(r.Certainty, flow.Yes-r.Live)
-		if certainty == flow.No || slices.Contains(told, wayOf(sink, r)) {
+		certainty := min(r.Certainty, negate(r.Live))
+		if certainty == flow.No || slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
 			continue
 		}
 		if certainty == flow.Maybe {
-			open = true
+			undecided = true
 			continue
 		}
 		origin, effect := r.Path[0], r.Path[len(r.Path)-1]
-		f := proved(origin.Range, sink.Address(), r.Path,
-			"%s can change without an edit, and that rolls the instances of %s (%s)", origin.Text, sink.Address(), effect.Text)
-		out.Report(cure(f, "select a fixed value, or keep the first result until the Kubernetes version changes", nil))
+		f := newFindingWithProof(origin.Range, pool.Address(), r.Path,
+			"%s can change without an edit, and that rolls the instances of %s (%s)", origin.Text, pool.Address(), effect.Text)
+		out.Report(withAdvice(f, "select a fixed value, or keep the first result until the Kubernetes version changes"))
 		return
 	}
-	if open {
-		in.skipSink(sink, flow.Moving, out)
+	if undecided {
+		in.noteUnknownEffect(pool, flow.Moving, out)
 	}
 }

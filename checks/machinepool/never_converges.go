@@ -14,12 +14,12 @@ func poolNeverConverges() Rule {
 				"every plan, so the pool is always reported as drifted.",
 			Fix:    "Remove the function, or store its first result in a time_static resource or a terraform_data with ignore_changes.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation (a module that never converges)",
-			Fails:  model.Example{Args: lint, Files: awsPool("  tags                   = var.captf_tags\n", "  tags                   = merge(var.captf_tags, { applied = timestamp() })\n")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("  tags                   = var.captf_tags\n", "  tags                   = merge(var.captf_tags, { applied = timestamp() })\n")},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			free := in.flows().Free()
-			for _, n := range in.resources() {
-				if free.Of(n.Argument("*"), flow.Impure) == flow.Yes {
+			free := in.allInputsFlow()
+			for _, n := range in.managedResources() {
+				if certainlyDependsOn(free, n.Argument("*"), flow.Impure) {
 					in.reportImpure(n.Address(), out)
 				}
 			}
@@ -28,13 +28,13 @@ func poolNeverConverges() Rule {
 }
 
 func (in *Input) reportImpure(address string, out *model.Sink) {
-	view := in.flows().Of(flow.Impure)
+	view := in.dataFlow().Of(flow.Impure)
 	n := view.Node(address)
 	t := n.Argument("*")
-	if view.Of(t, flow.Impure) != flow.Yes {
+	if !certainlyDependsOn(view, t, flow.Impure) {
 		return
 	}
 	path := append(t.Steps(), flow.Step{Text: "a change in every plan", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
-	f := proved(lastPlace(path), address, path, "%s depends on %s, which returns a different result each time: the module never converges", address, path[0].Text)
-	out.Report(cure(f, "remove the function, or store its first result", nil))
+	f := newFindingWithProof(lastArgumentRange(path), address, path, "%s depends on %s, which returns a different result each time: the module never converges", address, path[0].Text)
+	out.Report(withAdvice(f, "remove the function, or store its first result"))
 }

@@ -15,23 +15,23 @@ func poolNoNativeGroup() Rule {
 				"or keeps them when the user data changes.",
 			Fix:    "Reject autoscaling with a precondition, put the user data under ignore_changes, and replace the machines for a new version.",
 			Source: "schemas and documentation of the providers",
-			Fails:  model.Example{Args: lint, Files: machines()},
+			Fails:  model.Example{Args: lintArgs, Files: singleMachinesPool()},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			for _, n := range in.sinks() {
+			for _, n := range in.poolResources() {
 				if n.Kind() == provider.Machine {
-					out.Report(singleMachines(n))
+					out.Report(singleMachinesFinding(n))
 				}
 			}
 		},
 	}
 }
 
-func singleMachines(n *flow.Node) model.Finding {
+func singleMachinesFinding(n *flow.Node) model.Finding {
 	at := n.RangeOf("count")
 	if n.Resource().ForEach != nil {
 		at = n.RangeOf("for_each")
 	}
-	return found(at, n.Address(), "no scaling group maintains %s, so the module itself must reject or handle autoscaling, "+
+	return newFinding(at, n.Address(), "no scaling group maintains %s, so the module itself must reject or handle autoscaling, "+
 		"keep the machines when the payload changes, and replace them for a new version", n.Address())
 }

@@ -7,11 +7,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// NoPool says why a module is none of the MachinePool role, "" for one that is or
-// is meant to be. One that somebody names may be a beginning: it manages nothing of
-// a cloud yet, or has few declarations, and those are the contract's. One that was
-// found in a tree is a pool when it has something that nobody else has.
-func NoPool(m *module.Module, c contract.Contract, found bool) string {
+// NoPool explains why a module is not a MachinePool module. It returns "" if it is one, or is meant to
+// become one.
+//
+// discovered is true if the module was found in a directory tree, and so must show clear signs of the
+// contract. A module that the user named may also be an early draft.
+func NoPool(m *module.Module, c contract.Contract, discovered bool) string {
 	if call := exampleCall(m, c); call != nil {
 		return "it sets the contract's inputs of module." + call.Name + " itself, as an example does"
 	}
@@ -19,23 +20,25 @@ func NoPool(m *module.Module, c contract.Contract, found bool) string {
 		return ""
 	}
 
-	d := countDeclarations(m, c)
-	if d.reserved > 0 {
-		if m.Variable(contract.Replicas) == nil && native(m) {
-			return d.otherRole
+	counts := countDeclarations(m, c)
+	// Inputs with the reserved prefix mark a module of some role, which may be another.
+	if counts.reserved > 0 {
+		if m.Variable(contract.Replicas) == nil && managesCloudResources(m) {
+			return counts.otherRoleReason
 		}
 		return ""
 	}
-	if 2*d.ofContract >= len(c.Inputs) {
+	// Half of the contract is proof enough.
+	if 2*counts.ofContract >= len(c.Inputs) {
 		return ""
 	}
-	if !found && mayBecomePool(m, d) {
+	if !discovered && mayBecomePool(m, counts) {
 		return ""
 	}
 	return "it has no input captf_cluster or machinepool_name, and no output " + contract.ProviderIDList
 }
 
-// exampleCall finds a call that is given reserved inputs by a module that gets none itself.
+// exampleCall finds a module call that passes reserved inputs, in a module that has none itself.
 func exampleCall(m *module.Module, c contract.Contract) *module.Call {
 	if countDeclarations(m, c).reserved > 0 {
 		return nil
@@ -48,17 +51,17 @@ func exampleCall(m *module.Module, c contract.Contract) *module.Call {
 	return nil
 }
 
-// declarationCount says how much of the contract a module's variables and outputs have.
+// declarationCount counts a module's variables and outputs, and those that belong to the contract.
 type declarationCount struct {
 	all, ofContract, reserved int
-	// typical is true with the payload or an output of the contract, which ordinary modules lack.
-	typical bool
-	// otherRole says which input belongs to another role.
-	otherRole string
+	// hasPoolSpecific is true with bootstrap_data or a contract output, which ordinary modules lack.
+	hasPoolSpecific bool
+	// otherRoleReason names an input that belongs to another role, if there is one.
+	otherRoleReason string
 }
 
 func countDeclarations(m *module.Module, c contract.Contract) declarationCount {
-	d := declarationCount{all: len(m.Variables) + len(m.Outputs), typical: m.Variable(contract.BootstrapData) != nil}
+	d := declarationCount{all: len(m.Variables) + len(m.Outputs), hasPoolSpecific: m.Variable(contract.BootstrapData) != nil}
 	for _, v := range m.Variables {
 		if _, ok := c.Input(v.Name); ok {
 			d.ofContract++
@@ -66,25 +69,27 @@ func countDeclarations(m *module.Module, c contract.Contract) declarationCount {
 		if c.Reserved(v.Name) {
 			d.reserved++
 		}
-		if role := c.OtherRoles[v.Name]; role != "" && d.otherRole == "" {
-			d.otherRole = "it has var." + v.Name + ", an input of the " + role + " role, and no var.machinepool_name"
+		if role := c.OtherRoles[v.Name]; role != "" && d.otherRoleReason == "" {
+			d.otherRoleReason = "it has var." + v.Name + ", an input of the " + role + " role, and no var.machinepool_name"
 		}
 	}
 	for _, o := range m.Outputs {
 		if _, ok := c.Output(o.Name); ok {
 			d.ofContract++
-			d.typical = true
+			d.hasPoolSpecific = true
 		}
 	}
 	return d
 }
 
+// mayBecomePool reports whether m may be an early draft: it manages no cloud resources yet, or at least
+// half of its declarations are the contract's.
 func mayBecomePool(m *module.Module, d declarationCount) bool {
 	if len(m.Settings.Backends)+len(m.Settings.Clouds) > 0 {
-		return false // the root of something else
+		return false // It is the root module of something else.
 	}
-	if !native(m) || d.all == 0 {
+	if !managesCloudResources(m) || d.all == 0 {
 		return true
 	}
-	return d.typical && 2*d.ofContract >= d.all
+	return d.hasPoolSpecific && 2*d.ofContract >= d.all
 }

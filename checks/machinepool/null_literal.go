@@ -11,15 +11,15 @@ func outputNullLiteral() Rule {
 				"optional and may stay null (info).",
 			Fix:    "Output the group's actual value.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: outputNullLiteralFails},
+			Fails:  model.Example{Args: lintArgs, Files: outputNullLiteralFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, want := range in.Contract.Outputs {
-				value, ok := in.output(want.Name)
+				value, ok := in.outputExpr(want.Name)
 				if ok || value.Expr == nil {
 					continue
 				}
-				f := found(value.Expr.Range(), "output."+want.Name, "output %s is always null: the controller waits for a value that never comes", want.Name)
+				f := newFinding(value.Expr.Range(), "output."+want.Name, "output %s is always null: the controller waits for a value that never comes", want.Name)
 				if want.Nullable {
 					f.Severity, f.Message = model.Info, "output "+want.Name+" is always null: that is allowed, and the pool then shows no group"
 				}

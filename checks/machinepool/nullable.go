@@ -16,16 +16,16 @@ func inputNullable() Rule {
 				"there is one.",
 			Fix:    "Remove nullable = false.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: inputNullableFails},
-			Passes: model.Example{Args: lint, Files: inputNullablePasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputNullableFails},
+			Passes: model.Example{Args: lintArgs, Files: inputNullablePasses},
 		},
 		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
-			if !want.Nullable || flag(v.Nullable, true) {
+			if !want.Nullable || boolArgument(v.Nullable, true) {
 				return
 			}
 			at := v.Nullable.NameRange
-			f := found(at, "var."+want.Name, "%s rejects null, which the root module passes for a pool without a version", want.Name)
-			out.Report(cure(f, "remove nullable = false", fix.RemoveArgument(in.fileOf(at), v.Nullable)))
+			f := newFinding(at, "var."+want.Name, "%s rejects null, which the root module passes for a pool without a version", want.Name)
+			out.Report(withFix(f, "remove nullable = false", fix.RemoveArgument(in.fileOf(at), v.Nullable)))
 		}),
 	}
 }

@@ -66,7 +66,7 @@ locals { machines = [for m in hcloud_server.m : m] }
 `, repetition[0], machineArguments), "INDEX", repetition[1]), module.OpenTofu)
 			s := situationWith(t, in, with)
 
-			nodes, known := in.nodes(s)
+			nodes, known := in.simulatedNodes(s)
 			require.True(t, known)
 			cloud := ""
 			for _, node := range nodes {
@@ -90,10 +90,10 @@ locals { machines = [for m in terraform_data.m : m.output] }
 	}
 }
 
-func situationWith(t *testing.T, in *Input, with string) *situation {
+func situationWith(t *testing.T, in *Input, with string) *scenario {
 	t.Helper()
-	for _, s := range in.trials().all {
-		if s.with == with {
+	for _, s := range in.scenarios().all {
+		if s.description == with {
 			return s
 		}
 	}
@@ -101,11 +101,11 @@ func situationWith(t *testing.T, in *Input, with string) *situation {
 	return nil
 }
 
-func compareOutput(t *testing.T, s *situation, name string, theirs json.RawMessage) {
+func compareOutput(t *testing.T, s *scenario, name string, theirs json.RawMessage) {
 	t.Helper()
-	ours, isText := trial.Text(s.Output(name))
+	ours, isText := trial.AsString(s.Output(name))
 	if !isText {
-		require.True(t, trial.Certain(s.Output(name)), name)
+		require.True(t, trial.FullyKnown(s.Output(name)), name)
 		encoded, err := ctyjson.SimpleJSONValue{Value: s.Output(name)}.MarshalJSON()
 		require.NoError(t, err)
 		assert.JSONEq(t, string(theirs), string(encoded), name)
@@ -114,8 +114,8 @@ func compareOutput(t *testing.T, s *situation, name string, theirs json.RawMessa
 
 	var text string
 	require.NoError(t, json.Unmarshal(theirs, &text))
-	text = fromBase64(text)
-	if strings.HasPrefix(ours, trial.Gzipped) {
+	text = decodeIfBase64(text)
+	if strings.HasPrefix(ours, trial.GzipMark) {
 		reader, err := gzip.NewReader(bytes.NewReader([]byte(text)))
 		require.NoError(t, err)
 		plain, err := io.ReadAll(reader)
@@ -124,8 +124,8 @@ func compareOutput(t *testing.T, s *situation, name string, theirs json.RawMessa
 	}
 
 	if name == "yaml" {
-		assert.YAMLEq(t, text, trial.Unwrap(ours))
+		assert.YAMLEq(t, text, trial.DecodeText(ours))
 		return
 	}
-	assert.Regexp(t, "^"+strings.ReplaceAll(regexp.QuoteMeta(trial.Unwrap(ours)), trial.Gap, `subnet-\w+`)+"$", text, name)
+	assert.Regexp(t, "^"+strings.ReplaceAll(regexp.QuoteMeta(trial.DecodeText(ours)), trial.UnknownMark, `subnet-\w+`)+"$", text, name)
 }

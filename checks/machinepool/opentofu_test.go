@@ -117,24 +117,24 @@ func TestIntegrationOpenTofu(t *testing.T) {
 		}
 
 		in := input(t, base+strings.Join(slices.Collect(maps.Values(files)), ""), module.OpenTofu)
-		s := about(in.trials().all, topic)[0]
+		s := withTopic(in.scenarios().all, topic)[0]
 		failed, outputs := applyWithOpenTofu(t, program, in.Module.Tree, s.Inputs)
 
 		broken := map[string]bool{}
 		for _, f := range s.Failures() {
 			name := strings.TrimSuffix(path.Base(f.At.Filename), ".tf")
 			broken[name] = true
-			if f.Cause != trial.Undecided {
+			if f.Cause != trial.ConditionUnknown {
 				failures++
-				assert.True(t, failed[name], "with %s, only we fail (%s):\n%s", s.with, f.Reason, files[name])
+				assert.True(t, failed[name], "with %s, only we fail (%s):\n%s", s.description, f.Reason, files[name])
 			}
 		}
 		for name, got := range outputs {
-			if v := s.Output(name); trial.Certain(v) && !broken[name] {
+			if v := s.Output(name); trial.FullyKnown(v) && !broken[name] {
 				values++
 				want, err := ctyjson.SimpleJSONValue{Value: v}.MarshalJSON()
 				require.NoError(t, err)
-				assert.JSONEq(t, string(got.Value), string(want), "with %s:\n%s", s.with, files[name])
+				assert.JSONEq(t, string(got.Value), string(want), "with %s:\n%s", s.description, files[name])
 			}
 		}
 	}

@@ -18,44 +18,44 @@ import (
 )
 
 func outputRules() []Rule {
-	return passing(skeleton, []Rule{
+	return withPassingExample(minimalModule, []Rule{
 		outputRequired(),
 		outputHealth(),
 		outputReserved(),
-		aboutOutput(contract.ProviderIDList, outputProviderIDListShape()),
+		notingUnknownFunctions(contract.ProviderIDList, outputProviderIDListShape()),
 		outputProviderIDOrder(),
 		outputProviderIDFormat(),
-		aboutOutput(contract.Health, outputHealthShape()),
-		aboutOutput(contract.Health, outputHealthConstant()),
+		notingUnknownFunctions(contract.Health, outputHealthShape()),
+		notingUnknownFunctions(contract.Health, outputHealthConstant()),
 		outputHealthPending(),
-		aboutOutput(contract.Instances, outputInstancesShape()),
+		notingUnknownFunctions(contract.Instances, outputInstancesShape()),
 		outputNullLiteral(),
-		aboutOutput(contract.Replicas, outputReplicasSource()),
+		notingUnknownFunctions(contract.Replicas, outputReplicasSource()),
 	})
 }
 
-// aboutOutput adds to a rule about the value of an output that a function can hide
-// its form.
-func aboutOutput(name string, r Rule) Rule {
+// notingUnknownFunctions extends a rule about an output with a not-evaluated note if the output's value
+// comes from an unknown function.
+func notingUnknownFunctions(name string, r Rule) Rule {
 	check := r.Check
 	r.Check = func(in *Input, out *model.Sink) {
 		check(in, out)
-		value, ok := in.output(name)
+		value, ok := in.outputExpr(name)
 		if !ok {
 			return
 		}
 		for _, form := range shape.Alternatives(value) {
 			if call, ok := form.Expr.(*hclsyntax.FunctionCallExpr); ok && !module.KnownFunction(call.Name) {
-				out.Skip(notKnown(flow.Open{Function: call.Name + "()"}))
+				out.Skip(unknownValueNote(flow.Open{Function: call.Name + "()"}))
 			}
 		}
 	}
 	return r
 }
 
-// output returns the value of a contract output; ok is false when it is not
-// declared, has no value, or is null for good, which has a rule of its own.
-func (in *Input) output(name string) (n shape.Node, ok bool) {
+// outputExpr returns the expression of an output. ok is false if the output is missing, has no value,
+// or is always null, which output/null-literal reports.
+func (in *Input) outputExpr(name string) (n shape.Node, ok bool) {
 	o := in.Module.Output(name)
 	if o == nil || o.Value == nil {
 		return shape.Node{}, false
@@ -64,7 +64,7 @@ func (in *Input) output(name string) (n shape.Node, ok bool) {
 	return n, !alwaysNull(n)
 }
 
-// alwaysNull reports whether every form of a value is a literal null.
+// alwaysNull reports whether every alternative of a value, such as each branch, is a literal null.
 func alwaysNull(n shape.Node) bool {
 	forms := shape.Alternatives(n)
 	return len(forms) > 0 && allNull(forms)
@@ -72,13 +72,13 @@ func alwaysNull(n shape.Node) bool {
 
 func allNull(forms []shape.Alternative) bool {
 	return !slices.ContainsFunc(forms, func(form shape.Alternative) bool {
-		v, ok := literal(form.Expr)
+		v, ok := literalValue(form.Expr)
 		return !ok || !v.IsNull()
 	})
 }
 
-// literal returns the value of an expression that refers to nothing.
-func literal(expr hclsyntax.Expression) (v cty.Value, ok bool) {
+// literalValue returns the value of an expression that refers to nothing.
+func literalValue(expr hclsyntax.Expression) (v cty.Value, ok bool) {
 	if expr == nil {
 		return cty.NilVal, false
 	}
@@ -87,44 +87,43 @@ func literal(expr hclsyntax.Expression) (v cty.Value, ok bool) {
 }
 
 func isScalarLiteral(expr hclsyntax.Expression) bool {
-	v, ok := literal(expr)
+	v, ok := literalValue(expr)
 	if !ok || v.IsNull() {
 		return false
 	}
 	return v.Type().IsPrimitiveType()
 }
 
-// missingOutput tells that a contract output is not declared, at the place
-// where the others are.
-func missingOutput(in *Input, want contract.Output, format string, args ...any) model.Finding {
-	at := in.variablesEnd()
+// missingOutputFinding returns a finding with a fix that declares a contract output next to the others.
+func missingOutputFinding(in *Input, want contract.Output, format string, args ...any) model.Finding {
+	at := in.lastVariableRange()
 	for _, o := range in.Module.Outputs {
 		at = o.Block.DefRange()
 	}
-	f := found(at, "output."+want.Name, format, args...)
+	f := newFinding(at, "output."+want.Name, format, args...)
 	if want.Skeleton == "" {
-		return cure(f, "declare the output", nil)
+		return withAdvice(f, "declare the output")
 	}
 	text := "output \"" + want.Name + "\" {\n  value = " + in.skeletonValue(want) + "\n}\n"
-	return cure(f, "declare the output", fix.Append(in.fileOf(at), text))
+	return withFix(f, "declare the output", fix.Append(in.fileOf(at), text))
 }
 
-// skeletonValue is what a missing output can begin with: for the count, the
-// desired count of the only group.
+// skeletonValue returns a first value for a missing output. For replicas, it is the desired count of
+// the only scaling group.
 func (in *Input) skeletonValue(want contract.Output) string {
-	sinks := in.sinks()
-	if want.Name != contract.Replicas || len(sinks) != 1 || !isGroup(sinks[0]) {
+	pools := in.poolResources()
+	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
 		return want.Skeleton
 	}
-	r, size := sinks[0].Resource(), sinks[0].Row().Size
+	r, size := pools[0].Resource(), pools[0].Row().Size
 	if size == nil || strings.Contains(size.Argument, ".") || r.Repeated() || in.Module.Resource(r.Type, r.Name) != r {
 		return want.Skeleton
 	}
 	return r.Address() + "." + size.Argument
 }
 
-// closest finds the word of a closed list that was probably meant.
-func closest(word string, list []string, synonyms map[string]string) string {
+// closestAllowedValue returns the entry of list that was probably meant by word, or "".
+func closestAllowedValue(word string, list []string, synonyms map[string]string) string {
 	plain := strings.ToLower(strings.TrimSpace(word))
 	if meant, ok := synonyms[plain]; ok {
 		return meant
@@ -137,25 +136,24 @@ func closest(word string, list []string, synonyms map[string]string) string {
 	return ""
 }
 
-// atNode makes a finding about an expression; synthetic ones without a place
-// point at the output.
-func atNode(n shape.Node, fallback hcl.Range, subject, format string, args ...any) model.Finding {
+// newExprFinding returns a finding at an expression, or at fallback if it has no source position.
+func newExprFinding(n shape.Node, fallback hcl.Range, subject, format string, args ...any) model.Finding {
 	at := fallback
 	if n.Expr != nil && n.Expr.Range().Filename != "" {
 		at = n.Expr.Range()
 	}
-	return found(at, subject, format, args...)
+	return newFinding(at, subject, format, args...)
 }
 
-// observedOutput returns the value of an output that must look at the pool. It
-// tells what is missing when there is no known group to look at.
-func (in *Input) observedOutput(name string, out *model.Sink) (shape.Node, bool) {
-	value, ok := in.output(name)
+// outputIfPoolKnown is like outputExpr, but fails with a not-evaluated note if the module has no known
+// scaling group or machines.
+func (in *Input) outputIfPoolKnown(name string, out *model.Sink) (shape.Node, bool) {
+	value, ok := in.outputExpr(name)
 	if !ok {
 		return value, false
 	}
-	if len(in.sinks()) == 0 {
-		in.skipUnknown(out)
+	if len(in.poolResources()) == 0 {
+		in.noteMissingPoolResource(out)
 		return value, false
 	}
 	return value, true

@@ -10,13 +10,13 @@ func outputReserved() Rule {
 			Why:    "Names that begin with captf_ belong to the contract; a later version may give this one a meaning.",
 			Fix:    "Rename the output.",
 			Source: "tfcapi-lint output/reserved",
-			Fails:  model.Example{Args: lint, Files: outputReservedFails},
+			Fails:  model.Example{Args: lintArgs, Files: outputReservedFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, o := range in.Module.Outputs {
 				if _, known := in.Contract.Output(o.Name); !known && in.Contract.Reserved(o.Name) {
-					f := found(o.Block.DefRange(), "output."+o.Name, "output %s uses the prefix %s, which belongs to the contract", o.Name, in.Contract.ReservedPrefix)
-					out.Report(cure(f, "rename the output", nil))
+					f := newFinding(o.Block.DefRange(), "output."+o.Name, "output %s uses the prefix %s, which belongs to the contract", o.Name, in.Contract.ReservedPrefix)
+					out.Report(withAdvice(f, "rename the output"))
 				}
 			}
 		},

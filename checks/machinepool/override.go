@@ -15,7 +15,7 @@ func moduleOverride() Rule {
 			Why:    "Override files change declarations of other files argument by argument. All findings are about the merged result.",
 			Fix:    "No action is needed, but the module is easier to read without override files.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: inputSensitivePasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputSensitivePasses},
 		},
 		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, file := range m.Files {

@@ -2,10 +2,9 @@ package machinepool
 
 import "sync"
 
-// poolRules is made once, because the examples of its rules are put together
-// from whole modules.
+// poolRules is cached, because its examples are built from whole modules.
 var poolRules = sync.OnceValue(func() []Rule {
-	return passing(awsPool(), []Rule{
+	return withPassingExample(awsPool(), []Rule{
 		poolBootstrapRolls(),
 		poolBootstrapStale(),
 		poolBootstrapEncoding(),
@@ -48,8 +47,8 @@ var poolRules = sync.OnceValue(func() []Rule {
 	})
 })
 
-// policyRules are special cases of pool/bootstrap-rolls whose cure lies in one
-// setting of the cloud's provider or group.
+// policyRules are special cases of pool/bootstrap-rolls that one setting of the provider or group
+// fixes.
 var policyRules = sync.OnceValue(func() []Rule {
 	return []Rule{
 		moduleMIGPolicy(),
@@ -57,9 +56,9 @@ var policyRules = sync.OnceValue(func() []Rule {
 	}
 })
 
-// resultRules test what the module computes in the situations of situations.go.
-func resultRules() []Rule {
-	return passing(awsPool(), []Rule{
+// scenarioRules check what the module computes from sample inputs.
+func scenarioRules() []Rule {
+	return withPassingExample(awsPool(), []Rule{
 		poolApplyFails(),
 		poolSizeMismatch(),
 		poolBootstrapMismatch(),

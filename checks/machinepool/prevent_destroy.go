@@ -11,17 +11,17 @@ func poolPreventDestroy() Rule {
 				"instances keep running and the finalizer is never removed. An upgrade that replaces the resource fails too.",
 			Fix:    "Remove prevent_destroy. Move resources that must outlive the pool out of its module.",
 			Source: "CAPTF MachinePool role, Lifecycle (Delete)",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"    ignore_changes = [desired_capacity]\n", "    ignore_changes  = [desired_capacity]\n    prevent_destroy = true\n")},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			for _, n := range in.resources() {
+			for _, n := range in.managedResources() {
 				for _, s := range n.Settings("lifecycle.prevent_destroy") {
 					if text, _ := settingText(s); text != "true" {
 						continue
 					}
-					f := found(s.Attribute.NameRange, n.Address(), "%s has prevent_destroy, so deleting the pool fails and its instances keep running", n.Address())
-					out.Report(cure(f, "remove prevent_destroy, or move the resource out of the module", nil))
+					f := newFinding(s.Attribute.NameRange, n.Address(), "%s has prevent_destroy, so deleting the pool fails and its instances keep running", n.Address())
+					out.Report(withAdvice(f, "remove prevent_destroy, or move the resource out of the module"))
 				}
 			}
 		},

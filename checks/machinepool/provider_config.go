@@ -20,13 +20,13 @@ func moduleProviderConfig() Rule {
 			Why:    "Credentials must come from the job's identity. A credential in the module is copied into every image and used for every cluster.",
 			Fix:    "Remove the argument. The provider finds the job's credentials automatically.",
 			Source: "tfcapi-lint module/provider-config",
-			Fails:  model.Example{Args: lint, Files: moduleProviderConfigFails},
-			Passes: model.Example{Args: lint, Files: moduleProviderConfigPasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleProviderConfigFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleProviderConfigPasses},
 		},
 		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, p := range m.Providers {
-				arguments(p.Block.Body, func(name string, expr hclsyntax.Expression) {
-					if credential(name) {
+				visitArguments(p.Block.Body, func(name string, expr hclsyntax.Expression) {
+					if isCredentialName(name) {
 						reportCredential(m, p, name, expr, out)
 					}
 				})
@@ -43,23 +43,25 @@ var credentialNames = []string{
 	"application_credential_secret", "credentials",
 }
 
-func credential(name string) bool { return slices.Contains(credentialNames, strings.ToLower(name)) }
+func isCredentialName(name string) bool {
+	return slices.Contains(credentialNames, strings.ToLower(name))
+}
 
-// reportCredential tells about a literal, without ever showing it. One named
-// value or default in between does not hide it.
+// reportCredential reports a credential that is a literal, directly or through one local or default. It
+// never shows the value.
 func reportCredential(m *module.Module, p *module.Provider, name string, expr hclsyntax.Expression, out *model.Sink) {
 	source := literalSource(m, expr)
 	if source == nil {
 		return
 	}
-	f := found(expr.Range(), "provider."+p.Address(), "%s of provider %s is a literal: credentials come from the identity of the job, never from the module", name, p.Address())
+	f := newFinding(expr.Range(), "provider."+p.Address(), "%s of provider %s is a literal: credentials come from the identity of the job, never from the module", name, p.Address())
 	if source != expr {
-		f.Related = []model.Related{related(source.Range(), "", "the literal is here")}
+		f.Related = []model.Related{relatedPosition(source.Range(), "", "the literal is here")}
 	}
-	out.Report(cure(f, "remove the argument", nil))
+	out.Report(withAdvice(f, "remove the argument"))
 }
 
-// literalSource finds the text constant behind an argument, nil without one.
+// literalSource returns the non-empty string literal that expr is or refers to, or nil.
 func literalSource(m *module.Module, expr hclsyntax.Expression) hclsyntax.Expression {
 	if t, ok := expr.(*hclsyntax.ScopeTraversalExpr); ok && len(t.Traversal) == 2 {
 		switch name := shape.StepName(t.Traversal, 1); t.Traversal.RootName() {
@@ -101,29 +103,28 @@ provider "aws" {
 }
 `
 
-// arguments visits every argument of a body, of its nested blocks, and every
-// attribute of objects in it.
-func arguments(b *hclsyntax.Body, visit func(name string, expr hclsyntax.Expression)) {
+// visitArguments calls visit for every argument and object attribute in a body and its nested blocks.
+func visitArguments(b *hclsyntax.Body, visit func(name string, expr hclsyntax.Expression)) {
 	for _, a := range module.SortedAttributes(b) {
-		members(a.Name, a.Expr, visit)
+		visitLeaves(a.Name, a.Expr, visit)
 	}
 	for _, n := range b.Blocks {
-		arguments(n.Body, visit)
+		visitArguments(n.Body, visit)
 	}
 }
 
-func members(name string, expr hclsyntax.Expression, visit func(name string, expr hclsyntax.Expression)) {
+func visitLeaves(name string, expr hclsyntax.Expression, visit func(name string, expr hclsyntax.Expression)) {
 	switch e := expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
 		for _, item := range e.Items {
-			members(module.KeyText(item.KeyExpr), item.ValueExpr, visit)
+			visitLeaves(module.KeyText(item.KeyExpr), item.ValueExpr, visit)
 		}
 	case *hclsyntax.TupleConsExpr:
 		for _, item := range e.Exprs {
-			members(name, item, visit)
+			visitLeaves(name, item, visit)
 		}
 	case *hclsyntax.ParenthesesExpr:
-		members(name, e.Expression, visit)
+		visitLeaves(name, e.Expression, visit)
 	default:
 		visit(name, expr)
 	}

@@ -20,63 +20,64 @@ func outputProviderIDFormat() Rule {
 				"uninitialized taint and is deleted in the end. If the prefix may be meant, or is never used, the finding is an info.",
 			Fix:    "Build the ids in the form that the cloud controller manager uses.",
 			Source: "CAPTF MachinePool role, provider_id_list (output) 2",
-			Fails:  model.Example{Args: lint, Files: outputProviderIDFormatFails},
-			Passes: model.Example{Args: lint, Files: outputProviderIDFormatPasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputProviderIDFormatFails},
+			Passes: model.Example{Args: lintArgs, Files: outputProviderIDFormatPasses},
 		},
 		Check: checkProviderIDFormat,
 	}
 }
 
 func checkProviderIDFormat(in *Input, out *model.Sink) {
-	list, ok := in.observedOutput(contract.ProviderIDList, out)
+	list, ok := in.outputIfPoolKnown(contract.ProviderIDList, out)
 	if !ok {
 		return
 	}
-	cloud := table.CloudOf(in.sinks()[0].Resource().Type)
+	cloud := table.CloudOf(in.poolResources()[0].Resource().Type)
 	if cloud == nil {
 		return
 	}
 
 	const subject = "output." + contract.ProviderIDList
-	form := cloud.ID
-	advice := "use the form " + form.Form
-	tried := texts(in.withStandIns(in.trials().usual).Output(contract.ProviderIDList))
+	idFormat := cloud.ID
+	advice := "use the form " + idFormat.Form
+	evaluatedIDs := knownStrings(in.withStandIns(in.scenarios().usual).Output(contract.ProviderIDList))
 
-	// The source has the place of a prefix, and those that no situation uses.
-	written := shape.Elements(list)
+	// Check the source first: it has positions, and prefixes that the sample inputs do not reach.
+	elementExprs := shape.Elements(list)
 	reported := false
-	for _, a := range written {
+	for _, a := range elementExprs {
 		prefix := shape.TextPrefix(a.Node)
-		if !strings.Contains(prefix, "://") || form.Admits(prefix) {
+		if !strings.Contains(prefix, "://") || idFormat.Admits(prefix) {
 			continue
 		}
 
-		f := atNode(a.Node, list.Expr.Range(), subject,
-			"provider IDs begin with %q, but Nodes of this cloud have the form %s: a Node whose id differs is never recognised", prefix, form.Form)
-		used := len(written) == 1 || slices.ContainsFunc(tried, func(id string) bool { return strings.HasPrefix(id, prefix) })
-		if !used || in.mayMeanPrefix(prefix) {
+		f := newExprFinding(a.Node, list.Expr.Range(), subject,
+			"provider IDs begin with %q, but Nodes of this cloud have the form %s: a Node whose id differs is never recognised", prefix, idFormat.Form)
+		used := len(elementExprs) == 1 || slices.ContainsFunc(evaluatedIDs, func(id string) bool { return strings.HasPrefix(id, prefix) })
+		if !used || in.prefixMayBeIntended(prefix) {
 			f.Severity = model.Info
 		}
-		out.Report(cure(f, advice, nil))
+		out.Report(withAdvice(f, advice))
 		reported = true
 	}
-	if reported || len(tried) == 0 {
+	if reported || len(evaluatedIDs) == 0 {
 		return
 	}
 
-	if beginning, _, _ := strings.Cut(tried[0], trial.Gap); !form.Admits(beginning) {
-		f := found(list.Expr.Range(), subject, "provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", form.Prefix, form.Form)
-		if in.mayMeanPrefix(beginning) {
+	if beginning, _, _ := strings.Cut(evaluatedIDs[0], trial.UnknownMark); !idFormat.Admits(beginning) {
+		f := newFinding(list.Expr.Range(), subject, "provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", idFormat.Prefix, idFormat.Form)
+		if in.prefixMayBeIntended(beginning) {
 			f.Severity = model.Warning
 		}
-		out.Report(cure(f, advice, nil))
+		out.Report(withAdvice(f, advice))
 	}
 }
 
-// mayMeanPrefix reports a prefix that may be right for another of the module's groups, or for its own kubelets.
-func (in *Input) mayMeanPrefix(prefix string) bool {
-	for _, sink := range in.sinks() {
-		if cloud := table.CloudOf(sink.Resource().Type); cloud == nil || cloud.ID.Admits(prefix) {
+// prefixMayBeIntended reports whether a prefix may be right for another of the module's groups, or the
+// module sets the kubelet's provider ID itself.
+func (in *Input) prefixMayBeIntended(prefix string) bool {
+	for _, pool := range in.poolResources() {
+		if cloud := table.CloudOf(pool.Resource().Type); cloud == nil || cloud.ID.Admits(prefix) {
 			return true
 		}
 	}

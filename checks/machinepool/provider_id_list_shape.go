@@ -16,8 +16,8 @@ func outputProviderIDListShape() Rule {
 				"an info. A missing output is an error.",
 			Fix:    "Wrap the expression of the output in sort().",
 			Source: "CAPTF MachinePool role, provider_id_list (output); tfcapi-lint output/provider-id-list-shape",
-			Fails:  model.Example{Args: lint, Files: outputProviderIDListFails},
-			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputProviderIDListFails},
+			Passes: model.Example{Args: lintArgs, Files: outputProviderIDListPasses},
 		},
 		Check: checkProviderIDList,
 	}
@@ -26,15 +26,15 @@ func outputProviderIDListShape() Rule {
 func checkProviderIDList(in *Input, out *model.Sink) {
 	want, _ := in.Contract.Output(contract.ProviderIDList)
 	if in.Module.Output(want.Name) == nil {
-		out.Report(rated(missingOutput(in, want, "output %s is not declared: a pool must report every instance that is not terminated", want.Name), model.Error))
+		out.Report(withSeverity(missingOutputFinding(in, want, "output %s is not declared: a pool must report every instance that is not terminated", want.Name), model.Error))
 		return
 	}
-	list, ok := in.output(want.Name)
+	list, ok := in.outputExpr(want.Name)
 	if !ok {
 		return
 	}
 	at := list.Expr.Range()
-	f := cure(found(at, "output."+want.Name, ""), "wrap the expression in sort()", in.wrap(list, "sort(", ")"))
+	f := withFix(newFinding(at, "output."+want.Name, ""), "wrap the expression in sort()", in.wrapEdits(list, "sort(", ")"))
 	switch o := shape.OrderOf(list); {
 	case o.Order == shape.Unstable && !o.Distinct:
 		f.Message = "provider_id_list keeps the order of the cloud API's response, which can differ between refreshes"

@@ -21,45 +21,48 @@ func outputProviderIDMismatch() Rule {
 				"deleted in the end. Other IDs in the instances output are a warning.",
 			Fix:    "Build each ID from that instance's own zone and name, and use the same IDs in the instances output.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 2",
-			Fails:  model.Example{Args: lint, Files: awsPool("${data.aws_instance.member[id].availability_zone}", "${local.domains[0]}")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("${data.aws_instance.member[id].availability_zone}", "${local.domains[0]}")},
 		},
-		Check: judging(theIDs, firstBreach(idsOfNodes, instancesAreListed)),
+		Check: notingBlindSpot(providerIDsAspect, reportFirstViolation(checkIDsMatchNodes, checkInstancesAreListed)),
 	}
 }
 
-func idsOfNodes(in *Input, s *situation) *breach {
+// checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes in the usual
+// scenario.
+func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	if s.topic != usualPool {
 		return nil
 	}
-	nodes, _ := in.nodes(s)
+	nodes, _ := in.simulatedNodes(s)
 	if len(nodes) == 0 {
 		return nil
 	}
-	p := cmp.Or(s.Platform(), table.PlatformOf(in.sinks()[0].Resource().Type))
-	if s.Platform() == nil && slices.ContainsFunc(in.sinks(), func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != p }) {
+	platform := cmp.Or(s.Platform(), table.PlatformOf(in.poolResources()[0].Resource().Type))
+	isOtherPlatform := func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != platform }
+	if s.Platform() == nil && slices.ContainsFunc(in.poolResources(), isOtherPlatform) {
 		return nil
 	}
 
-	for _, id := range texts(s.Output(contract.ProviderIDList)) {
-		if slices.ContainsFunc(nodes, func(n trial.Node) bool { return mayBeID(id, in.endingOf(s, n), p) }) {
+	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
+		if slices.ContainsFunc(nodes, func(n trial.Node) bool { return mayMatchID(id, in.expectedIDSuffix(s, n), platform) }) {
 			continue
 		}
 
-		b := in.outputBreach(contract.ProviderIDList, "provider_id_list has %s, which none of their Nodes has", shown(id))
-		b.with = "instances in the zones " + strings.Join(texts(s.Inputs[failureDomains]), " and ")
-		return b.advising("build each ID from %s", p.Source).suspectedIf(in.mayBeInZoneOf(s, id, nodes) || in.setsOwnProviderID())
+		v := in.outputViolation(contract.ProviderIDList, "provider_id_list has %s, which none of their Nodes has", quoteOutputValue(id))
+		v.inputDescription = "instances in the zones " + strings.Join(knownStrings(s.Inputs[failureDomains]), " and ")
+		return v.withAdvice("build each ID from %s", platform.Source).asWarningIf(in.matchesInAnotherZone(s, id, nodes) || in.setsOwnProviderID())
 	}
 	return nil
 }
 
-// mayBeInZoneOf reports an ID that is right if its instance is in another of the cluster's zones, where
-// the module is not known to spread its group.
-func (in *Input) mayBeInZoneOf(s *situation, id string, nodes []trial.Node) bool {
-	sink := in.onlySink(s)
-	if sink == nil || s.placement(sink) != nil && !in.staysInFewerZones(s) {
+// matchesInAnotherZone reports whether id would be right for an instance in another of the cluster's
+// zones, and the module is not known to spread its group over the simulated ones.
+func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node) bool {
+	pool := in.onlyPoolResource(s)
+	if pool == nil || s.placement(pool) != nil && !in.usesFewerZones(s) {
 		return false
 	}
-	for _, zone := range in.trials().zones {
+	for _, zone := range in.scenarios().zones {
 		if slices.ContainsFunc(nodes, func(n trial.Node) bool {
 			return n.Zone != "" && strings.HasSuffix(id, strings.Replace(n.Ending, n.Zone, zone, 1))
 		}) {
@@ -69,56 +72,56 @@ func (in *Input) mayBeInZoneOf(s *situation, id string, nodes []trial.Node) bool
 	return false
 }
 
-// endingOf is as much of a Node's provider ID as is certain.
-func (in *Input) endingOf(s *situation, n trial.Node) string {
+// expectedIDSuffix returns the end of a Node's provider ID, as far as it is certain.
+func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
 	zonal := s.Platform() != nil && strings.Contains(s.Platform().Ending, "{zone}")
-	if zonal && !in.used(failureDomains) {
-		return n.Name // the group is not in the made-up zones
+	if zonal && !in.usesInput(failureDomains) {
+		return n.Name // The group may not be in the simulated zones.
 	}
 	return n.Ending
 }
 
-// mayBeID compares what follows the last gaps.
-func mayBeID(id, ending string, p *table.Platform) bool {
-	idTail := afterGaps(id)
-	endingTail := afterGaps(ending)
+// mayMatchID compares the known text after the last unknown part of id and ending.
+func mayMatchID(id, ending string, p *table.Platform) bool {
+	idTail := knownSuffix(id)
+	endingTail := knownSuffix(ending)
 	if idTail == id {
 		return strings.HasSuffix(id, endingTail) && p.Pattern.MatchString(id)
 	}
 	return strings.HasSuffix(idTail, endingTail) || strings.HasSuffix(endingTail, idTail)
 }
 
-func afterGaps(text string) string {
-	pieces := strings.Split(text, trial.Gap)
+func knownSuffix(text string) string {
+	pieces := strings.Split(text, trial.UnknownMark)
 	return pieces[len(pieces)-1]
 }
 
-func instancesAreListed(in *Input, s *situation) *breach {
+func checkInstancesAreListed(in *Input, s *scenario) *violation {
 	if s.topic != usualPool {
 		return nil
 	}
-	listed := texts(s.Output(contract.ProviderIDList))
+	listed := knownStrings(s.Output(contract.ProviderIDList))
 	if len(listed) != usualReplicas {
 		return nil
 	}
 
-	instances, _ := trial.List(s.Output(contract.Instances))
+	instances, _ := trial.AsList(s.Output(contract.Instances))
 	for _, instance := range instances {
-		id, known := trial.Text(trial.Field(instance, "provider_id"))
+		id, known := trial.AsString(trial.Field(instance, "provider_id"))
 		if known && !slices.ContainsFunc(listed, func(other string) bool { return mayBeEqual(id, other) }) {
-			return in.outputBreach(contract.Instances, "instances has the provider_id %s, which is not in provider_id_list", shown(id)).
-				advising("use the IDs of provider_id_list").suspectedIf(true)
+			return in.outputViolation(contract.Instances, "instances has the provider_id %s, which is not in provider_id_list", quoteOutputValue(id)).
+				withAdvice("use the IDs of provider_id_list").asWarningIf(true)
 		}
 	}
 	return nil
 }
 
-// mayBeEqual compares texts up to their first gaps.
+// mayBeEqual compares two strings up to their first unknown parts.
 func mayBeEqual(a, b string) bool {
-	a, _, aGoesOn := strings.Cut(a, trial.Gap)
-	b, _, bGoesOn := strings.Cut(b, trial.Gap)
+	a, _, aIsPartial := strings.Cut(a, trial.UnknownMark)
+	b, _, bIsPartial := strings.Cut(b, trial.UnknownMark)
 	switch {
-	case aGoesOn && strings.HasPrefix(b, a), bGoesOn && strings.HasPrefix(a, b):
+	case aIsPartial && strings.HasPrefix(b, a), bIsPartial && strings.HasPrefix(a, b):
 		return true
 	default:
 		return a == b

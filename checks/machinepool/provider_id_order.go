@@ -15,17 +15,17 @@ func outputProviderIDOrder() Rule {
 				"apply -refresh-only can show a difference with the same instances.",
 			Fix:    "Wrap the expression in sort().",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: outputProviderIDOrderFails},
-			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputProviderIDOrderFails},
+			Passes: model.Example{Args: lintArgs, Files: outputProviderIDListPasses},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			list, ok := in.output(contract.ProviderIDList)
+			list, ok := in.outputExpr(contract.ProviderIDList)
 			if !ok {
 				return
 			}
 			if o := shape.OrderOf(list); o.Distinct && o.Order == shape.Unstable {
-				f := found(list.Expr.Range(), "output."+contract.ProviderIDList, "distinct() does not sort provider_id_list, so a refresh can show a difference for the same instances")
-				out.Report(cure(f, "wrap the expression in sort()", in.wrap(list, "sort(", ")")))
+				f := newFinding(list.Expr.Range(), "output."+contract.ProviderIDList, "distinct() does not sort provider_id_list, so a refresh can show a difference for the same instances")
+				out.Report(withFix(f, "wrap the expression in sort()", in.wrapEdits(list, "sort(", ")")))
 			}
 		},
 	}

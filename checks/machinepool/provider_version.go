@@ -23,20 +23,21 @@ func moduleProviderVersion() Rule {
 				"whichever version the mirror has, and version-dependent rules cannot be evaluated. Constraints that no version meets are an error.",
 			Fix:    "Constrain the version in required_providers.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: moduleProviderVersionFails},
-			Passes: model.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleProviderVersionFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleConfigurationAliasesPasses},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, p := range unconstrained(in.Module) {
-				f := found(p.at, "required_providers."+p.name, "provider %s has no version constraint: what it does differs between major versions", p.name)
-				out.Report(cure(f, "constrain the version in required_providers", nil))
+				f := newFinding(p.at, "required_providers."+p.name, "provider %s has no version constraint: what it does differs between major versions", p.name)
+				out.Report(withAdvice(f, "constrain the version in required_providers"))
 			}
 			checkConflicts(in, out)
 		},
 	}
 }
 
-// checkConflicts looks at all local modules, because they share one version of each provider.
+// checkConflicts reports constraints that no version meets. All local modules share one version of each
+// provider.
 func checkConflicts(in *Input, out *model.Sink) {
 	bySource := map[string][]*module.RequiredProvider{}
 	in.Module.Walk(func(m *module.Module) {
@@ -56,12 +57,12 @@ func checkConflicts(in *Input, out *model.Sink) {
 		}
 
 		first := required[0]
-		f := found(first.Range, "required_providers."+first.Name,
-			"the constraints of provider %s conflict: no version meets %s, so init fails", first.Name, enumerate(lists.Map(versions, strconv.Quote)))
+		f := newFinding(first.Range, "required_providers."+first.Name,
+			"the constraints of provider %s conflict: no version meets %s, so init fails", first.Name, joinWithAnd(lists.Map(versions, strconv.Quote)))
 		for _, other := range required[1:] {
-			f.Related = append(f.Related, related(other.Range, "required_providers."+other.Name, "requires "+other.Version))
+			f.Related = append(f.Related, relatedPosition(other.Range, "required_providers."+other.Name, "requires "+other.Version))
 		}
-		out.Report(rated(cure(f, "change the constraints so that one version meets them all, or use another release of the called module", nil), model.Error))
+		out.Report(withSeverity(withAdvice(f, "change the constraints so that one version meets them all, or use another release of the called module"), model.Error))
 	}
 }
 

@@ -13,13 +13,13 @@ func moduleRemoteSource() Rule {
 			Why:    "lint does not download modules. It cannot check whether a remote module rolls instances or gives new ones current bootstrap data.",
 			Fix:    "Keep a copy of the module below the module directory, or check the remote module on its own.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: moduleRemoteSourceFails},
-			Passes: model.Example{Args: lint, Files: moduleSourceEscapePasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleRemoteSourceFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleSourceEscapePasses},
 		},
 		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, c := range m.Calls {
 				if c.Remote {
-					out.Report(found(c.SourceRange, "module."+c.Name, "module.%s is remote and not analysed: what it does with the inputs is unknown", c.Name))
+					out.Report(newFinding(c.SourceRange, "module."+c.Name, "module.%s is remote and not analysed: what it does with the inputs is unknown", c.Name))
 				}
 			}
 		}),

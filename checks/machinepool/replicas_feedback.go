@@ -17,58 +17,58 @@ func poolReplicasFeedback() Rule {
 				"autoscaling event into drift and another apply.",
 			Fix:    "Use var.autoscaling.min as the scaler's default while autoscaling is on, and keep the count out of names and tags.",
 			Source: "CAPTF MachinePool role, replicas (input)",
-			Fails: model.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lintArgs, Files: azurePool(
 				"default = var.autoscaling.enabled ? var.autoscaling.min : var.replicas", "default = var.replicas")},
-			Passes: model.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lintArgs, Files: azurePool()},
 		},
-		Check: withSink(func(in *Input, out *model.Sink) {
-			if slices.ContainsFunc(in.sinks(), in.scales) {
+		Check: requirePoolResource(func(in *Input, out *model.Sink) {
+			if slices.ContainsFunc(in.poolResources(), in.supportsAutoscaling) {
 				in.checkFeedback(out)
 			}
 		}),
 	}
 }
 
-// fedBack is what an argument of a resource follows from the count, in a case in
-// which the resource exists.
-func (in *Input) fedBack(view *flow.View, n *flow.Node) (t flow.Taint, fed bool) {
+// replicasTaint reports whether an argument of n other than its desired count depends on var.replicas.
+// If n is conditional, only a case in which it exists counts.
+func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint, dependsOnReplicas bool) {
 	if !n.Managed() {
-		return t, false
+		return taint, false
 	}
-	size := ""
+	sizeArgument := ""
 	if n.Known() && n.Row().Size != nil {
-		size = n.Row().Size.Argument
+		sizeArgument = n.Row().Size.Argument
 	}
 
-	t = n.Without(size)
-	if view.Of(t, contract.Replicas) != flow.Yes {
-		return t, false
+	taint = n.Without(sizeArgument)
+	if !certainlyDependsOn(view, taint, contract.Replicas) {
+		return taint, false
 	}
 	if n.Exists() == flow.Yes {
-		return t, true
+		return taint, true
 	}
 
 	c, possible := n.Present()
 	if !possible {
-		return t, false
+		return taint, false
 	}
-	view = in.flows().OfCase(contract.Replicas, scaledMode, c)
-	t = view.Node(n.Address()).Without(size)
-	return t, view.Of(t, contract.Replicas) == flow.Yes
+	view = in.dataFlow().OfCase(contract.Replicas, autoscaledMode, c)
+	taint = view.Node(n.Address()).Without(sizeArgument)
+	return taint, certainlyDependsOn(view, taint, contract.Replicas)
 }
 
-// checkFeedback looks for arguments that follow the count while autoscaling is
-// on. The desired count of a group has a rule of its own.
+// checkFeedback reports the arguments that depend on var.replicas while autoscaling is on. Another rule
+// covers a group's desired count.
 func (in *Input) checkFeedback(out *model.Sink) {
-	view := in.flows().OfIn(contract.Replicas, scaledMode)
+	view := in.dataFlow().OfIn(contract.Replicas, autoscaledMode)
 	for _, n := range view.Nodes() {
-		t, fed := in.fedBack(view, n)
-		if !fed {
+		taint, dependsOnReplicas := in.replicasTaint(view, n)
+		if !dependsOnReplicas {
 			continue
 		}
-		path := append(t.Steps(), flow.Step{Text: "drift on every autoscaling event", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
-		f := proved(lastPlace(path), n.Address(), path,
+		path := append(taint.Steps(), flow.Step{Text: "drift on every autoscaling event", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+		f := newFindingWithProof(lastArgumentRange(path), n.Address(), path,
 			"while autoscaling is on, var.replicas is the observed count, and %s depends on it: every autoscaling event causes a change", n.Address())
-		out.Report(cure(f, "do not use var.replicas here while var.autoscaling.enabled", nil))
+		out.Report(withAdvice(f, "do not use var.replicas here while var.autoscaling.enabled"))
 	}
 }

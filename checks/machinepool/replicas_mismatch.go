@@ -15,30 +15,30 @@ func outputReplicasMismatch() Rule {
 				"IDs. It must be the value in the cloud: not clamped, not a count of instances, and 0 for an empty pool.",
 			Fix:    "Report the desired count of the group resource as it is.",
 			Source: "CAPTF MachinePool role, replicas (output)",
-			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
 		},
-		Check: firstBreach(replicasAsDesired),
+		Check: reportFirstViolation(checkReplicasOutput),
 	}
 }
 
-func replicasAsDesired(in *Input, s *situation) *breach {
-	got, known := trial.Int(s.Output(contract.Replicas))
+func checkReplicasOutput(in *Input, s *scenario) *violation {
+	got, known := trial.AsInt(s.Output(contract.Replicas))
 	if !known {
 		return nil
 	}
 
 	if s.Platform() != nil {
 		if got != s.Cloud.Desired {
-			return in.outputBreach(contract.Replicas, "the replicas output is %d, but the desired capacity is %d", got, s.Cloud.Desired).advising("%s", in.replicasAdvice())
+			return in.outputViolation(contract.Replicas, "the replicas output is %d, but the desired capacity is %d", got, s.Cloud.Desired).withAdvice("%s", in.replicasAdvice())
 		}
 		return nil
 	}
 
-	if s.topic == refreshed {
+	if s.topic == cloudChanged {
 		return nil
 	}
-	if listed, _ := trial.Length(s.Output(contract.ProviderIDList)); got != listed && listed > 0 {
-		return in.outputBreach(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, listed).advising("%s", in.replicasAdvice())
+	if listed, _ := trial.ListLength(s.Output(contract.ProviderIDList)); got != listed && listed > 0 {
+		return in.outputViolation(contract.Replicas, "the replicas output is %d, but provider_id_list has %d entries", got, listed).withAdvice("%s", in.replicasAdvice())
 	}
 	return nil
 }

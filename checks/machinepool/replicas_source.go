@@ -19,47 +19,48 @@ func outputReplicasSource() Rule {
 				"instance count is not the target size, so writing it back works against the autoscaler.",
 			Fix:    "Report the desired count of the group resource. A pool without a scaling group may report var.replicas.",
 			Source: "CAPTF MachinePool role, replicas (output)",
-			Fails:  model.Example{Args: lint, Files: outputReplicasSourceFails},
-			Passes: model.Example{Args: lint, Files: outputReplicasSourcePasses},
+			Fails:  model.Example{Args: lintArgs, Files: outputReplicasSourceFails},
+			Passes: model.Example{Args: lintArgs, Files: outputReplicasSourcePasses},
 		},
 		Check: checkReplicasSource,
 	}
 }
 
 func checkReplicasSource(in *Input, out *model.Sink) {
-	value, ok := in.observedOutput(contract.Replicas, out)
+	value, ok := in.outputIfPoolKnown(contract.Replicas, out)
 	if !ok {
 		return
 	}
-	what := ""
+	// Report only if every alternative of the value is wrong.
+	problem := ""
 	for _, a := range shape.Alternatives(value) {
-		kind := in.replicasSource(a.Node)
-		if kind == "" {
+		branchProblem := in.replicasSourceProblem(a.Node)
+		if branchProblem == "" {
 			return
 		}
-		what = kind
+		problem = branchProblem
 	}
-	if what == "" {
+	if problem == "" {
 		return
 	}
-	f := found(value.Expr.Range(), "output."+contract.Replicas, "replicas %s: it must be the desired capacity that the group has in the cloud", what)
-	out.Report(cure(f, in.replicasAdvice(), nil))
+	f := newFinding(value.Expr.Range(), "output."+contract.Replicas, "replicas %s: it must be the desired capacity that the group has in the cloud", problem)
+	out.Report(withAdvice(f, in.replicasAdvice()))
 }
 
 // replicasAdvice names the attribute that has the desired count.
 func (in *Input) replicasAdvice() string {
-	for _, sink := range in.sinks() {
-		if hasDesiredCount(sink) {
-			return "report " + sink.Row().Size.Argument + " of " + sink.Address() + " as it is"
+	for _, pool := range in.poolResources() {
+		if hasDesiredCount(pool) {
+			return "report " + pool.Row().Size.Argument + " of " + pool.Address() + " as it is"
 		}
 	}
 	return "report var.replicas, or the number of machines"
 }
 
-// replicasSource says what is wrong with one form of the count, "" for a form
-// that reads something or cannot be followed.
-func (in *Input) replicasSource(n shape.Node) string {
-	s := in.flows().Free().SourcesOf(n)
+// replicasSourceProblem describes what is wrong with one alternative of the replicas output. It returns
+// "" if that reads the cloud or cannot be followed.
+func (in *Input) replicasSourceProblem(n shape.Node) string {
+	s := in.allInputsFlow().SourcesOf(n)
 	call, isCall := n.Expr.(*hclsyntax.FunctionCallExpr)
 	onlyReplicas := len(s.Nodes) == 0 && slices.Equal(s.Inputs, []string{contract.Replicas})
 	isLength := isCall && call.Name == "length"
@@ -67,7 +68,7 @@ func (in *Input) replicasSource(n shape.Node) string {
 	switch {
 	case s.Unknown:
 		return ""
-	case onlyReplicas && !slices.ContainsFunc(in.sinks(), isGroup):
+	case onlyReplicas && !slices.ContainsFunc(in.poolResources(), isScalingGroup):
 		return "" // without a scaling group, the input is the desired capacity
 	case len(s.Nodes) == 0 && len(s.Inputs) > 0:
 		return "repeats an input"

@@ -13,12 +13,12 @@ func inputRequired() Rule {
 			Why:    "The generated root module passes every input of the contract; an argument that the module does not declare fails the plan.",
 			Fix:    "Declare the variable, even if the module does not use it.",
 			Source: "CAPTF MachinePool role, Inputs; tfcapi-lint input/required",
-			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lintArgs, Files: inputRequiredFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			for _, want := range in.Contract.Inputs {
 				if want.Name != contract.Tags && in.Module.Variable(want.Name) == nil {
-					out.Report(missingInput(in, want, "contract input %s is not declared: the root module passes it, and the plan fails", want.Name))
+					out.Report(missingInputFinding(in, want, "contract input %s is not declared: the root module passes it, and the plan fails", want.Name))
 				}
 			}
 		},

@@ -15,11 +15,11 @@ func inputReserved() Rule {
 			Why:    "The contract reserves names that begin with captf_, and Terraform reserves the meta-arguments of module blocks. No manifest can set such a variable.",
 			Fix:    "Rename the variable.",
 			Source: "tfcapi-lint input/reserved",
-			Fails:  model.Example{Args: lint, Files: inputReservedFails},
-			Passes: model.Example{Args: lint, Files: inputReservedPasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputReservedFails},
+			Passes: model.Example{Args: lintArgs, Files: inputReservedPasses},
 		},
-		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *model.Sink) {
-			f := found(v.Block.DefRange(), "var."+v.Name, "")
+		Check: eachUserVariable(func(in *Input, v *module.Variable, out *model.Sink) {
+			f := newFinding(v.Block.DefRange(), "var."+v.Name, "")
 			switch {
 			case in.Contract.Reserved(v.Name):
 				f.Message = v.Name + " uses the prefix " + in.Contract.ReservedPrefix + ", which belongs to the contract: no object can set it"
@@ -28,7 +28,7 @@ func inputReserved() Rule {
 			default:
 				return
 			}
-			out.Report(cure(f, "rename the variable", nil))
+			out.Report(withAdvice(f, "rename the variable"))
 		}),
 	}
 }

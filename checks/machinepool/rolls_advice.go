@@ -13,38 +13,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// inPlaceAdvice says how to keep an input from rolling a sink in one way.
-func (in *Input) inPlaceAdvice(sink *flow.Node, r flow.Roll, input string) string {
-	delivered := input == contract.BootstrapData || input == contract.NodeLabels
-	if inService(sink) && delivered {
+// inPlaceAdvice says how to keep a change of an input from rolling the pool in the way that r
+// describes.
+func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) string {
+	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
+	if isManagedNodePool(pool) && isStartupInput {
 		if input == contract.NodeLabels {
-			return "pass the labels only in " + sink.Row().Service.NodeLabels + ", which the service updates on running nodes"
+			return "pass the labels only in " + pool.Row().Service.NodeLabels + ", which the service updates on running nodes"
 		}
 		return "leave the payload out, because the service joins the nodes itself, or let constant user data fetch it from a bucket"
 	}
 
-	holder, argument := in.firstArgument(r.Path)
-	if holder == nil {
-		return "keep var." + input + " out of what replaces " + sink.Address()
+	resource, argument := in.firstArgument(r.Path)
+	if resource == nil {
+		return "keep var." + input + " out of what replaces " + pool.Address()
 	}
-	keepOut := "keep var." + input + " out of " + argument + " of " + holder.Address()
-	if holder.Known() && !holdsPayloadIn(holder, argument) && !passesOn(sink, r) {
+	keepOut := "keep var." + input + " out of " + argument + " of " + resource.Address()
+	if resource.Known() && !isUserDataArgument(resource, argument) && !rollsByTemplateVersion(pool, r) {
 		return keepOut
 	}
 
 	switch {
-	case holder == sink && !isGroup(sink):
-		return "add " + argument + " to ignore_changes of " + sink.Address() + ": running machines then keep theirs, and new ones get the current value"
+	case resource == pool && !isScalingGroup(pool):
+		return "add " + argument + " to ignore_changes of " + pool.Address() + ": running machines then keep theirs, and new ones get the current value"
 	case r.Cause != flow.Rolled:
-		return "let only a trigger with var.kubernetes_version replace " + sink.Address() + ", not " + holder.Address()
+		return "let only a trigger with var.kubernetes_version replace " + pool.Address() + ", not " + resource.Address()
 	}
-	return cmp.Or(calmSettings(sink), keepOut)
+	return cmp.Or(noRollSettingsAdvice(pool), keepOut)
 }
 
-// firstArgument is where a proof enters a managed resource.
-func (in *Input) firstArgument(path []flow.Step) (holder *flow.Node, argument string) {
+// firstArgument returns the first argument of a managed resource in a chain of references.
+func (in *Input) firstArgument(path []flow.Step) (resource *flow.Node, argument string) {
 	for _, step := range path {
-		for _, n := range in.resources() {
+		for _, n := range in.managedResources() {
 			if argument, found := strings.CutPrefix(step.Text, n.Address()+"."); found {
 				return n, argument
 			}
@@ -53,30 +54,32 @@ func (in *Input) firstArgument(path []flow.Step) (holder *flow.Node, argument st
 	return nil, ""
 }
 
-func holdsPayloadIn(n *flow.Node, argument string) bool {
+func isUserDataArgument(n *flow.Node, argument string) bool {
 	return slices.ContainsFunc(n.Row().Payloads, func(p provider.Payload) bool { return strings.HasPrefix(p.Argument, argument) })
 }
 
-// passesOn reports a group that rolls because it names the newest version of its launch resource by number.
-func passesOn(sink *flow.Node, r flow.Roll) bool {
-	for _, l := range sink.Row().Launches {
-		if l.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == sink.Address()+"."+l.Version }) {
+// rollsByTemplateVersion reports whether the group rolls because it refers to its launch template's
+// newest version by number.
+func rollsByTemplateVersion(pool *flow.Node, r flow.Roll) bool {
+	for _, launchRef := range pool.Row().Launches {
+		if launchRef.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == pool.Address()+"."+launchRef.Version }) {
 			return true
 		}
 	}
 	return false
 }
 
-// calmSettings names those settings, under which new user data leaves the members alone, that a group lacks.
-func calmSettings(group *flow.Node) string {
+// noRollSettingsAdvice lists the settings that a group needs so that new user data does not roll its
+// instances, or returns "".
+func noRollSettingsAdvice(group *flow.Node) string {
 	var missing []string
-	for _, l := range group.Row().Launches {
+	for _, launchRef := range group.Row().Launches {
 		switch {
-		case l.Version == "" && len(group.Settings(l.Arguments[0])) > 0 && group.File().Provider == "aws":
+		case launchRef.Version == "" && len(group.Settings(launchRef.Arguments[0])) > 0 && group.File().Provider == "aws":
 			return `replace the launch configuration with an aws_launch_template, and refer to it with version = "$Latest"`
-		case l.Version == "", len(l.Latest) == 0, len(group.Settings(l.Version)) == 0:
-		case group.Meets(provider.Need{Argument: l.Version, In: l.Latest}) != flow.Yes:
-			missing = append(missing, l.Version+" = "+strconv.Quote(l.Latest[0]))
+		case launchRef.Version == "", len(launchRef.Latest) == 0, len(group.Settings(launchRef.Version)) == 0:
+		case group.Meets(provider.Need{Argument: launchRef.Version, In: launchRef.Latest}) != flow.Yes:
+			missing = append(missing, launchRef.Version+" = "+strconv.Quote(launchRef.Latest[0]))
 		}
 	}
 
@@ -100,5 +103,5 @@ func calmSettings(group *flow.Node) string {
 	if len(missing) == 0 {
 		return ""
 	}
-	return "set " + enumerate(lists.Distinct(missing)) + ", so that running instances are left alone"
+	return "set " + joinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
 }

@@ -1,23 +1,25 @@
-// Package machinepool holds the rules about modules of the MachinePool role:
-// what they declare, what they report, how they are put together, and what a
-// change of each input does to the pool's instances.
+// Package machinepool holds the lint rules for Terraform modules that implement a
+// Cluster API MachinePool: what they declare, what they report, how they are put
+// together, and what a change of each input does to the pool's instances.
 //
-// A rule has two sources. Package flow says what a change of an input replaces. Package trial says
-// what the module computes in each situation of the table in situations.go.
+// The rules use two analyses. Package flow determines statically what a change of an
+// input replaces. Package trial evaluates the module in scenarios: sample inputs with
+// a simulated cloud. A pool resource is a scaling group, or a machine whose count
+// follows var.replicas. The payload is the bootstrap data.
 //
-// A rule's file is named after its id: pool/zero-replicas is in zero_replicas.go. Where two ids end
+// A rule's file is named after its ID: pool/zero-replicas is in zero_replicas.go. Where two IDs end
 // alike, one keeps its group, as in output_required.go. The other files hold what rules share:
 //
-//	input.go, output.go, pool.go, module.go   the lists of rules
-//	flows.go, sources.go                      what package flow follows, and in which modes
-//	sinks.go, rolls*.go, delivery.go          the groups, what rolls them, and what reaches new members
-//	bounds.go, reach.go                       the limits of their size, and which inputs are used
-//	situations.go, trials.go                  what package trial tries
-//	members.go, user_data.go                  what it gives for the members and their user data
-//	stand_ins.go                              the same for groups and members that are unknown
-//	bootstrap_data_message.go                 what cloud-init makes of that
-//	shapes.go                                 the literals in outputs
-//	undecided.go, not_judged.go               what flow and trial cannot judge
+//	input.go, output.go, pool.go, module.go     the lists of rules
+//	data_flow.go, sources.go                    what package flow tracks, and in which modes
+//	pool_resources.go, rolls*.go, delivery.go   the groups, what rolls them, and what new instances get
+//	bounds.go, input_usage.go                   the limits of their size, and which inputs are used
+//	scenarios.go, scenario_results.go           the scenarios and their results
+//	members.go, user_data.go                    the instances and their user data in a scenario
+//	stand_ins.go                                the same for groups and instances that are unknown
+//	bootstrap_data_message.go                   how cloud-init handles the user data
+//	shapes.go                                   the literals in outputs
+//	undecided.go, blind_spots.go                what flow and trial cannot decide
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package machinepool
@@ -34,27 +36,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
-// Input is one module with what its rules share. It must not be copied.
+// Input is the module to check, with the analyses that its rules share. It must not be copied.
 type Input struct {
 	// Module is the module as the chosen runtime reads it.
 	Module *module.Module
-	// Other is the module as the other runtime reads it; nil when that one
-	// finds no module there.
+	// Other is the module as the other runtime (Terraform or OpenTofu) reads it, or nil.
 	Other    *module.Module
 	Contract contract.Contract
 
-	once     sync.Once
-	analysis *flow.Analysis
-	// messages remembers what cloud-init makes of the user data.
-	messages *cloudinit.Result
-	// managed remembers resources, and holders sinks.
-	managed, holders []*flow.Node
-	// folder remembers files.
-	folder map[string][]byte
-	// tried remembers trials.
-	tried *trials
-	// blind remembers what they cannot judge.
-	blind map[aspect]blindSpot
+	// These fields cache the results of the methods with similar names.
+	dataFlowOnce        sync.Once
+	cachedDataFlow      *flow.Analysis
+	cachedCloudInit     *cloudinit.Result
+	cachedResources     []*flow.Node
+	cachedPoolResources []*flow.Node
+	cachedFiles         map[string][]byte
+	cachedScenarios     *scenarioSet
+	cachedBlindSpots    map[aspect]blindSpot
 }
 
 // Rule is one rule about a module.
@@ -64,24 +62,25 @@ type Rule = model.Rule[*Input]
 func Rules() []Rule { return slices.Clone(rules()) }
 
 var rules = sync.OnceValue(func() []Rule {
-	return slices.Concat(inputRules(), outputRules(), poolRules(), resultRules(), moduleRules(), policyRules())
+	return slices.Concat(inputRules(), outputRules(), poolRules(), scenarioRules(), moduleRules(), policyRules())
 })
 
-// passing gives rules without a passing example of their own the common one.
-func passing(files string, rules []Rule) []Rule {
+// withPassingExample sets files as the passing example of each rule that has none.
+func withPassingExample(files string, rules []Rule) []Rule {
 	for i := range rules {
 		if rules[i].Passes.Files == "" {
-			rules[i].Passes = model.Example{Args: lint, Files: files}
+			rules[i].Passes = model.Example{Args: lintArgs, Files: files}
 		}
 	}
 	return rules
 }
 
-// Evaluate runs all rules and sorts what they found. It leaves out a wrong result whose cause it reports.
+// Evaluate runs all rules and returns their sorted findings. It omits a finding that is only a symptom
+// of another.
 func Evaluate(in *Input) model.Result {
 	result := model.Run(rules(), in)
 	result.Findings, _ = symptom.Split(result.Findings)
-	in.assumeNewerMajors(&result)
+	in.markNewerProviderAssumptions(&result)
 	result.Sort()
 	return result
 }

@@ -77,7 +77,7 @@ func TestExamples(t *testing.T) {
 }
 
 func TestSkeletonIsClean(t *testing.T) {
-	result := Evaluate(input(t, skeleton, module.Terraform))
+	result := Evaluate(input(t, minimalModule, module.Terraform))
 	assert.Empty(t, describe(result.Findings))
 	assert.Empty(t, result.NotEvaluated)
 }

@@ -16,10 +16,10 @@ func poolScalingPolicy() Rule {
 				"act on these pools through Cluster API, so a group without a policy keeps its size.",
 			Fix:    "Add a scaling policy, a schedule or an autoscaler while var.autoscaling.enabled is true, unless something outside the module scales the group.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("= var.autoscaling.enabled ? 1 : 0", "= 0")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("= var.autoscaling.enabled ? 1 : 0", "= 0")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			group := in.scaledGroup(sink)
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			group := in.groupWhileAutoscaled(pool)
 			if group == nil {
 				return
 			}
@@ -27,8 +27,8 @@ func poolScalingPolicy() Rule {
 				return
 			}
 			by := group.Row().Scaling.By
-			f := found(group.Resource().Block.DefRange(), group.Address(), "while autoscaling is on, nothing in the module scales %s: it needs %s", group.Address(), by)
-			out.Report(cure(f, "add "+by, nil))
+			f := newFinding(group.Resource().Block.DefRange(), group.Address(), "while autoscaling is on, nothing in the module scales %s: it needs %s", group.Address(), by)
+			out.Report(withAdvice(f, "add "+by))
 		}),
 	}
 }
@@ -41,7 +41,7 @@ func (in *Input) mayBeScaled(group *flow.Node) bool {
 			return true
 		}
 	}
-	view := in.flows().In(scaledMode)
+	view := in.dataFlow().In(autoscaledMode)
 	for _, n := range view.Nodes() {
 		if n.Targets(group) != flow.No {
 			return true

@@ -22,7 +22,7 @@ func TestScalingPolicy(t *testing.T) {
 		"unknown resource":      {awsPool(policy, `resource "acme_scaler" "s"`), false},
 		"policy in fixed mode":  {awsPool(condition, "= var.autoscaling.enabled ? 0 : 1"), true},
 		"autoscaler never made": {googlePool(condition, "= 0"), true},
-		"single machines":       {machines(), false},
+		"single machines":       {singleMachinesPool(), false},
 	} {
 		found := ids(Evaluate(input(t, c.files, module.Terraform)).Findings)
 		if c.reported {

@@ -15,20 +15,20 @@ func inputSensitive() Rule {
 			Why:    "The bootstrap data contains a join token. Unless it is marked sensitive, plans print it in every job's log.",
 			Fix:    "Set sensitive = true on the variable.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/sensitive",
-			Fails:  model.Example{Args: lint, Files: inputSensitiveFails},
-			Passes: model.Example{Args: lint, Files: inputSensitivePasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputSensitiveFails},
+			Passes: model.Example{Args: lintArgs, Files: inputSensitivePasses},
 		},
 		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
-			if !want.Sensitive || flag(v.Sensitive, false) {
+			if !want.Sensitive || boolArgument(v.Sensitive, false) {
 				return
 			}
 			at := v.Block.DefRange()
-			f := found(at, "var."+want.Name, "%s is not marked sensitive: plans print the bootstrap payload with its token", want.Name)
+			f := newFinding(at, "var."+want.Name, "%s is not marked sensitive: plans print the bootstrap payload with its token", want.Name)
 			edits := fix.AddArgument(in.fileOf(at), v.Block, "sensitive", "true")
 			if v.Sensitive != nil {
-				edits = in.replace(v.Sensitive.Expr.Range(), "true")
+				edits = in.replaceEdits(v.Sensitive.Expr.Range(), "true")
 			}
-			out.Report(cure(f, "add sensitive = true", edits))
+			out.Report(withFix(f, "add sensitive = true", edits))
 		}),
 	}
 }

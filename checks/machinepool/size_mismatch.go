@@ -23,32 +23,32 @@ func poolSizeMismatch() Rule {
 				"caps or pads these runs another number of nodes than the MachinePool says.",
 			Fix:    "Pass var.replicas, var.autoscaling.min and var.autoscaling.max unchanged, and reject with a precondition what the cloud cannot do.",
 			Source: "CAPTF MachinePool role, replicas (input) and autoscaling (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
 		},
-		Check: judging(theSize, firstBreach(fixedSize, fixedLimits, autoscaledLimits, scheduledSize)),
+		Check: notingBlindSpot(sizeAspect, reportFirstViolation(checkFixedSize, checkFixedMaximum, checkAutoscaledLimits, checkScheduledSize)),
 	}
 }
 
 const (
-	whileFixed  = "set %s to exactly var.replicas while autoscaling is off"
-	whileScaled = "set %s to exactly %s while autoscaling is on"
+	fixedSizeAdvice      = "set %s to exactly var.replicas while autoscaling is off"
+	autoscaledSizeAdvice = "set %s to exactly %s while autoscaling is on"
 )
 
 // sizeSetting is an argument with a number of instances.
 type sizeSetting struct {
 	name string
 	at   hcl.Range
-	n    int
+	size int
 }
 
-func bySize(a, b sizeSetting) int { return a.n - b.n }
+func bySize(a, b sizeSetting) int { return a.size - b.size }
 
 // sizeSettings lists the values of one argument of each resource. It is empty if any is unknown.
 func sizeSettings(resources []*trial.Resource, argument func(*provider.Row) string) []sizeSetting {
 	var out []sizeSetting
 	for _, r := range resources {
 		for _, a := range r.Find(argument(r.Row)) {
-			n, known := trial.Int(a.Value)
+			n, known := trial.AsInt(a.Value)
 			if !known {
 				return nil
 			}
@@ -64,12 +64,13 @@ func minArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider
 
 func maxArgument(row *provider.Row) string { return cmp.Or(row.Bounds, &provider.Bounds{}).Max }
 
-// limitHolders are the instances of a group and of the scalers that act on it.
-func (in *Input) limitHolders(s *situation, group *flow.Node) []*trial.Resource {
-	all := s.instancesOf(append(in.scalersOf(in.flows().Free(), group), group)...)
+// groupAndEnabledScalers returns the group and its enabled scalers, as evaluated in a scenario (a set
+// of sample inputs).
+func (in *Input) groupAndEnabledScalers(s *scenario, group *flow.Node) []*trial.Resource {
+	all := s.instancesOf(append(in.scalersOf(in.allInputsFlow(), group), group)...)
 	return lists.Filter(all, func(r *trial.Resource) bool {
 		for _, a := range r.Find("enabled", "is_enabled", "autoscaling_policy.mode") {
-			if slices.Contains([]string{"false", "OFF", trial.Gap}, trial.Sketch(a.Value)) {
+			if slices.Contains([]string{"false", "OFF", trial.UnknownMark}, trial.KnownText(a.Value)) {
 				return false
 			}
 		}
@@ -77,30 +78,32 @@ func (in *Input) limitHolders(s *situation, group *flow.Node) []*trial.Resource 
 	})
 }
 
-// leastSize is the setting below which the instances of a sink do not fall, together.
-func (in *Input) leastSize(s *situation, sink *flow.Node) (least sizeSetting, known bool) {
-	instances := s.instancesOf(sink)
+// smallestSize returns the setting that keeps the pool from getting any smaller: its count, desired
+// count or minimum.
+func (in *Input) smallestSize(s *scenario, pool *flow.Node) (least sizeSetting, known bool) {
+	instances := s.instancesOf(pool)
 	if len(instances) == 0 {
 		return least, false
 	}
-	if !isGroup(sink) {
-		count := sink.Resource().Count
+	if !isScalingGroup(pool) {
+		count := pool.Resource().Count
 		if count == nil {
 			return least, false
 		}
 		return sizeSetting{"count", count.Range(), len(instances)}, true
 	}
-	if !hasDesiredCount(sink) {
+	if !hasDesiredCount(pool) {
 		return least, false
 	}
 
 	var candidates []sizeSetting
-	if !sink.Ignores(sink.Row().Size.Argument) {
-		candidates = total(sizeSettings(instances, desiredArgument))
+	if !pool.Ignores(pool.Row().Size.Argument) {
+		candidates = sumSizes(sizeSettings(instances, desiredArgument))
 	}
-	minimums := sizeSettings(in.limitHolders(s, sink), minArgument)
+	minimums := sizeSettings(in.groupAndEnabledScalers(s, pool), minArgument)
+	// With one minimum for each instance of the group resource, the minimums add up.
 	if len(minimums) == len(instances) {
-		minimums = total(minimums)
+		minimums = sumSizes(minimums)
 	}
 	if len(minimums) > 0 {
 		candidates = append(candidates, slices.MinFunc(minimums, bySize))
@@ -111,158 +114,162 @@ func (in *Input) leastSize(s *situation, sink *flow.Node) (least sizeSetting, kn
 	return slices.MaxFunc(candidates, bySize), true
 }
 
-// total adds settings up into the first.
-func total(settings []sizeSetting) []sizeSetting {
+// sumSizes returns the first setting with the sum of all sizes, or nothing for an empty list.
+func sumSizes(settings []sizeSetting) []sizeSetting {
 	if len(settings) == 0 {
 		return nil
 	}
 	sum := settings[0]
 	for _, other := range settings[1:] {
-		sum.n += other.n
+		sum.size += other.size
 	}
 	return []sizeSetting{sum}
 }
 
-// poolSize is what the inputs ask for. low and high are just replicas, unless autoscaling is on.
+// poolSize is the size that the inputs ask for. low and high equal replicas unless autoscaling is on.
 type poolSize struct {
 	replicas, low, high int
-	scales              bool
+	autoscaled          bool
 }
 
-func sizeWith(changes inputs) *poolSize {
+func requestedSize(changes inputs) *poolSize {
 	replicas := usualReplicas
 	if changed, found := changes[contract.Replicas]; found {
-		replicas, _ = trial.Int(changed)
+		replicas, _ = trial.AsInt(changed)
 	}
 
 	size := &poolSize{replicas: replicas, low: replicas, high: replicas}
 	if a, found := changes[contract.Autoscaling]; found && a.GetAttr("enabled").True() {
-		size.scales = true
-		size.low, _ = trial.Int(a.GetAttr("min"))
-		size.high, _ = trial.Int(a.GetAttr("max"))
+		size.autoscaled = true
+		size.low, _ = trial.AsInt(a.GetAttr("min"))
+		size.high, _ = trial.AsInt(a.GetAttr("max"))
 	}
 	return size
 }
 
-func (s *situation) replicas() int { return s.size.replicas }
+func (s *scenario) replicas() int { return s.size.replicas }
 
-func (s *situation) sizeRange() (low, high int, scales bool) {
-	return s.size.low, s.size.high, s.size.scales
+func (s *scenario) sizeRange() (low, high int, isAutoscaled bool) {
+	return s.size.low, s.size.high, s.size.autoscaled
 }
 
-// onlySink is nil unless one resource holds all members.
-func (in *Input) onlySink(s *situation) *flow.Node {
-	sinks := lists.Filter(in.sinks(), func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 })
-	if len(sinks) != 1 {
+// onlyPoolResource returns the one resource that provides all instances in the scenario, or nil.
+func (in *Input) onlyPoolResource(s *scenario) *flow.Node {
+	pools := lists.Filter(in.poolResources(), func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 })
+	if len(pools) != 1 {
 		return nil
 	}
-	return sinks[0]
+	return pools[0]
 }
 
-// sizedSink is onlySink, unless its sizes count for each zone.
-func (in *Input) sizedSink(s *situation) *flow.Node {
-	sink := in.onlySink(s)
-	if sink == nil || sink.Resource().Type == "google_container_node_pool" {
+// poolResourceWithTotalSize is like onlyPoolResource, but excludes GKE node pools, whose sizes are per
+// zone.
+func (in *Input) poolResourceWithTotalSize(s *scenario) *flow.Node {
+	pool := in.onlyPoolResource(s)
+	if pool == nil || pool.Resource().Type == "google_container_node_pool" {
 		return nil
 	}
-	return sink
+	return pool
 }
 
-func fixedSize(in *Input, s *situation) *breach {
-	sink := in.sizedSink(s)
-	if _, _, scales := s.sizeRange(); scales || sink == nil {
+func checkFixedSize(in *Input, s *scenario) *violation {
+	pool := in.poolResourceWithTotalSize(s)
+	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
 		return nil
 	}
 
-	sizes := total(sizeSettings(s.instancesOf(sink), desiredArgument))
-	least, known := in.leastSize(s, sink)
-	decides := !isGroup(sink) || least.n > s.replicas()
-	if known && decides {
+	sizes := sumSizes(sizeSettings(s.instancesOf(pool), desiredArgument))
+	// A minimum matters only if it exceeds var.replicas.
+	least, known := in.smallestSize(s, pool)
+	determinesSize := !isScalingGroup(pool) || least.size > s.replicas()
+	if known && determinesSize {
 		sizes = append(sizes, least)
 	}
-	for _, size := range sizes {
-		if size.n != s.replicas() {
-			return breachAt(size.at, sink.Address(), "%s of %s comes to %d", size.name, sink.Address(), size.n).advising(whileFixed, size.name)
+	for _, setting := range sizes {
+		if setting.size != s.replicas() {
+			return newViolation(setting.at, pool.Address(), "%s of %s comes to %d", setting.name, pool.Address(), setting.size).withAdvice(fixedSizeAdvice, setting.name)
 		}
 	}
 	return nil
 }
 
-// fixedLimits looks for limits that keep a pool from its replicas, or let a scaler take it elsewhere.
-func fixedLimits(in *Input, s *situation) *breach {
-	sink := in.sizedSink(s)
-	if _, _, scales := s.sizeRange(); scales || sink == nil {
+// checkFixedMaximum finds a maximum that is below var.replicas, or that lets a scaler exceed it, while
+// autoscaling is off.
+func checkFixedMaximum(in *Input, s *scenario) *violation {
+	pool := in.poolResourceWithTotalSize(s)
+	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled || pool == nil {
 		return nil
 	}
-	if s.Group() == "" || s.replicas() == 0 {
+	if s.GroupType() == "" || s.replicas() == 0 {
 		return nil
 	}
 
-	holders := in.limitHolders(s, sink)
-	scaled := slices.ContainsFunc(s.Resources(), func(r *trial.Resource) bool {
-		return r.Row.Kind == provider.Scaler && slices.Contains(holders, r)
+	resources := in.groupAndEnabledScalers(s, pool)
+	hasScaler := slices.ContainsFunc(s.Resources(), func(r *trial.Resource) bool {
+		return r.Row.Kind == provider.Scaler && slices.Contains(resources, r)
 	})
-	for _, high := range sizeSettings(holders, maxArgument) {
-		mayGrow := scaled && high.n > s.replicas()
-		if mayGrow || high.n < s.replicas() {
-			return breachAt(high.at, sink.Address(), "%s is %d although autoscaling is off", high.name, high.n).advising(whileFixed, high.name)
+	for _, high := range sizeSettings(resources, maxArgument) {
+		mayGrow := hasScaler && high.size > s.replicas()
+		if mayGrow || high.size < s.replicas() {
+			return newViolation(high.at, pool.Address(), "%s is %d although autoscaling is off", high.name, high.size).withAdvice(fixedSizeAdvice, high.name)
 		}
 	}
 	return nil
 }
 
-func autoscaledLimits(in *Input, s *situation) *breach {
-	sink := in.sizedSink(s)
-	low, high, scales := s.sizeRange()
-	if !scales || sink == nil {
+func checkAutoscaledLimits(in *Input, s *scenario) *violation {
+	pool := in.poolResourceWithTotalSize(s)
+	low, high, isAutoscaled := s.sizeRange()
+	if !isAutoscaled || pool == nil {
 		return nil
 	}
 	if high == 0 {
 		return nil // several clouds need a maximum of 1
 	}
 
-	holders := in.limitHolders(s, sink)
-	minimums := sizeSettings(holders, minArgument)
-	maximums := sizeSettings(holders, maxArgument)
+	resources := in.groupAndEnabledScalers(s, pool)
+	minimums := sizeSettings(resources, minArgument)
+	maximums := sizeSettings(resources, maxArgument)
 	if len(minimums) == 0 || len(maximums) == 0 {
 		return nil
 	}
-	if s.Group() == "" {
-		minimums = total(minimums)
-		maximums = total(maximums)
+	// There are several groups, which share the range.
+	if s.GroupType() == "" {
+		minimums = sumSizes(minimums)
+		maximums = sumSizes(maximums)
 	}
 
-	// A scaler may have narrower profiles too, for nights for example.
-	if least := slices.MinFunc(minimums, bySize); least.n != low {
-		return breachAt(least.at, sink.Address(), "%s comes to %d", least.name, least.n).advising(whileScaled, least.name, "var.autoscaling.min")
+	// A scaler may also have narrower profiles, such as for nights.
+	if least := slices.MinFunc(minimums, bySize); least.size != low {
+		return newViolation(least.at, pool.Address(), "%s comes to %d", least.name, least.size).withAdvice(autoscaledSizeAdvice, least.name, "var.autoscaling.min")
 	}
-	if most := slices.MaxFunc(maximums, bySize); most.n != high {
-		return breachAt(most.at, sink.Address(), "%s comes to %d", most.name, most.n).advising(whileScaled, most.name, "var.autoscaling.max")
+	if most := slices.MaxFunc(maximums, bySize); most.size != high {
+		return newViolation(most.at, pool.Address(), "%s comes to %d", most.name, most.size).withAdvice(autoscaledSizeAdvice, most.name, "var.autoscaling.max")
 	}
-	for _, size := range total(sizeSettings(s.instancesOf(sink), desiredArgument)) {
-		if size.n < low || size.n > high {
-			return breachAt(size.at, sink.Address(), "%s comes to %d", size.name, size.n).advising(whileScaled, size.name, "var.replicas")
+	for _, setting := range sumSizes(sizeSettings(s.instancesOf(pool), desiredArgument)) {
+		if setting.size < low || setting.size > high {
+			return newViolation(setting.at, pool.Address(), "%s comes to %d", setting.name, setting.size).withAdvice(autoscaledSizeAdvice, setting.name, "var.replicas")
 		}
 	}
 	return nil
 }
 
-// scheduledSize looks for a scheduled action that overwrites the limits of the group.
-func scheduledSize(_ *Input, s *situation) *breach {
+// checkScheduledSize finds a scheduled action that sets limits outside the requested range.
+func checkScheduledSize(_ *Input, s *scenario) *violation {
 	const leftAsItIs = -1
 
 	low, high, _ := s.sizeRange()
 	for _, r := range s.Resources() {
-		if r.Declared.Type != "aws_autoscaling_schedule" || s.Group() == "" {
+		if r.Declared.Type != "aws_autoscaling_schedule" || s.GroupType() == "" {
 			continue
 		}
 		for _, a := range r.Find("min_size", "max_size") {
-			n, known := trial.Int(a.Value)
+			n, known := trial.AsInt(a.Value)
 			if !known || n == leftAsItIs {
 				continue
 			}
 			if n < low || n > high {
-				return breachAt(a.At, r.Address, "%s sets %s to %d", r.Address, a.Path, n).advising("set %s to -1, which leaves the limit as it is", a.Path)
+				return newViolation(a.At, r.Address, "%s sets %s to %d", r.Address, a.Path, n).withAdvice("set %s to -1, which leaves the limit as it is", a.Path)
 			}
 		}
 	}

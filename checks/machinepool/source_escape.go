@@ -18,21 +18,21 @@ func moduleSourceEscape() Rule {
 				"checked.",
 			Fix:    "Move the called module below the module directory.",
 			Source: "tfcapi-lint module/source-escape",
-			Fails:  model.Example{Args: lint, Files: moduleSourceEscapeFails},
-			Passes: model.Example{Args: lint, Files: moduleSourceEscapePasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleSourceEscapeFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleSourceEscapePasses},
 		},
 		Check: eachModule(func(in *Input, m *module.Module, out *model.Sink) {
 			for _, c := range m.Calls {
 				if c.Problem != "" {
-					f := found(c.SourceRange, "module."+c.Name, "module.%s cannot be used: %s", c.Name, c.Problem)
-					out.Report(cure(f, "call a module below the module directory", nil))
+					f := newFinding(c.SourceRange, "module."+c.Name, "module.%s cannot be used: %s", c.Name, c.Problem)
+					out.Report(withAdvice(f, "call a module below the module directory"))
 				}
 			}
 			for _, p := range slices.Sorted(maps.Keys(m.Tree.Refused)) {
 				if path.Dir(p) == m.Dir && module.IsModuleFile(p) {
 					f := model.Finding{Message: "the module file is not read: " + m.Tree.Refused[p]}
 					f.Subject, f.File, f.Line, f.Column = path.Base(p), m.Tree.DisplayPath(p), 1, 1
-					out.Report(cure(f, "put the file itself into the module directory", nil))
+					out.Report(withAdvice(f, "put the file itself into the module directory"))
 				}
 			}
 		}),

@@ -11,8 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// eachExpression visits every expression of the module and the local modules
-// that it calls.
 func (in *Input) eachExpression(visit func(hclsyntax.Node)) {
 	in.Module.Walk(func(m *module.Module) {
 		for _, f := range m.Files {
@@ -26,8 +24,7 @@ func (in *Input) eachExpression(visit func(hclsyntax.Node)) {
 	})
 }
 
-// mentions reports a literal text that holds one of the words.
-func (in *Input) mentions(words ...string) bool {
+func (in *Input) hasStringContaining(words ...string) bool {
 	out := false
 	in.eachExpression(func(n hclsyntax.Node) {
 		x, ok := n.(*hclsyntax.LiteralValueExpr)
@@ -41,27 +38,27 @@ func (in *Input) mentions(words ...string) bool {
 	return out
 }
 
-// files are those in the module's folder and below it, by their paths in the tree.
+// files returns the files in and below the module's folder, by path.
 func (in *Input) files() map[string][]byte {
 	m := in.Module
 	if m.Dir == "." {
 		return m.Tree.Files
 	}
 
-	if in.folder == nil {
-		in.folder = map[string][]byte{}
+	if in.cachedFiles == nil {
+		in.cachedFiles = map[string][]byte{}
 		prefix := m.Dir + "/"
 		for name, content := range m.Tree.Files {
 			if strings.HasPrefix(name, prefix) {
-				in.folder[name] = content
+				in.cachedFiles[name] = content
 			}
 		}
 	}
-	return in.folder
+	return in.cachedFiles
 }
 
-// hasText searches the files of the module's folder, scripts and templates among them.
-func (in *Input) hasText(pattern *regexp.Regexp) bool {
+// anyFileMatches searches the module's folder, including scripts and templates, but not Markdown.
+func (in *Input) anyFileMatches(pattern *regexp.Regexp) bool {
 	for name, content := range in.files() {
 		if !strings.HasSuffix(name, ".md") && pattern.Match(content) {
 			return true
@@ -70,8 +67,8 @@ func (in *Input) hasText(pattern *regexp.Regexp) bool {
 	return false
 }
 
-// attempts reports a call of can or try around a call of another function.
-func (in *Input) attempts(function string) bool {
+// guardsCallOf reports whether the module calls the function inside can or try.
+func (in *Input) guardsCallOf(function string) bool {
 	out := false
 	in.eachExpression(func(n hclsyntax.Node) {
 		call, ok := n.(*hclsyntax.FunctionCallExpr)

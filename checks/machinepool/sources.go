@@ -11,10 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// sources are the inputs that can change in an object's life: those of the
-// contract without the identity, then user variables.
+// sources returns the inputs that the data-flow analysis tracks: the contract inputs that can change,
+// then the user variables.
 func (in *Input) sources() []flow.Source {
-	var known, own []flow.Source
+	var contractInputs, userVariables []flow.Source
 	for _, v := range in.Module.Variables {
 		s := flow.Source{Name: v.Name, Pairs: typicalChanges[v.Name]}
 		if v.Name == contract.BootstrapData {
@@ -22,36 +22,35 @@ func (in *Input) sources() []flow.Source {
 		}
 		switch input, ok := in.Contract.Input(v.Name); {
 		case !ok:
-			own = append(own, s)
+			userVariables = append(userVariables, s)
 		case !input.Identity:
-			known = append(known, s)
+			contractInputs = append(contractInputs, s)
 		}
 	}
-	return append(known, own...)
+	return append(contractInputs, userVariables...)
 }
 
-// typicalChanges are changes of inputs that happen: a rotated token, the next
-// patch release, an edited label, one more replica, another template, a further
-// domain, other limits of the scaler or none.
+// typicalChanges are sample values of each input before and after an everyday change, such as a renewed
+// token or one more replica.
 var typicalChanges = map[string][][2]cty.Value{
-	contract.BootstrapData: {{payload("aaaaaa.0000000000000000"), payload("bbbbbb.1111111111111111")}},
+	contract.BootstrapData: {{payloadWithToken("aaaaaa.0000000000000000"), payloadWithToken("bbbbbb.1111111111111111")}},
 	contract.Version:       {{cty.StringVal("v1.31.4+rke2r1"), cty.StringVal("v1.31.5+rke2r1")}},
 	contract.NodeLabels:    {{labelsOfAllKinds("a"), labelsOfAllKinds("b", "zone", "c")}},
 	contract.Replicas:      {{cty.NumberIntVal(3), cty.NumberIntVal(4)}},
 	contract.Tags:          {{tagValues("a"), tagValues("b")}},
 	"failure_domains": {
-		{trial.Strings("a"), trial.Strings("a", "b")},
-		{trial.Strings("a"), trial.Strings()},
+		{trial.StringList("a"), trial.StringList("a", "b")},
+		{trial.StringList("a"), trial.StringList()},
 	},
-	"cluster_failure_domains": {{trial.Strings("a"), trial.Strings("a", "b")}},
+	"cluster_failure_domains": {{trial.StringList("a"), trial.StringList("a", "b")}},
 	contract.Autoscaling: {
-		{autoscaling(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscaling(true, cty.NumberIntVal(2), cty.NumberIntVal(5))},
-		{autoscaling(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscaling(false, cty.Zero, cty.Zero)},
+		{autoscalingValue(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscalingValue(true, cty.NumberIntVal(2), cty.NumberIntVal(5))},
+		{autoscalingValue(true, cty.NumberIntVal(1), cty.NumberIntVal(3)), autoscalingValue(false, cty.Zero, cty.Zero)},
 	},
 	contract.BootstrapFormat: {{cty.StringVal("cloud-config"), cty.StringVal("ignition")}},
 }
 
-// labelsOfAllKinds are labels that a module may tell apart by their keys.
+// labelsOfAllKinds returns labels from each namespace that a module may treat differently.
 func labelsOfAllKinds(value string, more ...string) cty.Value {
 	return stringMap(append(more, "team", value, "example.com/team", value, "node.cluster.x-k8s.io/pool", value,
 		"node-restriction.kubernetes.io/pool", value, "node-role.kubernetes.io/worker", value)...)
@@ -63,8 +62,9 @@ var suffixChange = flow.Source{
 	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4+rke2r1"), cty.StringVal("v1.31.4+rke2r2")}},
 }
 
-// payload is padded in base64, so that a module which drops the padding is noticed.
-func payload(token string) cty.Value {
+// payloadWithToken returns sample bootstrap data. Its base64 has padding, which reveals a module that
+// drops it.
+func payloadWithToken(token string) cty.Value {
 	text := "## template: jinja\n#cloud-config\nruncmd:\n- kubeadm join 10.0.0.10:6443 --token " + token + "\n" +
 		strings.Repeat("- echo \"a line of a payload is long, and there are many: ~!@$%^&*()\"\n", 10)
 	return cty.StringVal(base64.StdEncoding.EncodeToString([]byte(text)))
@@ -78,22 +78,22 @@ func stringMap(pairs ...string) cty.Value {
 	return cty.MapVal(out)
 }
 
-// tagValues are the fixed tags of an object; only the template can change.
+// tagValues returns sample captf_tags, of which only the template can change.
 func tagValues(template string) cty.Value {
 	return stringMap("captf.io/cluster", "c", "captf.io/namespace", "n", "captf.io/kind", "TerraformMachinePool",
 		"captf.io/name", "p", "captf.io/managed-by", "captf", "captf.io/template", template)
 }
 
-// lookups follows the suffix as far as it stands there as it came: names made of
-// it (v1-31-4-rke2r1) are meant.
-func (in *Input) lookups() *flow.View {
+// verbatimSuffixFlow tracks the version's suffix only where it keeps its "+". A name derived from it,
+// such as v1-31-4-rke2r1, is intended.
+func (in *Input) verbatimSuffixFlow() *flow.View {
 	verbatim := suffixChange
 	verbatim.Mark = "+"
-	return in.flows().Following("lookup", verbatim)
+	return in.dataFlow().Following("lookup", verbatim)
 }
 
-// suffixes follows a change of the version's suffix alone.
-func (in *Input) suffixes() *flow.View { return in.flows().Following("suffix", suffixChange) }
+// suffixFlow tracks a change of only the version's suffix.
+func (in *Input) suffixFlow() *flow.View { return in.dataFlow().Following("suffix", suffixChange) }
 
 // minorChange is an upgrade to the next minor release.
 var minorChange = flow.Source{
@@ -101,11 +101,11 @@ var minorChange = flow.Source{
 	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4"), cty.StringVal("v1.32.1")}},
 }
 
-// upgrades follows the smallest change of the version that must roll a sink. A
-// managed service may take the minor release only, as EKS does.
-func (in *Input) upgrades(sink *flow.Node) *flow.View {
-	if inService(sink) {
-		return in.flows().Following("minor", minorChange)
+// upgradeFlow tracks the smallest change of the version that must roll the pool. A managed service may
+// accept only the minor release, as EKS does.
+func (in *Input) upgradeFlow(pool *flow.Node) *flow.View {
+	if isManagedNodePool(pool) {
+		return in.dataFlow().Following("minor", minorChange)
 	}
-	return in.flows().Of(contract.Version)
+	return in.dataFlow().Of(contract.Version)
 }

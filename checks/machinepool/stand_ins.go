@@ -5,55 +5,52 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// withStandIns repeats a situation in which the groups or their members are unknown, with stand-ins for
-// them. That shows the size of each group, the prefix of the IDs, and health, but not who is listed.
-// Any other situation stays as it is.
-func (in *Input) withStandIns(s *situation) *situation {
-	if len(in.sinks()) == 0 || in.seesPool(s) || in.mayLackGroup(s) {
+// withStandIns repeats a scenario (sample inputs with a simulated cloud) in which the groups or their
+// instances are unknown, assuming that each such block exists. The result shows sizes, ID prefixes and
+// health, but not which instances are listed. Any other scenario is returned unchanged.
+func (in *Input) withStandIns(s *scenario) *scenario {
+	if len(in.poolResources()) == 0 || in.instancesAreKnown(s) || in.mayLackGroup(s) {
 		return s
 	}
 
-	t := in.trials()
-	if t.standIns == nil {
-		t.standIns = t.base.WithStandIns(in.listedBy())
+	scenarios := in.scenarios()
+	if scenarios.standInRun == nil {
+		scenarios.standInRun = scenarios.baseRun.WithStandIns(in.providerIDDataSources())
 	}
 
-	repeated := &situation{topic: s.topic, with: s.with, changes: s.changes, size: s.size, standIns: true}
+	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, hasStandIns: true}
 	cloud := s.Cloud
-	if s.Group() == "" && s.topic != noDomains {
+	if s.GroupType() == "" && s.topic != noDomains {
 		// A module with a group in each zone has just one in a cluster of one zone.
-		zone := trial.Strings(t.zones[0])
+		zone := trial.StringList(scenarios.zones[0])
 		repeated.changes = inputs{failureDomains: zone, clusterFailureDomains: zone}
 		maps.Copy(repeated.changes, s.changes)
-		cloud = inZones(cloud, t.zones[:1])
+		cloud = moveToZones(cloud, scenarios.zones[:1])
 	}
-	repeated.Run = t.standIns.With(repeated.changes, cloud)
+	repeated.Run = scenarios.standInRun.With(repeated.changes, cloud)
 	return repeated
 }
 
-// seesPool reports that the members are known without stand-ins.
-func (in *Input) seesPool(s *situation) bool {
-	if !slices.ContainsFunc(in.sinks(), isGroup) {
-		return in.uncountedSink(s) == nil
+func (in *Input) instancesAreKnown(s *scenario) bool {
+	if !slices.ContainsFunc(in.poolResources(), isScalingGroup) {
+		return in.poolWithUnknownCount(s) == nil
 	}
 	return s.Platform() != nil && s.Output(contract.ProviderIDList).IsKnown()
 }
 
-// listedBy are the data sources from which provider_id_list is made.
-func (in *Input) listedBy() []*module.Resource {
-	list, declared := in.output(contract.ProviderIDList)
+func (in *Input) providerIDDataSources() []*module.Resource {
+	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
 		return nil
 	}
 
 	var sources []*module.Resource
-	for _, n := range in.flows().Free().SourcesOf(list).Nodes {
+	for _, n := range in.allInputsFlow().SourcesOf(list).Nodes {
 		if !n.Managed() {
 			sources = append(sources, n.Resource())
 		}
@@ -61,17 +58,18 @@ func (in *Input) listedBy() []*module.Resource {
 	return sources
 }
 
-// mayLackGroup reports a group or scaler with unknown instances, which may have none because of the situation.
-func (in *Input) mayLackGroup(s *situation) bool {
-	mode := fixedMode
-	if _, _, scales := s.sizeRange(); scales {
-		mode = scaledMode
+// mayLackGroup reports whether a group or scaler with an unknown count may be absent because of the
+// scenario's inputs.
+func (in *Input) mayLackGroup(s *scenario) bool {
+	mode := fixedSizeMode
+	if _, _, isAutoscaled := s.sizeRange(); isAutoscaled {
+		mode = autoscaledMode
 	}
 
-	view := in.flows().In(mode)
+	view := in.dataFlow().In(mode)
 	for _, n := range view.Nodes() {
-		holdsSize := isGroup(n) || n.Kind() == provider.Scaler
-		if !holdsSize || !s.Uncounted(n.Address()) {
+		affectsSize := isScalingGroup(n) || n.Kind() == provider.Scaler
+		if !affectsSize || !s.HasUnknownCount(n.Address()) {
 			continue
 		}
 
@@ -79,9 +77,9 @@ func (in *Input) mayLackGroup(s *situation) bool {
 		switch {
 		case !present:
 			return true
-		case s.topic == noDomains && view.Of(n.Presence(), failureDomains) != flow.No:
+		case s.topic == noDomains && mayDependOn(view, n.Presence(), failureDomains):
 			return true
-		case s.replicas() == 0 && view.Of(n.Presence(), contract.Replicas) != flow.No:
+		case s.replicas() == 0 && mayDependOn(view, n.Presence(), contract.Replicas):
 			return true
 		}
 	}

@@ -22,22 +22,22 @@ func poolTagsCoverage() Rule {
 			Fix: "Apply var.captf_tags to every taggable resource, and to the resources that the group launches (tag_specifications, labels, or the " +
 				"tags of the launch details).",
 			Source: "CAPTF MachinePool role",
-			Fails: model.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"  tag_specifications {\n    resource_type = \"volume\"\n    tags          = var.captf_tags\n  }\n", "")},
 		},
-		Check: withSink(func(in *Input, out *model.Sink) {
-			if in.Module.Variable(contract.Tags) == nil || !in.used(contract.Tags) {
-				return // input/tags-declared and input/tags-unused tell that
+		Check: requirePoolResource(func(in *Input, out *model.Sink) {
+			if in.Module.Variable(contract.Tags) == nil || !in.usesInput(contract.Tags) {
+				return // input/tags-declared and input/tags-unused report that
 			}
-			view := in.flows().Free()
-			for _, n := range in.resources() {
-				if n.Known() && !tagged(view, n) {
-					f := found(n.Resource().Block.DefRange(), n.Address(), "%s is not tagged with var.captf_tags", n.Address())
-					out.Report(cure(f, tagAdvice(n), nil))
+			view := in.allInputsFlow()
+			for _, n := range in.managedResources() {
+				if n.Known() && !isTaggedOrUntaggable(view, n) {
+					f := newFinding(n.Resource().Block.DefRange(), n.Address(), "%s is not tagged with var.captf_tags", n.Address())
+					out.Report(withAdvice(f, tagAdvice(n)))
 				}
 			}
-			for _, sink := range in.sinks() {
-				in.checkLaunchedTags(view, sink, out)
+			for _, pool := range in.poolResources() {
+				in.checkLaunchedTags(view, pool, out)
 			}
 		}),
 	}
@@ -50,14 +50,14 @@ func tagAdvice(n *flow.Node) string {
 	return "set " + n.Row().Tags[0] + " to " + tagsFor(n)
 }
 
-func launchedTagAdvice(group *flow.Node, l provider.Launched) string {
-	// Tags of the group's own do not replace its launch resource.
-	t := l.Tags[0]
-	if t.Block != "" {
-		t = l.Tags[len(l.Tags)-1]
-		return fmt.Sprintf("add a %s block with %s = %q and var.captf_tags", t.Block, t.When, t.Is)
+func launchedTagAdvice(group *flow.Node, launched provider.Launched) string {
+	// Prefer the first argument: tags on the group do not replace its launch template.
+	tags := launched.Tags[0]
+	if tags.Block != "" {
+		tags = launched.Tags[len(launched.Tags)-1]
+		return fmt.Sprintf("add a %s block with %s = %q and var.captf_tags", tags.Block, tags.When, tags.Is)
 	}
-	return "set " + t.Argument + " to " + tagsFor(group)
+	return "set " + tags.Argument + " to " + tagsFor(group)
 }
 
 func tagsFor(n *flow.Node) string {
@@ -67,46 +67,46 @@ func tagsFor(n *flow.Node) string {
 	return "var.captf_tags"
 }
 
-// tagged reports a resource that carries the tags, or that cannot.
-func tagged(view *flow.View, n *flow.Node) bool {
+func isTaggedOrUntaggable(view *flow.View, n *flow.Node) bool {
 	if len(n.Row().Tags) == 0 || n.Trust() == flow.No {
 		return true
 	}
 	return slices.ContainsFunc(n.Row().Tags, func(path string) bool {
-		return view.Of(n.Written(path), contract.Tags) != flow.No
-	}) || view.Of(n.ProviderTaint("default_tags.tags"), contract.Tags) != flow.No
+		return mayDependOn(view, n.Written(path), contract.Tags)
+	}) || mayDependOn(view, n.ProviderTaint("default_tags.tags"), contract.Tags)
 }
 
-// checkLaunchedTags looks at what comes up with the members of a group.
-func (in *Input) checkLaunchedTags(view *flow.View, sink *flow.Node, out *model.Sink) {
-	launches, complete := sink.Launches()
+// checkLaunchedTags checks the tags of what a group creates with each instance, such as volumes.
+func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.Sink) {
+	launches, complete := pool.Launches()
 	if !complete {
 		return
 	}
 	var missing, steps []string
-	for _, l := range sink.Row().Launched {
-		if !launchedTagged(view, sink, launches, l) {
-			missing = append(missing, l.What)
-			steps = append(steps, launchedTagAdvice(sink, l))
+	for _, launched := range pool.Row().Launched {
+		if !isLaunchedTaggedOrAbsent(view, pool, launches, launched) {
+			missing = append(missing, launched.What)
+			steps = append(steps, launchedTagAdvice(pool, launched))
 		}
 	}
 	if len(missing) == 0 {
 		return
 	}
-	f := found(sink.Resource().Block.DefRange(), sink.Address(), "resources that %s launches are not tagged with var.captf_tags: %s", sink.Address(), strings.Join(missing, ", "))
-	out.Report(cure(f, enumerate(steps), nil))
+	f := newFinding(pool.Resource().Block.DefRange(), pool.Address(), "resources that %s launches are not tagged with var.captf_tags: %s", pool.Address(), strings.Join(missing, ", "))
+	out.Report(withAdvice(f, joinWithAnd(steps)))
 }
 
-func launchedTagged(view *flow.View, sink *flow.Node, launches []*flow.Node, l provider.Launched) bool {
-	exists := l.OnlyWith == ""
-	for _, t := range l.Tags {
-		holders := launches
-		if t.On == provider.Group {
-			holders = []*flow.Node{sink}
+func isLaunchedTaggedOrAbsent(view *flow.View, pool *flow.Node, launches []*flow.Node, launched provider.Launched) bool {
+	// Some things, such as network interfaces, exist only if the block OnlyWith is set.
+	exists := launched.OnlyWith == ""
+	for _, tags := range launched.Tags {
+		resources := launches
+		if tags.On == provider.Group {
+			resources = []*flow.Node{pool}
 		}
-		for _, n := range holders {
-			exists = exists || len(n.Settings(l.OnlyWith+".subnet_id")) > 0
-			if view.Of(tagsOf(n, t), contract.Tags) != flow.No {
+		for _, n := range resources {
+			exists = exists || len(n.Settings(launched.OnlyWith+".subnet_id")) > 0
+			if mayDependOn(view, tagsOf(n, tags), contract.Tags) {
 				return true
 			}
 		}
@@ -114,9 +114,9 @@ func launchedTagged(view *flow.View, sink *flow.Node, launches []*flow.Node, l p
 	return !exists
 }
 
-func tagsOf(n *flow.Node, t provider.LaunchedTags) flow.Taint {
-	if t.Block == "" {
-		return n.Written(t.Argument)
+func tagsOf(n *flow.Node, tags provider.LaunchedTags) flow.Taint {
+	if tags.Block == "" {
+		return n.Written(tags.Argument)
 	}
-	return n.BlockTaint(t.Block, strings.TrimPrefix(t.Argument, t.Block+"."), t.When, t.Is)
+	return n.BlockTaint(tags.Block, strings.TrimPrefix(tags.Argument, tags.Block+"."), tags.When, tags.Is)
 }

@@ -13,12 +13,12 @@ func inputTagsDeclared() Rule {
 			Why:    "The root module passes tags that identify the owner of each cloud resource. The plan fails if the variable is not declared.",
 			Fix:    "Declare captf_tags as map(string) and apply it to every taggable resource.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/tags-declared",
-			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lintArgs, Files: inputRequiredFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			want, known := in.Contract.Input(contract.Tags)
 			if known && in.Module.Variable(want.Name) == nil {
-				out.Report(missingInput(in, want, "%s is not declared: every module must accept the contract's tags", want.Name))
+				out.Report(missingInputFinding(in, want, "%s is not declared: every module must accept the contract's tags", want.Name))
 			}
 		},
 	}

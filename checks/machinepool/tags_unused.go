@@ -14,16 +14,16 @@ func inputTagsUnused() Rule {
 				"unused local tags nothing.",
 			Fix:    "Apply var.captf_tags to every taggable resource, and to the instances that the group launches.",
 			Source: "tfcapi-lint input/tags-unused",
-			Fails:  model.Example{Args: lint, Files: inputTagsUnusedFails},
-			Passes: model.Example{Args: lint, Files: inputTagsUnusedPasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputTagsUnusedFails},
+			Passes: model.Example{Args: lintArgs, Files: inputTagsUnusedPasses},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			v := in.Module.Variable(contract.Tags)
-			if v == nil || in.used(contract.Tags) {
+			if v == nil || in.usesInput(contract.Tags) {
 				return
 			}
-			f := found(v.Block.DefRange(), "var."+v.Name, "%s is not applied to any resource, so the module's resources cannot be identified in the account", v.Name)
-			out.Report(cure(f, "apply the tags to every taggable resource", nil))
+			f := newFinding(v.Block.DefRange(), "var."+v.Name, "%s is not applied to any resource, so the module's resources cannot be identified in the account", v.Name)
+			out.Report(withAdvice(f, "apply the tags to every taggable resource"))
 		},
 	}
 }

@@ -17,8 +17,8 @@ func moduleTofuShadow() Rule {
 				"runtime can be wrong for the other.",
 			Fix:    "Keep one set of files, or lint both with --runtime.",
 			Source: "tfcapi-lint module/tofu-shadow",
-			Fails:  model.Example{Args: lint, Files: moduleTofuShadowFails},
-			Passes: model.Example{Args: lint, Files: moduleTofuShadowPasses},
+			Fails:  model.Example{Args: lintArgs, Files: moduleTofuShadowFails},
+			Passes: model.Example{Args: lintArgs, Files: moduleTofuShadowPasses},
 		},
 		Check: checkTofuShadow,
 	}
@@ -32,26 +32,26 @@ func checkTofuShadow(in *Input, out *model.Sink) {
 	if terraform == nil || tofu == nil || !hasTofuFiles(tofu) {
 		return
 	}
-	left, right := declarations(terraform), declarations(tofu)
+	forTerraform, forTofu := normalizedDeclarations(terraform), normalizedDeclarations(tofu)
 	var addresses []string
-	for a := range left {
-		addresses = append(addresses, a)
+	for address := range forTerraform {
+		addresses = append(addresses, address)
 	}
-	for a := range right {
-		addresses = append(addresses, a)
+	for address := range forTofu {
+		addresses = append(addresses, address)
 	}
 	slices.Sort(addresses)
-	for _, a := range slices.Compact(addresses) {
-		l, inTerraform := left[a]
-		r, inTofu := right[a]
+	for _, address := range slices.Compact(addresses) {
+		l, inTerraform := forTerraform[address]
+		r, inTofu := forTofu[address]
 		switch {
 		case !inTofu:
-			out.Report(found(l.at, a, "%s exists only for Terraform: a .tofu file hides it from OpenTofu", a))
+			out.Report(newFinding(l.at, address, "%s exists only for Terraform: a .tofu file hides it from OpenTofu", address))
 		case !inTerraform:
-			out.Report(found(r.at, a, "%s exists only for OpenTofu: Terraform does not read .tofu files", a))
+			out.Report(newFinding(r.at, address, "%s exists only for OpenTofu: Terraform does not read .tofu files", address))
 		case l.text != r.text:
-			f := found(r.at, a, "%s differs between the files of OpenTofu and those of Terraform", a)
-			f.Related = []model.Related{related(l.at, a, "as Terraform reads it")}
+			f := newFinding(r.at, address, "%s differs between the files of OpenTofu and those of Terraform", address)
+			f.Related = []model.Related{relatedPosition(l.at, address, "as Terraform reads it")}
 			out.Report(f)
 		}
 	}

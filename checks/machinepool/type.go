@@ -17,8 +17,8 @@ func inputType() Rule {
 				"plan. Wider types are fine: any, a set for a list, fewer or optional attributes.",
 			Fix:    "Use the contract's type.",
 			Source: "CAPTF MachinePool role, Inputs; tfcapi-lint input/type",
-			Fails:  model.Example{Args: lint, Files: inputTypeFails},
-			Passes: model.Example{Args: lint, Files: inputTypePasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputTypeFails},
+			Passes: model.Example{Args: lintArgs, Files: inputTypePasses},
 		},
 		Check: eachInput(checkInputType),
 	}
@@ -27,29 +27,29 @@ func inputType() Rule {
 func checkInputType(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 	subject := "var." + want.Name
 	if v.Type == nil {
-		f := found(v.Block.DefRange(), subject, "%s has no type, so its value is not validated; the contract specifies %s", want.Name, want.Written)
+		f := newFinding(v.Block.DefRange(), subject, "%s has no type, so its value is not validated; the contract specifies %s", want.Name, want.Written)
 		edits := fix.AddArgument(in.fileOf(v.Block.DefRange()), v.Block, "type", want.Written)
-		out.Report(rated(cure(f, "add the contract's type", edits), model.Warning))
+		out.Report(withSeverity(withFix(f, "add the contract's type", edits), model.Warning))
 		return
 	}
 	at := v.Type.Expr.Range()
 	declared, err := contract.ParseType(v.Type.Expr)
-	why := ""
+	mismatch := ""
 	if err == nil {
-		why = contract.Refusal(declared, want.Type)
+		mismatch = contract.Refusal(declared, want.Type)
 	}
-	f := found(at, subject, "")
+	f := newFinding(at, subject, "")
 	switch {
 	case err != nil:
 		f.Severity, f.Message = model.Warning, "the type of "+want.Name+" cannot be read; the contract says "+want.Written
-	case why != "":
-		f.Message = "the type of " + want.Name + " " + why
+	case mismatch != "":
+		f.Message = "the type of " + want.Name + " " + mismatch
 	case declared == cty.DynamicPseudoType && want.Scalar():
 		f.Severity, f.Message = model.Info, want.Name+" takes any value where the contract passes a "+want.Written+": mistakes are detected late"
 	default:
 		return
 	}
-	out.Report(cure(f, "use the contract's type: "+want.Written, in.replace(at, want.Written)))
+	out.Report(withFix(f, "use the contract's type: "+want.Written, in.replaceEdits(at, want.Written)))
 }
 
 const inputTypeFails = `-- module/variables.tf --

@@ -11,30 +11,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// skipOpen tells what keeps a question about an input and a known group open: what
-// the group leaves open, and what the input goes through on the way. There is always
-// an answer, so that nothing undecided passes for decided.
-func (in *Input) skipOpen(n *flow.Node, input string, out *model.Sink) {
-	open := n.Open()
-	for _, o := range open {
-		out.Skip(notKnown(o))
+// noteUndecidedFlow adds not-evaluated notes that say why the effect of an input on a scaling group is
+// unknown. It always adds at least one, so that the check does not count as passed.
+func (in *Input) noteUndecidedFlow(n *flow.Node, input string, out *model.Sink) {
+	unknowns := n.Open()
+	for _, o := range unknowns {
+		out.Skip(unknownValueNote(o))
 	}
-	view := in.flows().Among(input)
-	behind := view.Node(n.Address()).Behind()
-	// What members start with may reach them aside from the group.
-	started := input == contract.BootstrapData || input == contract.NodeLabels
-	told := skipRemote(view, out) || len(open) > 0
+	view := in.dataFlow().Among(input)
+	dependencies := view.Node(n.Address()).Behind()
+	// The payload and the labels may also reach instances through resources that the group does not
+	// refer to.
+	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
+	noted := noteRemoteModules(view, out) || len(unknowns) > 0
 	for _, via := range view.Nodes() {
-		onTheWay := started || slices.Contains(behind, via)
-		if !onTheWay || !unknownCloudType(via) {
+		onTheWay := isStartupInput || slices.Contains(dependencies, via)
+		if !onTheWay || !isUnknownCloudType(via) {
 			continue
 		}
-		if view.Of(via.Written("*"), input) != flow.No {
-			out.Skip(unknownType(via))
-			told = true
+		if mayDependOn(view, via.Written("*"), input) {
+			out.Skip(unknownTypeNote(via))
+			noted = true
 		}
 	}
-	if !told {
+	if !noted {
 		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: "the effect of a change on " + n.Address() + " depends on values that are known only after apply",
 			How: "compare two plans that differ in this input",
@@ -42,7 +42,7 @@ func (in *Input) skipOpen(n *flow.Node, input string, out *model.Sink) {
 	}
 }
 
-func notKnown(o flow.Open) model.NotEvaluated {
+func unknownValueNote(o flow.Open) model.NotEvaluated {
 	if o.Function == "templatefile()" {
 		return model.NotEvaluated{
 			ID: "unknown-function", Because: "a template passed to templatefile() cannot be read",
@@ -62,39 +62,38 @@ func notKnown(o flow.Open) model.NotEvaluated {
 	}
 }
 
-// assumeNewerMajors says what was assumed of providers that are newer than the
-// table: their resources are judged by the last known rows.
-func (in *Input) assumeNewerMajors(result *model.Result) {
-	told := map[string]bool{}
-	for _, n := range in.flows().Free().Nodes() {
+// markNewerProviderAssumptions marks findings as assumed, and adds a note, for providers that are newer
+// than the built-in facts about them.
+func (in *Input) markNewerProviderAssumptions(result *model.Result) {
+	notedProviders := map[string]bool{}
+	for _, n := range in.allInputsFlow().Nodes() {
 		file, release := n.File(), n.Release()
 		if !release.Newer {
 			continue
 		}
 		for i := range result.Findings {
-			if f := &result.Findings[i]; !f.Assumed && restsOn(f, n) {
+			if f := &result.Findings[i]; !f.Assumed && mentionsResource(f, n) {
 				f.Assumed = true
 				f.Message += fmt.Sprintf(" (as of %s %d; this module pins %s)", file.Provider, file.Last(), release.Constraint)
 			}
 		}
-		if !told[file.Provider] {
-			told[file.Provider] = true
-			result.NotEvaluated = append(result.NotEvaluated, newerMajor(file, release))
+		if !notedProviders[file.Provider] {
+			notedProviders[file.Provider] = true
+			result.NotEvaluated = append(result.NotEvaluated, newerProviderNote(file, release))
 		}
 	}
 }
 
-// restsOn reports whether a finding speaks of a resource.
-func restsOn(f *model.Finding, n *flow.Node) bool {
-	speaks := func(text string) bool {
+func mentionsResource(f *model.Finding, n *flow.Node) bool {
+	isResource := func(text string) bool {
 		rest, ok := strings.CutPrefix(text, n.Address())
 		return ok && (rest == "" || strings.ContainsAny(rest[:1], ".[ "))
 	}
-	return speaks(f.Subject) || slices.ContainsFunc(f.Path, speaks) ||
-		slices.ContainsFunc(f.Related, func(r model.Related) bool { return speaks(r.Subject) })
+	return isResource(f.Subject) || slices.ContainsFunc(f.Path, isResource) ||
+		slices.ContainsFunc(f.Related, func(r model.Related) bool { return isResource(r.Subject) })
 }
 
-func newerMajor(file *provider.File, release provider.Release) model.NotEvaluated {
+func newerProviderNote(file *provider.File, release provider.Release) model.NotEvaluated {
 	var rules []string
 	for _, r := range slices.Concat(poolRules(), policyRules()) {
 		rules = append(rules, r.Meta.ID)

@@ -38,7 +38,7 @@ func TestUndecided(t *testing.T) {
 		{"a command", awsPool() + "-- module/act.tf --\nresource \"null_resource\" \"a\" {\n  triggers = { t = sha256(var.bootstrap_data) }\n  provisioner \"local-exec\" {\n    command = \"refresh\"\n  }\n}\n", "pool/bootstrap-rolls", "command"},
 		{"a command for a new version", awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "") + "-- module/act.tf --\nresource \"terraform_data\" \"a\" {\n  triggers_replace = var.kubernetes_version\n  provisioner \"local-exec\" {\n    command = \"refresh\"\n  }\n}\n", "pool/version-no-roll", "command"},
 		{"members that a command makes", "-- module/main.tf --\nvariable \"machinepool_name\" {}\nresource \"null_resource\" \"a\" {\n  provisioner \"local-exec\" {\n    command = \"make-pool\"\n  }\n}\n", "pool/bootstrap-rolls", "command"},
-		{"an image of a source that nobody knows", machines("data.aws_ami.node.id", "data.acme_image.a.id") +
+		{"an image of a source that nobody knows", singleMachinesPool("data.aws_ami.node.id", "data.acme_image.a.id") +
 			"-- module/act.tf --\ndata \"acme_image\" \"a\" {\n  name = var.kubernetes_version\n}\n", "pool/version-no-roll", "unknown-resource"},
 		{"a policy of the cloud, beside something that has nothing to do with it", googlePool("type                           = \"PROACTIVE\"\n", "") + "-- module/act.tf --\nresource \"acme_rule\" \"r\" {}\n", "pool/version-no-roll", "unknown-value"},
 		{"a default", googlePool(`"REFRESH"`, "var.act") + chosen, "", ""},

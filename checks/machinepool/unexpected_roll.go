@@ -20,77 +20,77 @@ func poolUnexpectedRoll() Rule {
 				"them by design.",
 			Fix:    "Keep the input out of arguments that replace the group or its launch configuration.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: googlePool("    source_image =", "    labels       = local.tags\n    source_image =")},
+			Fails:  model.Example{Args: lintArgs, Files: googlePool("    source_image =", "    labels       = local.tags\n    source_image =")},
 		},
-		Check: eachSink(checkUnexpectedRoll),
+		Check: eachPoolResource(checkUnexpectedRoll),
 	}
 }
 
-// dailyInputs change in daily work, so that nobody may be left in doubt about
-// them.
-var dailyInputs = []string{contract.Replicas, contract.Tags, contract.Autoscaling}
+// routineInputs change often, so an unknown effect of theirs gets a note.
+var routineInputs = []string{contract.Replicas, contract.Tags, contract.Autoscaling}
 
-// surprise is one input that rolls a sink.
-type surprise struct {
+// unexpectedRoll is an input that replaces the pool's instances although it should not.
+type unexpectedRoll struct {
 	input    string
 	severity model.Severity
 	roll     flow.Roll
 }
 
-func checkUnexpectedRoll(in *Input, sink *flow.Node, out *model.Sink) {
-	told := in.toldElsewhere(sink)
-	var list []surprise
+func checkUnexpectedRoll(in *Input, pool *flow.Node, out *model.Sink) {
+	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
+	var unexpected []unexpectedRoll
 	for _, v := range in.Module.Variables {
-		if in.expected(v.Name) {
+		if in.isExemptInput(v.Name) {
 			continue
 		}
-		for _, r := range in.provedRolls(sink, v.Name) {
-			if !slices.Contains(told, wayOf(sink, r)) {
-				list = append(list, surprise{v.Name, surpriseSeverity(v.Name, r), r})
+		for _, r := range in.certainRolls(pool, v.Name) {
+			if !slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
+				unexpected = append(unexpected, unexpectedRoll{v.Name, unexpectedRollSeverity(v.Name, r), r})
 				break
 			}
 		}
 	}
-	for _, input := range dailyInputs {
-		if len(in.provedRolls(sink, input)) == 0 && len(in.rolls(sink, input)) > 0 {
-			in.skipSink(sink, input, out)
+	for _, input := range routineInputs {
+		if len(in.certainRolls(pool, input)) == 0 && len(in.possibleRolls(pool, input)) > 0 {
+			in.noteUnknownEffect(pool, input, out)
 		}
 	}
-	if len(list) == 0 {
+	if len(unexpected) == 0 {
 		return
 	}
-	slices.SortStableFunc(list, func(a, b surprise) int { return a.severity.Rank() - b.severity.Rank() })
-	first := list[0]
-	f := rated(rollFinding(sink, first.roll, first.input, "only var.kubernetes_version should do that"), first.severity)
-	for _, s := range list[1:] {
-		f.Related = append(f.Related, related(lastPlace(s.roll.Path), "var."+s.input, fmt.Sprintf("var.%s has the same effect", s.input)))
+	slices.SortStableFunc(unexpected, func(a, b unexpectedRoll) int { return a.severity.Rank() - b.severity.Rank() })
+	first := unexpected[0]
+	f := withSeverity(rollFinding(pool, first.roll, first.input, "only var.kubernetes_version should do that"), first.severity)
+	for _, s := range unexpected[1:] {
+		f.Related = append(f.Related, relatedPosition(lastArgumentRange(s.roll.Path), "var."+s.input, fmt.Sprintf("var.%s has the same effect", s.input)))
 	}
-	if holder, argument := in.firstArgument(first.roll.Path); holder != nil && first.severity != model.Info {
-		f = cure(f, "keep var."+first.input+" out of "+argument+" of "+holder.Address(), nil)
+	if resource, argument := in.firstArgument(first.roll.Path); resource != nil && first.severity != model.Info {
+		f = withAdvice(f, "keep var."+first.input+" out of "+argument+" of "+resource.Address())
 	}
 	out.Report(f)
 }
 
-// expected reports inputs that other rules are about, or that never change.
-func (in *Input) expected(input string) bool {
+// isExemptInput reports whether an input never changes, or has its own rule.
+func (in *Input) isExemptInput(input string) bool {
 	if known, ok := in.Contract.Input(input); ok && known.Identity {
 		return true
 	}
 	return slices.Contains([]string{contract.BootstrapData, contract.NodeLabels, contract.Version}, input)
 }
 
-// way is a mechanism together with the argument of the sink that starts it.
-type way struct{ effect, argument string }
+// rollMechanism is an effect, such as an instance refresh, with the argument of the pool that starts
+// it.
+type rollMechanism struct{ effect, argument string }
 
-func wayOf(sink *flow.Node, r flow.Roll) way {
-	w := way{effect: r.Path[len(r.Path)-1].Text}
+func mechanismOf(pool *flow.Node, r flow.Roll) rollMechanism {
+	w := rollMechanism{effect: r.Path[len(r.Path)-1].Text}
 	for _, s := range r.Path {
-		rest, ok := strings.CutPrefix(s.Text, sink.Address())
+		rest, ok := strings.CutPrefix(s.Text, pool.Address())
 		if !ok {
 			continue
 		}
 		if w.argument, ok = strings.CutPrefix(rest, "."); !ok {
-			// A trigger: its place tells triggers apart.
+			// The step is an entry of replace_triggered_by, which its position identifies.
 			w.argument = s.Range.String()
 		}
 		return w
@@ -98,21 +98,21 @@ func wayOf(sink *flow.Node, r flow.Roll) way {
 	return w
 }
 
-// toldElsewhere are the ways in which the payload or the labels roll the sink:
-// their rules tell the cause, which every input shares.
-func (in *Input) toldElsewhere(sink *flow.Node) []way {
-	var out []way
+// mechanismsReportedElsewhere returns those by which the payload or the labels roll the pool. Their own
+// rules report them, and the cause is the same for every input.
+func (in *Input) mechanismsReportedElsewhere(pool *flow.Node) []rollMechanism {
+	var out []rollMechanism
 	for _, input := range []string{contract.BootstrapData, contract.NodeLabels} {
-		for _, r := range in.provedRolls(sink, input) {
-			out = append(out, wayOf(sink, r))
+		for _, r := range in.certainRolls(pool, input) {
+			out = append(out, mechanismOf(pool, r))
 		}
 	}
 	return out
 }
 
-// surpriseSeverity: a mode switch that only counts the group in or out is
-// information, like everything that does not change in daily work.
-func surpriseSeverity(input string, r flow.Roll) model.Severity {
+// unexpectedRollSeverity is a warning for routine inputs, unless switching autoscaling only adds or
+// removes the group.
+func unexpectedRollSeverity(input string, r flow.Roll) model.Severity {
 	switch input {
 	case contract.Replicas, contract.Tags:
 		return model.Warning

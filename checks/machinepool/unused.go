@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// unusedRule makes a rule about an input that reaches no resource. Modules that
-// manage nothing native may leave every input alone.
+// unusedRule returns a rule about an input that reaches no resource. A module without cloud resources
+// is exempt.
 func unusedRule(id string, severity model.Severity, input, title, harm, fails string) Rule {
 	return Rule{
 		Meta: model.Meta{
@@ -15,21 +15,21 @@ func unusedRule(id string, severity model.Severity, input, title, harm, fails st
 			Why:    "var." + input + " is not used by any resource, so " + harm + ", and no error is reported.",
 			Fix:    "Use var." + input + " in the resources that it is meant for, or reject it with a precondition.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: fails},
+			Fails:  model.Example{Args: lintArgs, Files: fails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			v := in.Module.Variable(input)
-			if v == nil || !native(in.Module) {
+			if v == nil || !managesCloudResources(in.Module) {
 				return
 			}
-			if in.used(input) {
+			if in.usesInput(input) {
 				return
 			}
-			if input == contract.BootstrapData && in.onlyServicePools() {
+			if input == contract.BootstrapData && in.hasOnlyManagedNodePools() {
 				return // the service joins the nodes
 			}
-			f := found(v.Block.DefRange(), "var."+input, "var.%s is not used by any resource: %s", input, harm)
-			out.Report(cure(f, "use the input, or reject it with a precondition", nil))
+			f := newFinding(v.Block.DefRange(), "var."+input, "var.%s is not used by any resource: %s", input, harm)
+			out.Report(withAdvice(f, "use the input, or reject it with a precondition"))
 		},
 	}
 }

@@ -20,111 +20,113 @@ func poolUpgradeIncomplete() Rule {
 				"ClusterClass upgrade waits forever for the kubelets.",
 			Fix:    "Use the whole version in the trigger and the whole release in the image, and let nothing suspend the replacement.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails:  model.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = substr(local.release, 0, 7)")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = substr(local.release, 0, 7)")},
 		},
-		Check: firstBreach(everyVersionRolls, rollsInEveryMode, refreshCanRun, imageFollowsPatch),
+		Check: reportFirstViolation(checkEveryUpgradeRolls, checkRollsWithAndWithoutAutoscaling, checkInstanceRefreshCanRun, checkImageFollowsPatch),
 	}
 }
 
-// hardUpgrades are those that a trigger misses if it takes only a part of the version.
-var hardUpgrades = [][2]string{{"v1.31.4", "v1.32.4"}, {"v1.31.10", "v1.31.11"}}
+// easilyMissedUpgrades do not change a trigger that uses only a part of the version.
+var easilyMissedUpgrades = [][2]string{{"v1.31.4", "v1.32.4"}, {"v1.31.10", "v1.31.11"}}
 
-// rollingSink is the only sink, if a new patch release is to replace its instances and may do so.
-func (in *Input) rollingSink(s *situation) *flow.Node {
-	sink := in.onlySink(s)
-	if sink == nil || inService(sink) {
+// poolThatRollsOnUpgrade returns the only pool resource in a scenario (a set of sample inputs), if a
+// new patch release should and may replace its instances.
+func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
+	pool := in.onlyPoolResource(s)
+	if pool == nil || isManagedNodePool(pool) {
 		return nil
 	}
-	if sink.Trust() != flow.Yes || in.rollsOn(in.upgrades(sink), sink) == flow.No {
+	if pool.Trust() != flow.Yes || in.versionReplacesInstances(in.upgradeFlow(pool), pool) == flow.No {
 		return nil
 	}
-	return sink
+	return pool
 }
 
-func everyVersionRolls(in *Input, s *situation) *breach {
+func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 	if s.topic != usualPool {
 		return nil
 	}
-	sink := in.rollingSink(s)
-	if sink == nil {
+	pool := in.poolThatRollsOnUpgrade(s)
+	if pool == nil {
 		return nil
 	}
 
-	for _, pair := range hardUpgrades {
+	for _, pair := range easilyMissedUpgrades {
 		change := flow.Source{Name: contract.Version, Pairs: [][2]cty.Value{{cty.StringVal(pair[0]), cty.StringVal(pair[1])}}}
-		if in.rollsOn(in.flows().Following(pair[1], change), sink) == flow.No {
-			b := breachAt(sink.Resource().Block.DefRange(), sink.Address(), "no instance of %s is replaced", sink.Address())
-			b.with = "an upgrade from " + pair[0] + " to " + pair[1]
-			return b.advising("use all of var.kubernetes_version in what replaces the instances")
+		if in.versionReplacesInstances(in.dataFlow().Following(pair[1], change), pool) == flow.No {
+			v := newViolation(pool.Resource().Block.DefRange(), pool.Address(), "no instance of %s is replaced", pool.Address())
+			v.inputDescription = "an upgrade from " + pair[0] + " to " + pair[1]
+			return v.withAdvice("use all of var.kubernetes_version in what replaces the instances")
 		}
 	}
 	return nil
 }
 
-func rollsInEveryMode(in *Input, s *situation) *breach {
-	mode := map[topic]string{usualPool: fixedMode, autoscaled: scaledMode}[s.topic]
+func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
+	mode := map[topic]string{usualPool: fixedSizeMode, autoscaled: autoscaledMode}[s.topic]
 	if mode == "" {
 		return nil
 	}
-	sink := in.rollingSink(s)
-	if sink == nil || in.rollsOn(in.flows().OfIn(contract.Version, anyVersion+mode), sink) != flow.No {
+	pool := in.poolThatRollsOnUpgrade(s)
+	if pool == nil || in.versionReplacesInstances(in.dataFlow().OfIn(contract.Version, anyVersionPrefix+mode), pool) != flow.No {
 		return nil
 	}
-	return breachAt(sink.Resource().Block.DefRange(), sink.Address(), "a new version replaces no instance of %s", sink.Address()).
-		advising("let the trigger and the rollout not depend on var.autoscaling")
+	return newViolation(pool.Resource().Block.DefRange(), pool.Address(), "a new version replaces no instance of %s", pool.Address()).
+		withAdvice("let the trigger and the rollout not depend on var.autoscaling")
 }
 
-// refreshCanRun looks for the settings under which an instance refresh starts and replaces nothing.
-func refreshCanRun(in *Input, s *situation) *breach {
-	for _, r := range s.instancesOf(in.sinks()...) {
+// checkInstanceRefreshCanRun finds settings with which an instance refresh replaces nothing.
+func checkInstanceRefreshCanRun(in *Input, s *scenario) *violation {
+	for _, r := range s.instancesOf(in.poolResources()...) {
 		if len(r.Find("instance_refresh")) == 0 {
 			continue
 		}
 		for _, a := range r.Find("suspended_processes") {
-			for _, process := range texts(a.Value) {
+			for _, process := range knownStrings(a.Value) {
 				if slices.Contains([]string{"InstanceRefresh", "Launch", "Terminate"}, process) {
-					return breachAt(a.At, r.Address, "%s suspends %s, so its instance refresh cannot finish", r.Address, process).
-						advising("take %s out of suspended_processes", process)
+					return newViolation(a.At, r.Address, "%s suspends %s, so its instance refresh cannot finish", r.Address, process).
+						withAdvice("take %s out of suspended_processes", process)
 				}
 			}
 		}
 
-		handling := trial.Sketch(r.Value("instance_refresh.preferences.scale_in_protected_instances"))
+		handling := trial.KnownText(r.Value("instance_refresh.preferences.scale_in_protected_instances"))
 		for _, a := range r.Find("protect_from_scale_in") {
 			if a.Value.RawEquals(cty.True) && slices.Contains([]string{"", "Ignore"}, handling) {
-				return breachAt(a.At, r.Address, "%s protects its instances, and its instance refresh leaves protected ones out", r.Address).
-					advising(`set scale_in_protected_instances = "Refresh" in the preferences of instance_refresh`)
+				return newViolation(a.At, r.Address, "%s protects its instances, and its instance refresh leaves protected ones out", r.Address).
+					withAdvice(`set scale_in_protected_instances = "Refresh" in the preferences of instance_refresh`)
 			}
 		}
 	}
 	return nil
 }
 
-// imageFollowsPatch looks for an image that is chosen by the minor release alone.
-func imageFollowsPatch(in *Input, s *situation) *breach {
-	t := in.trials()
-	upgrades := about(t.accepted, otherVersion)
+// checkImageFollowsPatch finds an image that depends only on the minor release.
+func checkImageFollowsPatch(in *Input, s *scenario) *violation {
+	scenarios := in.scenarios()
+	// The first upgrade is to another patch release, and the second to the next minor release.
+	upgrades := withTopic(scenarios.succeeding, otherVersion)
 	if len(upgrades) != 2 || s != upgrades[0] {
 		return nil
 	}
-	sink := in.rollingSink(s)
-	if sink == nil {
+	pool := in.poolThatRollsOnUpgrade(s)
+	if pool == nil {
 		return nil
 	}
-	if data := t.userData(s, sink); !data.complete() || data.text != t.userData(t.usual, sink).text {
+	if data := scenarios.userData(s, pool); !data.isFullyKnown() || data.text != scenarios.userData(scenarios.usual, pool).text {
 		return nil // the user data may install it
 	}
 
-	var out *breach
+	var out *violation
 	for _, r := range s.Resources() {
 		images := r.Find(r.Row.Images...)
-		before := t.usual.written(r.Address, r.Row.Images...)
+		before := scenarios.usual.argumentText(r.Address, r.Row.Images...)
 		switch {
-		case s.written(r.Address, r.Row.Images...) != before:
+		case s.argumentText(r.Address, r.Row.Images...) != before:
 			return nil
-		case len(images) > 0 && upgrades[1].written(r.Address, r.Row.Images...) != before:
-			out = breachAt(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, t.usual.Inputs[contract.Version].AsString()).
-				advising("use the whole release, with its patch number, in %s", images[0].Path)
+		case len(images) > 0 && upgrades[1].argumentText(r.Address, r.Row.Images...) != before:
+			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s", r.Address, scenarios.usual.Inputs[contract.Version].AsString()).
+				withAdvice("use the whole release, with its patch number, in %s", images[0].Path)
 		}
 	}
 	return out

@@ -13,68 +13,69 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 )
 
-// userData is what the instances of a sink start with, including the objects that they may fetch.
+// userData is what a pool's instances start with in one scenario (a set of sample inputs), including
+// the stored objects that they may fetch.
 type userData struct {
-	sink *flow.Node
+	pool *flow.Node
 	at   hcl.Range
 	// values are the arguments as they are written to the cloud.
 	values    []string
-	arguments []heldArgument
+	arguments []resourceArgument
 	*decodedText
 }
 
-// heldArgument is an argument with the address of its resource.
-type heldArgument struct {
+type resourceArgument struct {
 	trial.Argument
 	address string
 }
 
-// shows reports whether the payload or the labels of a situation can be seen in the user data.
-func (d *userData) shows(s *situation, input string) bool {
+// containsInput reports whether the scenario's payload or labels are visible in the user data.
+func (d *userData) containsInput(s *scenario, input string) bool {
 	if input == contract.NodeLabels {
-		return strings.Contains(d.code, sampleLabels[0])
+		return strings.Contains(d.withoutComments, sampleLabelKey)
 	}
-	return holdsPayload(d.text, s.Inputs[contract.BootstrapData].AsString())
+	return containsPayload(d.text, s.Inputs[contract.BootstrapData].AsString())
 }
 
 func (d *userData) add(address string, arguments []trial.Argument) {
 	for _, a := range arguments {
 		d.at = cmp.Or(d.at, a.At)
-		d.values = append(d.values, trial.Sketch(a.Value))
-		d.arguments = append(d.arguments, heldArgument{a, address})
+		d.values = append(d.values, trial.KnownText(a.Value))
+		d.arguments = append(d.arguments, resourceArgument{a, address})
 	}
 }
 
 type decodedText struct {
-	// text has every layer of base64 decoded, and code is the same without comments.
-	text, code string
-	labelKeys  []string
+	// text has every layer of base64 decoded.
+	text, withoutComments string
+	labelKeys             []string
 }
 
-// complete reports user data that has no unknown part.
-func (d *userData) complete() bool { return len(d.values) > 0 && !strings.Contains(d.text, trial.Gap) }
+func (d *userData) isFullyKnown() bool {
+	return len(d.values) > 0 && !strings.Contains(d.text, trial.UnknownMark)
+}
 
-func (t *trials) userData(s *situation, sink *flow.Node) *userData {
+func (t *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
 	if s.userData == nil {
 		s.userData = map[*flow.Node]*userData{}
 	}
-	if s.userData[sink] == nil {
-		s.userData[sink] = t.findUserData(s, sink)
+	if s.userData[pool] == nil {
+		s.userData[pool] = t.findUserData(s, pool)
 	}
-	return s.userData[sink]
+	return s.userData[pool]
 }
 
-func (t *trials) findUserData(s *situation, sink *flow.Node) *userData {
-	data := &userData{sink: sink}
-	launches, allKnown := sink.Launches()
-	for _, holder := range append(launches, sink) {
-		instances := s.instancesOf(holder)
+func (t *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
+	data := &userData{pool: pool}
+	launches, allKnown := pool.Launches()
+	for _, resource := range append(launches, pool) {
+		instances := s.instancesOf(resource)
 		if len(instances) == 0 {
 			allKnown = false
 			continue
 		}
-		for _, p := range holder.Row().Payloads {
-			data.add(holder.Address(), instances[0].Find(p.Argument))
+		for _, p := range resource.Row().Payloads {
+			data.add(resource.Address(), instances[0].Find(p.Argument))
 		}
 	}
 	for _, n := range t.stores {
@@ -87,14 +88,13 @@ func (t *trials) findUserData(s *situation, sink *flow.Node) *userData {
 
 	written := strings.Join(data.values, "\n")
 	if !allKnown {
-		written += trial.Gap
+		written += trial.UnknownMark
 	}
 	data.decodedText = t.decode(written)
 	return data
 }
 
-// decode remembers its results, because most situations have the same user data.
-func (t *trials) decode(written string) *decodedText {
+func (t *scenarioSet) decode(written string) *decodedText {
 	if t.decoded[written] == nil {
 		text := userdata.Decode(written)
 		code := userdata.WithoutComments(text)
@@ -103,29 +103,29 @@ func (t *trials) decode(written string) *decodedText {
 	return t.decoded[written]
 }
 
-// allInUserData reports that an input reaches the instances in the visible user data or not at all.
-func (in *Input) allInUserData(data *userData, input string) bool {
-	return data.complete() && in.aside(in.flows().Free(), input) == flow.No
+// canOnlyArriveInUserData reports whether the user data is fully known, and the input has no other way
+// to the instances.
+func (in *Input) canOnlyArriveInUserData(data *userData, input string) bool {
+	return data.isFullyKnown() && in.mayReachIndirectly(in.allInputsFlow(), input) == flow.No
 }
 
-// breach is a finding about the user data.
-func (d *userData) breach(format string, args ...any) *breach {
-	return breachAt(d.at, d.sink.Address(), "the user data of %s %s", d.sink.Address(), fmt.Sprintf(format, args...))
+func (d *userData) violation(format string, args ...any) *violation {
+	return newViolation(d.at, d.pool.Address(), "the user data of %s %s", d.pool.Address(), fmt.Sprintf(format, args...))
 }
 
-// eachUserData makes a resultCheck from one of the user data of a sink.
-func eachUserData(check func(*Input, *situation, *userData) *breach) resultCheck {
-	return func(in *Input, s *situation) *breach {
-		if s.topic == refreshed {
+// eachUserData returns a scenarioCheck that calls check with the user data of each pool resource.
+func eachUserData(check func(*Input, *scenario, *userData) *violation) scenarioCheck {
+	return func(in *Input, s *scenario) *violation {
+		if s.topic == cloudChanged {
 			return nil
 		}
-		for _, sink := range in.sinks() {
-			data := in.trials().userData(s, sink)
+		for _, pool := range in.poolResources() {
+			data := in.scenarios().userData(s, pool)
 			if len(data.values) == 0 {
 				continue
 			}
-			if b := check(in, s, data); b != nil {
-				return b
+			if v := check(in, s, data); v != nil {
+				return v
 			}
 		}
 		return nil

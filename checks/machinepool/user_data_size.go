@@ -25,7 +25,7 @@ func poolUserDataSize() Rule {
 				"text. The payload and other unknown values come on top.",
 			Fix:    "Compress the user data with base64gzip, or move large files into the image or a bucket.",
 			Source: "Amazon EC2 User Guide, Run commands when you launch an EC2 instance with user data input",
-			Fails:  model.Example{Args: lint, Files: awsPool("--part--", manyLines)},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("--part--", manyLines)},
 		},
 		Check: checkUserDataSize,
 	}
@@ -35,14 +35,14 @@ func checkUserDataSize(in *Input, out *model.Sink) {
 	const advice = "compress the user data with base64gzip, or move large files into the image or a bucket"
 
 	for _, site := range in.ec2UserData() {
-		size, complete := in.cloudInit(in.trials().withCloudConfig()...).Size(site, ec2UserDataLimit)
+		size, complete := in.cloudInit(in.scenarios().cloudConfigScenarios()...).Size(site, ec2UserDataLimit)
 		switch {
-		case !complete, in.trials().evaluator.Exhausted():
+		case !complete, in.scenarios().evaluator.Exhausted():
 			out.Skip(model.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
 		case size.Least > ec2UserDataLimit:
-			f := found(site.At, site.Address, "%s of %s has at least %d bytes without the payload, and EC2 refuses more than %d",
+			f := newFinding(site.At, site.Address, "%s of %s has at least %d bytes without the payload, and EC2 refuses more than %d",
 				site.Name, site.Address, size.Least, ec2UserDataLimit)
-			out.Report(cure(f, advice, nil))
+			out.Report(withAdvice(f, advice))
 		case size.Most > ec2UserDataLimit:
 			because := fmt.Sprintf("depending on a condition, %s of %s has %d bytes, and EC2 refuses more than %d",
 				site.Name, site.Address, size.Most, ec2UserDataLimit)
@@ -56,7 +56,7 @@ func (in *Input) ec2UserData() []*trial.Site {
 	type argument struct{ address, name string }
 
 	wanted := map[argument]bool{}
-	for _, n := range in.resources() {
+	for _, n := range in.managedResources() {
 		if !n.Known() || n.File().Provider != "aws" {
 			continue
 		}
@@ -67,5 +67,5 @@ func (in *Input) ec2UserData() []*trial.Site {
 	if len(wanted) == 0 {
 		return nil
 	}
-	return lists.Filter(in.trials().sites(), func(site *trial.Site) bool { return wanted[argument{site.Address, site.Name}] })
+	return lists.Filter(in.scenarios().sites(), func(site *trial.Site) bool { return wanted[argument{site.Address, site.Name}] })
 }

@@ -13,15 +13,15 @@ func inputUserVariableDefault() Rule {
 			Why:    "The plan fails for every pool that does not set the variable. If that is intended, use --allow-warning.",
 			Fix:    "Give the variable a default.",
 			Source: "tfcapi-lint input/user-variable-default",
-			Fails:  model.Example{Args: lint, Files: inputUserVariableDefaultFails},
-			Passes: model.Example{Args: lint, Files: inputReservedPasses},
+			Fails:  model.Example{Args: lintArgs, Files: inputUserVariableDefaultFails},
+			Passes: model.Example{Args: lintArgs, Files: inputReservedPasses},
 		},
-		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *model.Sink) {
+		Check: eachUserVariable(func(in *Input, v *module.Variable, out *model.Sink) {
 			if _, other := in.Contract.OtherRoles[v.Name]; other || v.Default != nil || in.Contract.Reserved(v.Name) {
 				return
 			}
-			f := found(v.Block.DefRange(), "var."+v.Name, "%s has no default: the plan fails for every pool that does not set it", v.Name)
-			out.Report(cure(f, "add a default", nil))
+			f := newFinding(v.Block.DefRange(), "var."+v.Name, "%s has no default: the plan fails for every pool that does not set it", v.Name)
+			out.Report(withAdvice(f, "add a default"))
 		}),
 	}
 }

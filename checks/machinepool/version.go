@@ -10,12 +10,12 @@ func moduleVersion() Rule {
 			Why:    "Without required_version, the module runs with whichever Terraform or OpenTofu version the image has, and may fail partway through.",
 			Fix:    "Set required_version.",
 			Source: "tfcapi-lint module/version",
-			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lintArgs, Files: inputRequiredFails},
 		},
 		Check: func(in *Input, out *model.Sink) {
 			if len(in.Module.Settings.RequiredVersion) == 0 {
-				f := found(in.start(), "terraform", "required_version is not set, so any Terraform or OpenTofu version may run the module")
-				out.Report(cure(f, "set required_version", nil))
+				f := newFinding(in.moduleRange(), "terraform", "required_version is not set, so any Terraform or OpenTofu version may run the module")
+				out.Report(withAdvice(f, "set required_version"))
 			}
 		},
 	}

@@ -17,19 +17,19 @@ func poolVersionAutoUpgrade() Rule {
 				"auto_upgrade is on unless the module switches it off.",
 			Fix:    "Set auto_upgrade = false in the management block. A cluster in a release channel may not allow that.",
 			Source: "Google provider, google_container_node_pool (version)",
-			Fails:  model.Example{Args: lint, Files: gkePool("auto_upgrade = false", "auto_upgrade = true")},
-			Passes: model.Example{Args: lint, Files: gkePool()},
+			Fails:  model.Example{Args: lintArgs, Files: gkePool("auto_upgrade = false", "auto_upgrade = true")},
+			Passes: model.Example{Args: lintArgs, Files: gkePool()},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			for _, n := range in.sinks() {
+			for _, n := range in.poolResources() {
 				if n.Resource().Type != "google_container_node_pool" || !setsVersion(n) {
 					continue
 				}
-				switch upgradesItself(n) {
+				switch autoUpgradeEnabled(n) {
 				case flow.Yes:
-					f := found(n.RangeOf("version"), n.Address(),
+					f := newFinding(n.RangeOf("version"), n.Address(),
 						"%s has a version, and auto_upgrade is on: every apply undoes the upgrades of GKE, which replaces the nodes again", n.Address())
-					out.Report(cure(f, "set auto_upgrade = false in the management block", nil))
+					out.Report(withAdvice(f, "set auto_upgrade = false in the management block"))
 				case flow.Maybe:
 					out.Skip(model.NotEvaluated{
 						ID: "unknown-value", Because: "auto_upgrade of " + n.Address() + " is unknown, so GKE may change the version that the module sets",
@@ -49,7 +49,7 @@ func setsVersion(n *flow.Node) bool {
 	})
 }
 
-func upgradesItself(n *flow.Node) flow.Certainty {
+func autoUpgradeEnabled(n *flow.Node) flow.Certainty {
 	on := provider.Need{Argument: "management.auto_upgrade", In: []string{"true"}, Default: "true"}
 	// Before version 5 of the provider, a management block without the argument switched it off.
 	if n.Meets(provider.Need{Block: "management"}) == flow.Yes && n.Meets(provider.Need{Until: 4}) == flow.Yes {

@@ -20,54 +20,54 @@ func poolVersionNoRoll() Rule {
 			Fix: "Make a version change replace the launch configuration: use a trigger resource in replace_triggered_by, a hash of the version in a " +
 				"name that forces replacement, or the version in the image name.",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "")},
 		},
-		Check: eachSink(checkVersionRolls),
+		Check: eachPoolResource(checkVersionRolls),
 	}
 }
 
-func checkVersionRolls(in *Input, sink *flow.Node, out *model.Sink) {
+func checkVersionRolls(in *Input, pool *flow.Node, out *model.Sink) {
 	if in.Module.Variable(contract.Version) == nil {
 		return
 	}
 
-	rolls := in.rollsOn(in.upgrades(sink), sink)
+	rolls := in.versionReplacesInstances(in.upgradeFlow(pool), pool)
 	if rolls == flow.Yes {
 		return
 	}
-	if rolls == flow.Maybe || sink.Trust() != flow.Yes {
-		in.skipSink(sink, contract.Version, out)
+	if rolls == flow.Maybe || pool.Trust() != flow.Yes {
+		in.noteUnknownEffect(pool, contract.Version, out)
 		return
 	}
 
 	// Something other than the group's own arguments may replace the instances.
-	if in.skipUpgraders(sink, out) || in.skipCommands(contract.Version, out) {
+	if in.noteExternalUpgraders(pool, out) || in.noteProvisionerCommands(contract.Version, out) {
 		return
 	}
 
-	f := found(sink.Resource().Block.DefRange(), sink.Address(),
-		"a change to var.%s replaces no instance of %s: an upgrade of the pool never completes", contract.Version, sink.Address())
-	out.Report(cure(f, in.upgradeAdvice(sink), nil))
+	f := newFinding(pool.Resource().Block.DefRange(), pool.Address(),
+		"a change to var.%s replaces no instance of %s: an upgrade of the pool never completes", contract.Version, pool.Address())
+	out.Report(withAdvice(f, in.upgradeAdvice(pool)))
 }
 
-// upgradeAdvice lists what a sink still lacks to roll for a new version.
-func (in *Input) upgradeAdvice(sink *flow.Node) string {
-	row := sink.Row()
-	launches, _ := sink.Launches()
+// upgradeAdvice says what the pool's resource needs so that a new version rolls it.
+func (in *Input) upgradeAdvice(pool *flow.Node) string {
+	row := pool.Row()
+	launches, _ := pool.Launches()
 	switch {
-	case inService(sink):
-		return "set the version argument of " + sink.Address() + " from var.kubernetes_version, and keep it out of ignore_changes"
-	case isGroup(sink) && len(row.Launches) > 0 && len(row.Rolls) > 0:
-		if steps := in.missingForRollout(sink, launches); len(steps) > 0 {
-			return enumerate(steps)
+	case isManagedNodePool(pool):
+		return "set the version argument of " + pool.Address() + " from var.kubernetes_version, and keep it out of ignore_changes"
+	case isScalingGroup(pool) && len(row.Launches) > 0 && len(row.Rolls) > 0:
+		if steps := in.missingForRollout(pool, launches); len(steps) > 0 {
+			return joinWithAnd(steps)
 		}
-	case isGroup(sink) && nameOf(row) != nil:
-		if name := nameOf(row).Argument; sink.Ignores(name) {
+	case isScalingGroup(pool) && uniqueNameArgument(row) != nil:
+		if name := uniqueNameArgument(row).Argument; pool.Ignores(name) {
 			return "take " + name + " out of ignore_changes, and let it change with var.kubernetes_version"
 		}
-		return "put substr(sha256(jsonencode(var.kubernetes_version)), 0, 8) into the name of " + sink.Address() + ", and set create_before_destroy = true"
+		return "put substr(sha256(jsonencode(var.kubernetes_version)), 0, 8) into the name of " + pool.Address() + ", and set create_before_destroy = true"
 	}
-	return triggerAdvice(sink)
+	return triggerAdvice(pool)
 }
 
 func triggerAdvice(n *flow.Node) string {
@@ -77,7 +77,8 @@ func triggerAdvice(n *flow.Node) string {
 	return "add a terraform_data with triggers_replace = var.kubernetes_version to replace_triggered_by of " + n.Address()
 }
 
-// missingForRollout is for a group that replaces its members by itself when it gets another launch resource.
+// missingForRollout returns the missing steps for a group that can roll its instances when its launch
+// template changes.
 func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []string {
 	var steps []string
 	rollout := group.Row().Rolls[0]
@@ -99,50 +100,50 @@ func (in *Input) missingForRollout(group *flow.Node, launches []*flow.Node) []st
 	if len(launches) == 0 {
 		return append(steps, "refer to a launch resource of the module that var.kubernetes_version replaces")
 	}
-	view := in.upgrades(group)
+	view := in.upgradeFlow(group)
 	launch := view.Node(launches[0].Address())
 	if rollout.Spares != nil && len(launch.Row().Images) > 0 {
 		// Another change of the template may be applied to running instances.
-		if image := launch.Row().Images[0]; view.Of(launch.Argument(image), contract.Version) != flow.Yes {
+		if image := launch.Row().Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {
 			steps = append(steps, "choose "+image+" of "+launch.Address()+" by var.kubernetes_version")
 		}
 		return steps
 	}
 
-	if view.Of(launch.Replacement(), contract.Version) != flow.Yes {
+	if !certainlyDependsOn(view, launch.Replacement(), contract.Version) {
 		steps = append(steps, triggerAdvice(launch))
 	}
-	if fixedName(view, launch, contract.Version) {
+	if hasFixedName(view, launch, contract.Version) {
 		steps = append(steps, renameAdvice(launch, contract.Version))
 	}
 	return steps
 }
 
-// skipUpgraders tells which resources of unknown types give the version to a node pool
-// of a managed service, as an azapi_update_resource can. told is false without any.
-func (in *Input) skipUpgraders(sink *flow.Node, out *model.Sink) (told bool) {
-	if !inService(sink) {
+// noteExternalUpgraders adds a note for each resource of unknown type that passes the version to a
+// managed node pool, as an azapi_update_resource can.
+func (in *Input) noteExternalUpgraders(pool *flow.Node, out *model.Sink) (noted bool) {
+	if !isManagedNodePool(pool) {
 		return false
 	}
-	view := in.flows().Free()
-	for _, n := range in.resources() {
-		if n.Known() || view.Of(n.Argument("*"), contract.Version) == flow.No {
+	view := in.allInputsFlow()
+	for _, n := range in.managedResources() {
+		if n.Known() || !mayDependOn(view, n.Argument("*"), contract.Version) {
 			continue
 		}
-		if slices.Contains(n.Behind(), sink) {
-			out.Skip(unknownType(n))
-			told = true
+		if slices.Contains(n.Behind(), pool) {
+			out.Skip(unknownTypeNote(n))
+			noted = true
 		}
 	}
-	return told
+	return noted
 }
 
-// rollsOn is how certain a change of the version replaces the members of a
-// sink. A restart or an update in place is not enough.
-func (in *Input) rollsOn(view *flow.View, sink *flow.Node) flow.Certainty {
+// versionReplacesInstances returns how certain it is that the version change which view tracks replaces
+// the pool's instances. A restart or an update in place is not enough.
+func (in *Input) versionReplacesInstances(view *flow.View, pool *flow.Node) flow.Certainty {
 	out := flow.No
-	for _, r := range view.Rolls(view.Node(sink.Address()), contract.Version) {
-		out = max(out, min(r.Certainty, flow.Yes-r.Kept))
+	for _, r := range view.Rolls(view.Node(pool.Address()), contract.Version) {
+		out = max(out, min(r.Certainty, negate(r.Kept)))
 	}
 	return out
 }

@@ -19,37 +19,37 @@ func poolVersionNotDelivered() Rule {
 				"every instance and still never completes. The rule is silent if another input chooses the image, since users can change both together.",
 			Fix:    "Look up the image by the version, or install that version from the user data.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails:  model.Example{Args: lint, Files: awsPool("data.aws_ami.node.id", `"ami-0123456789abcdef0"`)},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("data.aws_ami.node.id", `"ami-0123456789abcdef0"`)},
 		},
-		Check: eachSink(checkVersionDelivered),
+		Check: eachPoolResource(checkVersionDelivered),
 	}
 }
 
 // readsTags matches the ways in which an instance reads its own tags.
 var readsTags = regexp.MustCompile(`instance_metadata_tags\W+enabled|describe-tags|meta-data/tags|compute/tags`)
 
-func checkVersionDelivered(in *Input, sink *flow.Node, out *model.Sink) {
-	if inService(sink) || in.rollsOn(in.upgrades(sink), sink) != flow.Yes {
+func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
+	if isManagedNodePool(pool) || in.versionReplacesInstances(in.upgradeFlow(pool), pool) != flow.Yes {
 		return
 	}
-	launches, complete := sink.Launches()
+	launches, complete := pool.Launches()
 	if !complete {
 		return
 	}
-	image := fixedImage(append(launches, sink))
+	image := fixedImage(append(launches, pool))
 	if image == nil || in.mayPassVersion() {
 		return
 	}
 
-	f := found(image.Attribute.NameRange, sink.Address(),
-		"var.%s replaces the instances of %s, but reaches neither their image nor their user data: the kubelets do not follow it", contract.Version, sink.Address())
-	out.Report(cure(f, "look up the image by the version, or install that version from the user data", nil))
+	f := newFinding(image.Attribute.NameRange, pool.Address(),
+		"var.%s replaces the instances of %s, but reaches neither their image nor their user data: the kubelets do not follow it", contract.Version, pool.Address())
+	out.Report(withAdvice(f, "look up the image by the version, or install that version from the user data"))
 }
 
-// fixedImage returns a setting of the image if no input changes any of them, and otherwise nil.
-func fixedImage(holders []*flow.Node) *flow.Setting {
+// fixedImage returns an image setting of the resources, or nil if any of them depends on an input.
+func fixedImage(resources []*flow.Node) *flow.Setting {
 	var image *flow.Setting
-	for _, n := range holders {
+	for _, n := range resources {
 		for _, argument := range n.Row().Images {
 			for _, s := range n.Settings(argument) {
 				if !s.Taint.None() {
@@ -66,31 +66,29 @@ func fixedImage(holders []*flow.Node) *flow.Setting {
 
 // mayPassVersion reports whether the version goes anywhere that an instance could read.
 func (in *Input) mayPassVersion() bool {
-	view := in.flows().Free()
-	if in.aside(view, contract.Version) != flow.No {
+	view := in.allInputsFlow()
+	if in.mayReachIndirectly(view, contract.Version) != flow.No {
 		return true
 	}
 
-	for _, n := range in.resources() {
-		// A scaler follows the version through the name of its group.
+	for _, n := range in.managedResources() {
+		// Skip scalers, which depend on the version only through the name of their group.
 		if !n.Known() || n.Row().Target != "" {
 			continue
 		}
-		if utility(n.Resource().Type) {
+		if isUtilityType(n.Resource().Type) {
 			continue
 		}
 		for _, argument := range n.Arguments() {
-			if view.Of(n.Written(argument), contract.Version) != flow.No && !onlyNames(n, argument) {
+			if mayDependOn(view, n.Written(argument), contract.Version) && !isNameTagOrTemplateReference(n, argument) {
 				return true
 			}
 		}
 	}
-	return in.hasText(readsTags)
+	return in.anyFileMatches(readsTags)
 }
 
-// onlyNames reports a top-level argument that names or tags a resource, or that refers
-// to its launch configuration.
-func onlyNames(n *flow.Node, argument string) bool {
+func isNameTagOrTemplateReference(n *flow.Node, argument string) bool {
 	paths := []string{"name", "name_prefix", "display_name", "description", "base_instance_name", "computer_name_prefix", "tag_specifications"}
 	paths = append(paths, n.Row().Tags...)
 	for _, l := range n.Row().Launches {

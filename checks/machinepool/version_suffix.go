@@ -25,43 +25,43 @@ func poolVersionSuffix() Rule {
 				"lookup fails on such clusters. So does an expression that takes the patch release for a number, or a condition that rejects the suffix.",
 			Fix:    "Strip the suffix before the lookup: split(\"+\", var.kubernetes_version)[0].",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
 		},
-		Check: withOrWithoutSink(checkVersionSuffix),
+		Check: preferPoolResource(checkVersionSuffix),
 	}
 }
 
-// stripping is what goes before and after the version to strip its suffix. It fails for null only in a
-// module that does so already.
-func (in *Input) stripping() (before, after string) {
-	t := in.trials()
-	if t.accepts(about(t.all, nullVersion)[0]) {
+// suffixStripWrapper returns the Terraform code to put around the version to strip its suffix. The code
+// handles null if the module does.
+func (in *Input) suffixStripWrapper() (before, after string) {
+	scenarios := in.scenarios()
+	if scenarios.applySucceeds(withTopic(scenarios.all, nullVersion)[0]) {
 		return `try(split("+", `, `)[0], null)`
 	}
 	return `split("+", `, `)[0]`
 }
 
 func (in *Input) stripAdvice() string {
-	before, after := in.stripping()
+	before, after := in.suffixStripWrapper()
 	return "strip the suffix: " + before + "var." + contract.Version + after
 }
 
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	var findings []model.Finding
-	t := in.trials()
-	for _, s := range about(t.all, suffixedVersion) {
-		for _, fault := range t.faults(s) {
-			findings = append(findings, cure(s.failed(fault), in.stripAdvice(), nil))
+	scenarios := in.scenarios()
+	for _, s := range withTopic(scenarios.all, suffixedVersion) {
+		for _, failure := range scenarios.forbiddenFailures(s) {
+			findings = append(findings, withAdvice(s.failureFinding(failure), in.stripAdvice()))
 		}
 		if len(findings) > 0 {
 			break
 		}
 	}
 
-	if len(in.sinks()) > 0 {
-		view := in.lookups()
+	if len(in.poolResources()) > 0 {
+		view := in.verbatimSuffixFlow()
 		for _, n := range lists.Filter(view.Nodes(), (*flow.Node).Known) {
-			findings = append(findings, in.fullVersionLookup(view, n)...)
+			findings = append(findings, in.fullVersionLookupFindings(view, n)...)
 		}
 	}
 
@@ -69,38 +69,39 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 		out.Report(f)
 	}
 	if len(findings) == 0 {
-		firstBreach(suffixIgnored, eachUserData(suffixNotInstalled))(in, out)
+		reportFirstViolation(checkSuffixHasNoEffect, eachUserData(checkNoSuffixedDownload))(in, out)
 	}
 }
 
-// suffixIgnored compares three runs. An argument is wrong if a suffix changes it just as another release does.
-func suffixIgnored(in *Input, s *situation) *breach {
+// checkSuffixHasNoEffect finds an image that keeps the suffix, and an argument that has the same value
+// for a suffixed version as for another release.
+func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 	if s.topic != suffixedVersion {
 		return nil
 	}
 
-	t := in.trials()
+	scenarios := in.scenarios()
 	_, suffix, _ := strings.Cut(s.Inputs[contract.Version].AsString(), "+")
 	for _, r := range s.Resources() {
 		for _, a := range r.Find(r.Row.Images...) {
-			if strings.Contains(trial.Sketch(a.Value), "+"+suffix) {
-				return breachAt(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address).advising("%s", in.stripAdvice())
+			if strings.Contains(trial.KnownText(a.Value), "+"+suffix) {
+				return newViolation(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address).withAdvice("%s", in.stripAdvice())
 			}
 		}
-		if slices.Contains(t.usual.Resources(), r) {
-			continue // it does not read the version
+		if slices.Contains(scenarios.usual.Resources(), r) {
+			continue // Its cached result was reused, so it does not read the version.
 		}
 
 		for _, a := range r.Arguments {
-			got := s.written(r.Address, a.Path)
-			want := t.usual.written(r.Address, a.Path)
-			if got == want || strings.Contains(got+want, trial.Gap) {
+			got := s.argumentText(r.Address, a.Path)
+			want := scenarios.usual.argumentText(r.Address, a.Path)
+			if got == want || strings.Contains(got+want, trial.UnknownMark) {
 				continue
 			}
-			for _, other := range about(t.accepted, otherVersion) {
-				if got == other.written(r.Address, a.Path) {
-					return breachAt(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address).
-						advising("%s", in.stripAdvice())
+			for _, other := range withTopic(scenarios.succeeding, otherVersion) {
+				if got == other.argumentText(r.Address, a.Path) {
+					return newViolation(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address).
+						withAdvice("%s", in.stripAdvice())
 				}
 			}
 		}
@@ -108,36 +109,36 @@ func suffixIgnored(in *Input, s *situation) *breach {
 	return nil
 }
 
-// suffixedDownload matches a package or release of Kubernetes itself, which has no suffix.
+// suffixedDownload matches a suffixed version of a Kubernetes package or release, which does not exist.
 var suffixedDownload = regexp.MustCompile(`(kube(let|adm|ctl)[=-]|dl\.k8s\.io/(release/)?)v?[\d.]+\+rke2`)
 
-func suffixNotInstalled(in *Input, s *situation, data *userData) *breach {
-	if s.topic != suffixedVersion || !strings.Contains(data.code, "+rke2") {
+func checkNoSuffixedDownload(in *Input, s *scenario, data *userData) *violation {
+	if s.topic != suffixedVersion || !strings.Contains(data.withoutComments, "+rke2") {
 		return nil
 	}
-	if suffixedDownload.MatchString(data.code) {
-		return data.breach("installs a Kubernetes release by the full version").advising("%s", in.stripAdvice())
+	if suffixedDownload.MatchString(data.withoutComments) {
+		return data.violation("installs a Kubernetes release by the full version").withAdvice("%s", in.stripAdvice())
 	}
 	return nil
 }
 
-func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []model.Finding {
+func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []model.Finding {
 	for _, path := range n.Row().Images {
-		t := n.Written(path)
-		if view.Of(t, contract.Version) != flow.Yes || throughLookup(t.Steps(), n.Address()) {
+		taint := n.Written(path)
+		if !certainlyDependsOn(view, taint, contract.Version) || passesOtherDataSource(taint.Steps(), n.Address()) {
 			continue
 		}
-		steps := append(t.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
-		f := proved(lastPlace(steps), n.Address(), steps,
+		steps := append(taint.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+		f := newFindingWithProof(lastArgumentRange(steps), n.Address(), steps,
 			"%s looks up an image by the full version, which fails with a suffix such as +rke2r1", n.Address())
-		return []model.Finding{cure(f, in.stripAdvice(), in.stripEdits(n, path))}
+		return []model.Finding{withFix(f, in.stripAdvice(), in.stripEdits(n, path))}
 	}
 	return nil
 }
 
-// throughLookup reports a proof that leads through another lookup, which is
-// told on its own.
-func throughLookup(steps []flow.Step, address string) bool {
+// passesOtherDataSource reports whether a proof leads through another lookup, which gets its own
+// finding.
+func passesOtherDataSource(steps []flow.Step, address string) bool {
 	return slices.ContainsFunc(steps, func(s flow.Step) bool {
 		return strings.Contains("."+s.Text, ".data.") && !strings.HasPrefix(s.Text, address)
 	})
@@ -145,10 +146,10 @@ func throughLookup(steps []flow.Step, address string) bool {
 
 // stripEdits wraps direct references to the version in the argument.
 func (in *Input) stripEdits(n *flow.Node, path string) []model.Edit {
-	before, after := in.stripping()
+	before, after := in.suffixStripWrapper()
 	var edits []model.Edit
 	for _, s := range n.Settings(path) {
-		if s.Expr == nil || !s.Root || in.editable(n) == nil {
+		if s.Expr == nil || !s.Root || in.editableFile(n) == nil {
 			continue
 		}
 		_ = hclsyntax.VisitAll(s.Expr, func(node hclsyntax.Node) hcl.Diagnostics {

@@ -15,24 +15,24 @@ func poolVersionSuffixLost() Rule {
 				"stripped value does not roll on it.",
 			Fix:    "Use var.kubernetes_version as it is in the trigger, and strip the suffix only where an image is looked up.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = local.release")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = local.release")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			if inService(sink) {
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			if isManagedNodePool(pool) {
 				return // its versions have no distribution suffix
 			}
-			view := in.flows().Of(contract.Version)
-			if in.rollsOn(view, sink) != flow.Yes || in.rollsOn(in.suffixes(), sink) != flow.No {
+			view := in.dataFlow().Of(contract.Version)
+			if in.versionReplacesInstances(view, pool) != flow.Yes || in.versionReplacesInstances(in.suffixFlow(), pool) != flow.No {
 				return
 			}
-			path := view.Rolls(view.Node(sink.Address()), contract.Version)[0].Path
-			why, advice := "the trigger only sees the stripped value", "use var.kubernetes_version as it is in the trigger"
-			if len(in.suffixes().Rolls(in.suffixes().Node(sink.Address()), contract.Version)) > 0 {
-				why, advice = "the suffix affects only settings that are updated in place", "make the suffix change something that requires a new instance, such as the image"
+			path := view.Rolls(view.Node(pool.Address()), contract.Version)[0].Path
+			reason, advice := "the trigger only sees the stripped value", "use var.kubernetes_version as it is in the trigger"
+			if len(in.suffixFlow().Rolls(in.suffixFlow().Node(pool.Address()), contract.Version)) > 0 {
+				reason, advice = "the suffix affects only settings that are updated in place", "make the suffix change something that requires a new instance, such as the image"
 			}
-			f := proved(path[min(1, len(path)-1)].Range, sink.Address(), path,
-				"%s rolls on a new version, but not on a new suffix (+rke2r1 to +rke2r2): %s", sink.Address(), why)
-			out.Report(cure(f, advice, nil))
+			f := newFindingWithProof(path[min(1, len(path)-1)].Range, pool.Address(), path,
+				"%s rolls on a new version, but not on a new suffix (+rke2r1 to +rke2r2): %s", pool.Address(), reason)
+			out.Report(withAdvice(f, advice))
 		}),
 	}
 }

@@ -16,31 +16,31 @@ func poolWaitForCapacity() Rule {
 				"it. The controller already monitors the instances.",
 			Fix:    "Switch waiting off: wait_for_capacity_timeout = \"0\" on AWS, wait_for_instances = false on Google.",
 			Source: "CAPTF MachinePool role",
-			Fails:  model.Example{Args: lint, Files: awsPool("  wait_for_capacity_timeout = \"0\"\n", "")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("  wait_for_capacity_timeout = \"0\"\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
-			w := sink.Row().Waits
-			if w == nil {
+		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
+			waits := pool.Row().Waits
+			if waits == nil {
 				return
 			}
-			value, known := w.Default, true
-			for _, s := range sink.Settings(w.Argument) {
+			value, known := waits.Default, true
+			for _, s := range pool.Settings(waits.Argument) {
 				if s.Unset {
 					continue
 				}
 				value, known = settingText(s)
 			}
-			if !known || value == w.Off || w.Zero && zeroDuration(value) {
+			isOff := value == waits.Off || waits.Zero && isZeroDuration(value)
+			if !known || isOff {
 				return
 			}
-			f := found(sink.RangeOf(w.Argument), sink.Address(), "an apply waits for the machines of %s (%s), and fails if one is slow", sink.Address(), w.Argument)
-			out.Report(cure(f, "switch waiting off: "+w.Argument+" = "+quotedOff(w.Off, w.Zero), in.setArgument(sink, w.Argument, quotedOff(w.Off, w.Zero))))
+			f := newFinding(pool.RangeOf(waits.Argument), pool.Address(), "an apply waits for the machines of %s (%s), and fails if one is slow", pool.Address(), waits.Argument)
+			out.Report(withFix(f, "switch waiting off: "+waits.Argument+" = "+quotedOff(waits.Off, waits.Zero), in.setArgumentEdits(pool, waits.Argument, quotedOff(waits.Off, waits.Zero))))
 		}),
 	}
 }
 
-// zeroDuration reports 0, "0s", "0m" and the like.
-func zeroDuration(s string) bool {
+func isZeroDuration(s string) bool {
 	return s != "" && strings.Trim(strings.ToLower(s), "0smhun") == "" && !strings.ContainsAny(s, "123456789") && s[0] == '0'
 }
 

@@ -15,47 +15,47 @@ func poolZeroReplicas() Rule {
 				"the instances go on running.",
 			Fix:    "Accept 0, pass it to the size and the minimum of the group, and report an empty pool of that size as healthy.",
 			Source: "CAPTF MachinePool role, replicas (input)",
-			Fails:  model.Example{Args: lint, Files: awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)")},
+			Fails:  model.Example{Args: lintArgs, Files: awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)")},
 		},
-		Check: withOrWithoutSink(checkZeroReplicas),
+		Check: preferPoolResource(checkZeroReplicas),
 	}
 }
 
 func checkZeroReplicas(in *Input, out *model.Sink) {
-	t := in.trials()
-	s := about(t.all, zeroReplicas)[0]
-	if faults := t.faults(s); len(faults) > 0 {
+	scenarios := in.scenarios()
+	s := withTopic(scenarios.all, zeroReplicas)[0]
+	if faults := scenarios.forbiddenFailures(s); len(faults) > 0 {
 		advice := "give the expression a fallback for a pool without instances, as with try()"
-		if faults[0].Cause == trial.Rejected {
+		if faults[0].Cause == trial.ConditionFalse {
 			advice = "let the condition accept var.replicas = 0"
 		}
-		out.Report(cure(s.failed(faults[0]), advice, nil))
+		out.Report(withAdvice(s.failureFinding(faults[0]), advice))
 		return
 	}
-	if !in.used(contract.Replicas) {
+	if !in.usesInput(contract.Replicas) {
 		return // pool/replicas-unused reports it
 	}
 
-	repeated := in.withStandIns(s)
-	for _, sink := range in.sinks() {
-		if in.boundsOf(sink).unpinned() {
+	withStandIns := in.withStandIns(s)
+	for _, pool := range in.poolResources() {
+		if in.boundsOf(pool).lacksRequiredPin() {
 			continue // pool/min-max-pin reports the same arguments
 		}
-		least, known := in.leastSize(s, sink)
-		if !known && isGroup(sink) {
-			least, _ = in.leastSize(repeated, sink)
+		least, known := in.smallestSize(s, pool)
+		if !known && isScalingGroup(pool) {
+			least, _ = in.smallestSize(withStandIns, pool)
 		}
-		if least.n > 0 {
-			f := s.finding(least.at, sink.Address(), "%s is %d, so %s cannot be scaled to zero", least.name, least.n, sink.Address())
-			out.Report(cure(f, "set "+least.name+" to var.replicas while autoscaling is off", nil))
+		if least.size > 0 {
+			f := s.newFinding(least.at, pool.Address(), "%s is %d, so %s cannot be scaled to zero", least.name, least.size, pool.Address())
+			out.Report(withAdvice(f, "set "+least.name+" to var.replicas while autoscaling is off"))
 		}
 	}
 
-	h := repeated.health()
-	// output/health-pending reports that state.
-	onlyAtZero := h.unhealthy() && !in.withStandIns(t.usual).health().unhealthy()
+	h := withStandIns.health()
+	onlyAtZero := h.unhealthy() && !in.withStandIns(scenarios.usual).health().unhealthy()
+	// output/health-pending reports a pending state.
 	if onlyAtZero && h.state != "pending" {
-		f := s.finding(in.healthPlace("healthy", "false"), "output."+contract.Health, "healthy is false, although the pool has all the instances that it should")
-		out.Report(cure(f, "compare the number of instances with the desired count, not with 0", nil))
+		f := s.newFinding(in.healthAttributeRange("healthy", "false"), "output."+contract.Health, "healthy is false, although the pool has all the instances that it should")
+		out.Report(withAdvice(f, "compare the number of instances with the desired count, not with 0"))
 	}
 }

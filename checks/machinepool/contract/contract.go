@@ -1,6 +1,6 @@
-// Package contract is the module contract of the MachinePool role as data:
-// what the generated root passes, what the controller reads back, which names
-// are taken. Rules read the table; a new contract version is a new table.
+// Package contract describes, as data, the contract between the Cluster API provider for Terraform
+// (CAPTF) and a MachinePool module: the inputs that the controller's generated root module passes, the
+// outputs that it reads, and the reserved names. Each contract version is one table.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package contract
@@ -12,24 +12,23 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// Contract is one version of the contract of one role.
+// Contract is one version of the contract for one role (kind of module).
 type Contract struct {
 	// Version is the value of captf_contract.
 	Version string
-	// Role is the word of --role.
+	// Role is the value of --role.
 	Role    string
 	Inputs  []Input
 	Outputs []Output
-	// ReservedPrefix belongs to the contract, for inputs and outputs.
+	// ReservedPrefix starts the input and output names that only the contract may use.
 	ReservedPrefix string
-	// Meta lists variable names that module blocks of the runtimes take for
-	// themselves.
+	// Meta lists the meta-arguments of module blocks, which cannot be variable names.
 	Meta []string
-	// OtherRoles maps inputs of other roles to the role; a pool never gets them.
+	// OtherRoles maps the inputs of other roles to their role. A pool never gets them.
 	OtherRoles map[string]string
-	// States is the closed list of health.state and instances[*].state.
+	// States are the allowed values of health.state and instances[*].state.
 	States []string
-	// AddressTypes is the closed list of instances[*].addresses[*].type.
+	// AddressTypes are the allowed values of instances[*].addresses[*].type.
 	AddressTypes []string
 }
 
@@ -45,8 +44,8 @@ type Input struct {
 	Default Default
 	// Sensitive says that the module must mark it so.
 	Sensitive bool
-	// Identity says that the value never changes in an object's life, so that
-	// it cannot start anything.
+	// Identity is true if the value never changes during an object's life, so it cannot trigger a
+	// rollout.
 	Identity bool
 }
 
@@ -66,8 +65,8 @@ type Output struct {
 	Name string
 	// Nullable says that null is a legal final value.
 	Nullable bool
-	// Skeleton is an expression that a module author can start from; empty when
-	// a made-up value would do harm.
+	// Skeleton is a placeholder expression for a module author to start from. It is empty if a made-up
+	// value would do harm.
 	Skeleton string
 }
 

@@ -18,9 +18,8 @@ type Type = cty.Type
 // expression.
 var ErrType = errors.New("not a type constraint")
 
-// ParseType reads a type constraint as the runtimes do: comments and line
-// breaks inside are fine, `optional(...)` attributes keep their mark, and the
-// old bare keywords list, map and set mean collections of anything.
+// ParseType parses a type constraint as Terraform does, including `optional(...)` attributes and the
+// legacy bare keywords list, map and set.
 func ParseType(expr hcl.Expression) (Type, error) {
 	switch hcl.ExprAsKeyword(expr) {
 	case "list":

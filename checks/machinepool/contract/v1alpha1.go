@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// Names of the inputs and outputs that rules speak of.
+// These are the inputs and outputs that rules refer to by name.
 const (
 	Tags           = "captf_tags"
 	ClusterOutputs = "captf_cluster_outputs"
@@ -26,9 +26,8 @@ const (
 	Health         = "health"
 )
 
-// V1Alpha1 is the contract of the MachinePool role in its only version so far
-// (CAPTF MachinePool role: inputs, outputs and skeleton). It is shared: nobody may
-// change it.
+// V1Alpha1 returns the only version of the MachinePool contract so far (CAPTF MachinePool role: inputs,
+// outputs and skeleton). Callers share it, and must not modify it.
 func V1Alpha1() Contract { return v1alpha1() }
 
 var v1alpha1 = sync.OnceValue(func() Contract {

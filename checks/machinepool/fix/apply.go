@@ -14,12 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Apply carries out edits of one file. Of edits that touch the same text the
-// first one is done; the caller looks again for the others. A file that was in
-// the canonical format before is so afterwards; one that was not keeps its
-// layout. It fails when an edit points outside the file.
+// Apply applies edits to one file. Of overlapping edits only the first is applied, and the caller must
+// lint again for the others. The result is formatted only if src was. Apply fails if an edit points
+// outside the file.
 func Apply(src []byte, edits []model.Edit) ([]byte, error) {
-	spans, err := locate(src, edits)
+	spans, err := sortedSpans(src, edits)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +48,7 @@ type span struct {
 	text       string
 }
 
-func locate(src []byte, edits []model.Edit) ([]span, error) {
+func sortedSpans(src []byte, edits []model.Edit) ([]span, error) {
 	var spans []span
 	for _, e := range edits {
 		start, ok := offset(src, e.Line, e.Column)
@@ -63,8 +62,7 @@ func locate(src []byte, edits []model.Edit) ([]span, error) {
 	return slices.Compact(spans), nil
 }
 
-// offset turns a line and a column, counted in characters as people see them,
-// into a byte offset.
+// offset converts a line and a column, counted in grapheme clusters as HCL does, to a byte offset.
 func offset(src []byte, line, column int) (int, bool) {
 	at := 0
 	for n := 1; n < line; n++ {
@@ -106,28 +104,26 @@ func lineEnd(src []byte, at int) int {
 	return len(src)
 }
 
-func blank(line []byte) bool { return len(bytes.TrimSpace(line)) == 0 }
+func isBlank(line []byte) bool { return len(bytes.TrimSpace(line)) == 0 }
 
-func blankOrComment(line []byte) bool {
+func isBlankOrComment(line []byte) bool {
 	text := strings.TrimSpace(string(line))
 	return text == "" || strings.HasPrefix(text, "#") || strings.HasPrefix(text, "//")
 }
 
-// indentation is the white space in front of a declaration.
 func indentation(src []byte, at int) string {
 	line := src[lineStart(src, at):at]
 	return string(line[:len(line)-len(bytes.TrimLeft(line, " \t"))])
 }
 
-// blankLineAbove reports whether the line above a line is empty.
 func blankLineAbove(src []byte, line int) bool {
 	at, ok := offset(src, line-1, 1)
-	return line > 1 && ok && blank(src[at:lineEnd(src, at)])
+	return line > 1 && ok && isBlank(src[at:lineEnd(src, at)])
 }
 
-// endsParagraph reports whether text begins with an empty line or the end of a
-// block, so that an empty line above it would be one too many.
+// endsParagraph reports whether rest begins with a blank line or a closing brace, so that a blank line
+// above it is redundant.
 func endsParagraph(rest []byte) bool {
 	first := rest[:lineEnd(rest, 0)]
-	return blank(first) || bytes.HasPrefix(bytes.TrimSpace(first), []byte("}"))
+	return isBlank(first) || bytes.HasPrefix(bytes.TrimSpace(first), []byte("}"))
 }

@@ -29,13 +29,12 @@ func Wrap(r hcl.Range, before, after string) []model.Edit {
 	return []model.Edit{Replace(start, before), Replace(end, after)}
 }
 
-// RemoveArgument takes an argument out of its block, with its line when it has
-// the line for itself.
+// RemoveArgument removes an argument, and its line if nothing else is on it.
 func RemoveArgument(f *module.File, a *hclsyntax.Attribute) []model.Edit {
 	return remove(f, a.SrcRange)
 }
 
-// RemoveBlock takes a block out, with its lines when it has them for itself.
+// RemoveBlock removes a block, and its lines if nothing else is on them.
 func RemoveBlock(f *module.File, b *hclsyntax.Block) []model.Edit {
 	return remove(f, hcl.RangeBetween(b.TypeRange, b.CloseBraceRange))
 }
@@ -46,7 +45,7 @@ func remove(f *module.File, r hcl.Range) []model.Edit {
 	}
 	before := f.Source[lineStart(f.Source, r.Start.Byte):r.Start.Byte]
 	after := f.Source[r.End.Byte:lineEnd(f.Source, r.End.Byte)]
-	if !blank(before) || !blankOrComment(after) {
+	if !isBlank(before) || !isBlankOrComment(after) {
 		return []model.Edit{Replace(r, "")}
 	}
 	rest := f.Source[min(r.End.Byte+len(after)+1, len(f.Source)):]
@@ -60,9 +59,8 @@ func remove(f *module.File, r hcl.Range) []model.Edit {
 	return []model.Edit{Replace(r, "")}
 }
 
-// AddArgument writes an argument into a block: behind the last argument that
-// stands before nested blocks. A block on one line becomes one on several, as
-// it may hold one argument only.
+// AddArgument adds an argument to a block, after the last argument that precedes any nested block. It
+// expands a one-line block, which HCL limits to one argument.
 func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []model.Edit {
 	if !editable(f, b.OpenBraceRange) || b.OpenBraceRange.Filename != b.CloseBraceRange.Filename {
 		return nil
@@ -81,23 +79,23 @@ func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []model
 	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: at, End: at}, line)}
 }
 
-// lastArgumentLine is the line behind which an argument fits.
+// lastArgumentLine returns the line after which AddArgument inserts.
 func lastArgumentLine(f *module.File, b *hclsyntax.Block) int {
-	line, blocks := b.OpenBraceRange.End.Line, b.CloseBraceRange.Start.Line
+	line, firstBlockLine := b.OpenBraceRange.End.Line, b.CloseBraceRange.Start.Line
 	for _, n := range b.Body.Blocks {
 		if n.TypeRange.Filename == f.Name {
-			blocks = min(blocks, n.TypeRange.Start.Line)
+			firstBlockLine = min(firstBlockLine, n.TypeRange.Start.Line)
 		}
 	}
 	for _, a := range b.Body.Attributes {
-		if a.SrcRange.Filename == f.Name && a.SrcRange.End.Line < blocks {
+		if a.SrcRange.Filename == f.Name && a.SrcRange.End.Line < firstBlockLine {
 			line = max(line, a.SrcRange.End.Line)
 		}
 	}
 	return line
 }
 
-// Append writes text at the end of a file, behind an empty line.
+// Append adds text at the end of a file, after a blank line.
 func Append(f *module.File, text string) []model.Edit {
 	if f == nil || f.JSON {
 		return nil
@@ -113,8 +111,7 @@ func Append(f *module.File, text string) []model.Edit {
 	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: end, End: end}, text)}
 }
 
-// editable reports whether a range lies in a file of the native syntax; JSON is
-// left to people.
+// editable reports whether r lies in f, and f has native syntax. JSON files are never edited.
 func editable(f *module.File, r hcl.Range) bool {
 	return f != nil && !f.JSON && f.Name == r.Filename && r.End.Byte <= len(f.Source)
 }

@@ -6,9 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Select picks fixes whose edits do not touch each other, first come first
-// served, and returns their edits by file. A fix is taken as a whole or not at
-// all; the same fix of two findings counts once.
+// Select returns, by file, the edits of the fixes that do not overlap an earlier one. A fix is taken
+// whole or not at all. Identical edits count once.
 func Select(fixes []*model.Fix) map[string][]model.Edit {
 	out := map[string][]model.Edit{}
 	for _, f := range fixes {
@@ -33,10 +32,10 @@ func fits(taken map[string][]model.Edit, edits []model.Edit) bool {
 // do not, and an insertion at the edge of a replacement does not.
 func overlap(a, b model.Edit) bool {
 	return before(a.Line, a.Column, b.EndLine, b.EndColumn) && before(b.Line, b.Column, a.EndLine, a.EndColumn) ||
-		!insertion(a) && !insertion(b) && a.Line == b.Line && a.Column == b.Column
+		!isInsertion(a) && !isInsertion(b) && a.Line == b.Line && a.Column == b.Column
 }
 
-func insertion(e model.Edit) bool { return e.Line == e.EndLine && e.Column == e.EndColumn }
+func isInsertion(e model.Edit) bool { return e.Line == e.EndLine && e.Column == e.EndColumn }
 
 func before(line, column, otherLine, otherColumn int) bool {
 	return line < otherLine || line == otherLine && column < otherColumn

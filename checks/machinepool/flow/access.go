@@ -5,69 +5,70 @@ import (
 	"slices"
 )
 
-// get is the attribute or element of a name.
-func (v *Value) get(name string) *Value {
-	if len(v.nodes) > 0 {
-		return v.attribute(name).under(v.taint)
+// child returns the taints of the attribute or element with this name or index.
+func (v *Value) child(name string) *Value {
+	if len(v.resources) > 0 {
+		return v.resourceAttribute(name).withTaint(v.taint)
 	}
 	if f := v.fields[name]; f != nil {
-		return f.under(v.taint)
+		return f.withTaint(v.taint)
 	}
-	if v.elem != nil && v.list {
-		return v.elem.under(v.taint)
+	if v.anyElement != nil && v.isList {
+		return v.anyElement.withTaint(v.taint)
 	}
-	if v.elem != nil {
-		return v.elem.each(Taint.ofOneAttribute).under(v.taint)
+	if v.anyElement != nil {
+		return v.anyElement.mapTaints(Taint.ofOneAttribute).withTaint(v.taint)
 	}
+
 	switch {
 	case len(v.fields) == 0:
-		return opaque(v.taint)
-	case v.list && !isPosition(name):
-		return v.element().get(name)
-	case v.list, isPosition(name):
-		return v.element() // a place that is not told apart
+		return valueWithTaint(v.taint)
+	case v.isList && !isListIndex(name):
+		return v.element().child(name) // A nested block is a list, but is read without an index.
+	case v.isList, isListIndex(name):
+		return v.element() // This position is not tracked separately.
 	}
-	return opaque(v.taint) // an object without the attribute
+	return valueWithTaint(v.taint) // an object without the attribute
 }
 
-func (v *Value) attribute(name string) *Value {
-	list := make([]*Value, len(v.nodes))
-	for i, n := range v.nodes {
-		list[i] = n.attribute(name)
-		if v.weak {
-			list[i] = list[i].limit(Maybe)
+func (v *Value) resourceAttribute(name string) *Value {
+	values := make([]*Value, len(v.resources))
+	for i, n := range v.resources {
+		values[i] = n.attribute(name)
+		if v.uncertain {
+			values[i] = values[i].atMost(Maybe)
 		}
 	}
-	return union(list...)
+	return union(values...)
 }
 
-// element stands for any element, whatever its key.
+// element returns the taints of an arbitrary element of v.
 func (v *Value) element() *Value {
-	list := []*Value{}
+	elements := []*Value{}
 	for _, k := range sortedKeys(v.fields) {
-		list = append(list, v.fields[k])
+		elements = append(elements, v.fields[k])
 	}
-	if v.elem != nil {
-		list = append(list, v.elem)
+	if v.anyElement != nil {
+		elements = append(elements, v.anyElement)
 	}
-	if len(list) == 0 {
-		return opaque(v.taint)
+	if len(elements) == 0 {
+		return valueWithTaint(v.taint)
 	}
-	if v.list || len(list) == 1 {
-		return union(list...).under(v.taint)
+	if v.isList || len(elements) == 1 {
+		return union(elements...).withTaint(v.taint)
 	}
-	return blur(list).under(v.taint)
+	return unionOfAttributes(elements).withTaint(v.taint)
 }
 
-// blur is any of the attributes of an object. It marks the sources that only some of
-// them follow: in an object that is rebuilt from it, those prove nothing about one name.
-func blur(attributes []*Value) *Value {
+// unionOfAttributes merges the attributes of an object. It records the sources that only some of them
+// depend on. If an object is rebuilt from the result, those sources are only Maybe for each attribute.
+func unionOfAttributes(attributes []*Value) *Value {
 	common := ^uint64(0)
 	for _, a := range attributes {
 		common &= a.taint.yes
 	}
-	return union(attributes...).each(func(t Taint) Taint {
-		t.blurred |= t.yes &^ common
+	return union(attributes...).mapTaints(func(t Taint) Taint {
+		t.partialYes |= t.yes &^ common
 		return t
 	})
 }
@@ -76,30 +77,31 @@ func sortedKeys(m map[string]*Value) []string {
 	return slices.Sorted(maps.Keys(m))
 }
 
-// collection reports whether the value has elements of its own.
-func (v *Value) collection() bool { return v.list || v.elem != nil }
+func (v *Value) isCollection() bool { return v.isList || v.anyElement != nil }
 
-// at follows a dotted path of the table; list indexes are left out there.
-func (v *Value) at(path ...string) *Value {
+// atPath returns the taints at a path of names. The path has no indexes, and covers all elements of a
+// list.
+func (v *Value) atPath(path ...string) *Value {
 	for _, name := range path {
-		for v.list && len(v.nodes) == 0 {
+		// Look through lists to their elements.
+		for v.isList && len(v.resources) == 0 {
 			v = v.element()
-			if v == clean {
-				return clean
+			if v == untainted {
+				return untainted
 			}
-			if !v.list && v.fields == nil && v.elem == nil {
+			if !v.isList && v.fields == nil && v.anyElement == nil {
 				break
 			}
 		}
 		switch {
 		case v.fields[name] != nil:
-			v = v.fields[name].under(v.taint)
-		case v.elem != nil && !v.list:
-			v = v.elem.under(v.taint)
-		case v.closed, v.fields != nil && v.taint.None():
-			return clean
+			v = v.fields[name].withTaint(v.taint)
+		case v.anyElement != nil && !v.isList:
+			v = v.anyElement.withTaint(v.taint)
+		case v.hasOnlyKnownFields, v.fields != nil && v.taint.None():
+			return untainted // The attribute is known to be absent.
 		default:
-			v = opaque(v.taint)
+			v = valueWithTaint(v.taint)
 		}
 	}
 	return v

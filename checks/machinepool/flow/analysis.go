@@ -10,43 +10,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Options say what to follow.
+// Options configure a taint analysis.
 type Options struct {
 	Table *provider.Table
-	// Contract reports inputs that the controller always passes, so that their
-	// defaults say nothing.
+	// Contract reports whether the controller always passes an input, so that its default is
+	// irrelevant.
 	Contract func(name string) bool
-	// Sources are the inputs to follow, those that are asked for most first. Free
-	// and In tell the first ones apart, as many as alone bits; Among does so for
-	// each.
+	// Sources are the inputs to track, the most important first. Free and In distinguish only the first
+	// maxDistinctSources of them. Among works for any.
 	Sources []Source
-	// Modes are situations by name: inputs with known values.
+	// Modes are named sets of known input values, such as autoscaling enabled.
 	Modes map[string]map[string]cty.Value
 }
 
-// Analysis answers questions about one module. It is not safe for concurrent use.
+// Analysis determines which arguments and resources of a module depend on which sources (tracked
+// inputs). It computes each View on first use, and is not safe for concurrent use.
 type Analysis struct {
 	module  *module.Module
 	options Options
-	// sources are those of the options and Impure.
+	// sources are Options.Sources and Impure.
 	sources  []Source
 	defaults map[string]cty.Value
 
 	views map[string]*View
-	// scopes of the modes and templates are shared by all views.
+	// scopes (by mode) and templates (by path) are shared by all views.
 	scopes    map[string]scopes
 	templates map[string]*template
 }
 
-// scopes evaluate with the inputs that are given, and with the defaults of user
-// variables too.
+// scopes evaluate expressions in one mode. defaultsScope also assumes the defaults of user variables.
 type scopes struct {
-	strict, likely *module.Scope
-	// spelled remembers how expressions are written down.
-	spelled map[written]spelled
+	givenScope, defaultsScope *module.Scope
+	canonicalCache            map[exprInInstance]canonicalResult
 }
 
-// Analyse prepares the analysis of a module; work is done when it is asked for.
+// Analyse returns the analysis of a module.
 func Analyse(m *module.Module, o Options) *Analysis {
 	return &Analysis{
 		module: m, options: o, views: map[string]*View{}, scopes: map[string]scopes{}, templates: map[string]*template{},
@@ -54,26 +52,27 @@ func Analyse(m *module.Module, o Options) *Analysis {
 	}
 }
 
-// Free follows all sources with nothing else known.
+// Free returns the view that tracks all sources, with no input value known.
 func (a *Analysis) Free() *View { return a.In("") }
 
-// Among follows a source together with others, told apart from them.
+// Among returns a view with several sources in which the named one is distinguished from the others.
 func (a *Analysis) Among(name string) *View {
 	i := slices.IndexFunc(a.options.Sources, func(s Source) bool { return s.Name == name })
-	if i < alone {
+	if i < maxDistinctSources {
 		return a.Free()
 	}
-	first := i - i%alone
-	return a.view(fmt.Sprint("among ", first), "", nil, a.options.Sources[first:min(first+alone, len(a.options.Sources))])
+	first := i - i%maxDistinctSources
+	batch := a.options.Sources[first:min(first+maxDistinctSources, len(a.options.Sources))]
+	return a.view(fmt.Sprint("among ", first), "", nil, batch)
 }
 
-// In follows all sources in a mode.
+// In returns the view that tracks all sources in a mode.
 func (a *Analysis) In(mode string) *View {
 	return a.view("in "+mode, mode, nil, a.sources)
 }
 
-// Of follows one source and keeps proofs. An input that is no source is
-// followed without values to compare.
+// Of returns a view that tracks one input and keeps proofs. An input that is not in Options.Sources has
+// no sample values.
 func (a *Analysis) Of(name string) *View {
 	return a.view("of "+name, "", nil, a.source(name))
 }
@@ -86,18 +85,18 @@ func (a *Analysis) source(name string) []Source {
 	return a.options.Sources[i : i+1]
 }
 
-// OfIn is Of in a mode.
+// OfIn is like Of, in a mode.
 func (a *Analysis) OfIn(name, mode string) *View {
 	return a.view("of "+name+" in "+mode, mode, nil, a.source(name))
 }
 
-// OfCase is OfIn in one case.
+// OfCase is like OfIn, with the outcome of some conditions fixed by c.
 func (a *Analysis) OfCase(name, mode string, c Case) *View {
 	return a.view(fmt.Sprint("of ", name, " in ", mode, " with ", c), mode, c, a.source(name))
 }
 
-// Following follows a change of a source that has a name of its own, for
-// example one of a part of an input.
+// Following is like Of for a custom source, such as a change of one part of an input. The view is
+// cached under the name change.
 func (a *Analysis) Following(change string, s Source) *View {
 	return a.view("change "+change, "", nil, []Source{s})
 }
@@ -106,23 +105,22 @@ func (a *Analysis) view(key, mode string, assumed Case, sources []Source) *View 
 	if v := a.views[key]; v != nil {
 		return v
 	}
-	s := settings{root: a.module, table: a.options.Table, assumed: assumed, defaults: a.defaults, templates: a.templates, scopes: a.in(mode)}
-	v := &View{run: newRun(s, sources), refused: map[*Node]Certainty{}}
+	s := runConfig{root: a.module, table: a.options.Table, assumed: assumed, defaults: a.defaults, templates: a.templates, scopes: a.scopesForMode(mode)}
+	v := &View{run: newRun(s, sources), refusesCache: map[*Node]Certainty{}}
 	v.nodes = v.run.nodes()
 	a.views[key] = v
 	return v
 }
 
-// in evaluates in a mode.
-func (a *Analysis) in(mode string) scopes {
+func (a *Analysis) scopesForMode(mode string) scopes {
 	if s, ok := a.scopes[mode]; ok {
 		return s
 	}
-	strict := module.NewScope(a.module, nil)
+	given := module.NewScope(a.module, nil)
 	if known := a.options.Modes[mode]; known != nil {
-		strict = a.in("").strict.Derive(known)
+		given = a.scopesForMode("").givenScope.Derive(known)
 	}
-	s := scopes{strict, strict.Derive(a.defaults), map[written]spelled{}}
+	s := scopes{given, given.Derive(a.defaults), map[exprInInstance]canonicalResult{}}
 	a.scopes[mode] = s
 	return s
 }

@@ -8,97 +8,105 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// attribute is the value of an attribute as others read it.
+// attribute returns the taints of a resource attribute: the inputs that it depends on. The result is
+// cached, and nil in the cache marks a computation in progress.
 func (n *Node) attribute(name string) *Value {
-	v, ok := n.attributes[name]
+	v, started := n.attributes[name]
 	switch {
 	case v != nil:
 		return v
-	case ok, n.busy:
-		return n.instance.circle(n.resource.Block.Body)
+	case started, n.loadingArguments:
+		return n.instance.cyclicValue(n.resource.Block.Body)
 	}
+
 	n.attributes[name] = nil
-	read := *n.readAttribute(name).under(n.moving(name)).via(n.instance.trace(), func() Step {
+	value := *n.computeAttribute(name).withTaint(n.selfChangeTaint(name)).withStep(n.instance.keepsProofs(), func() Step {
 		return Step{Text: n.address + "." + name, Range: n.resource.Block.DefRange()}
 	})
-	if n.resource.Mode != module.DataRead || n.readsBack() == nil {
-		read.origins = []Origin{{n, name}}
+	if n.resource.Mode != module.DataRead || n.resourceReadByDataSource() == nil {
+		value.copiedFrom = []Origin{{n, name}}
 	}
-	n.attributes[name] = &read
-	return &read
+	n.attributes[name] = &value
+	return &value
 }
 
-func (n *Node) readAttribute(name string) *Value {
+// computeAttribute returns the taints of the argument that an attribute repeats, or else those of a
+// value that the provider computes.
+func (n *Node) computeAttribute(name string) *Value {
 	if n.resource.Mode == module.DataRead {
-		return n.readData(name)
+		return n.dataSourceAttribute(name)
 	}
+
 	argument := name
-	if n.row != nil && n.row.Mirrors[name] != "" {
-		argument = n.row.Mirrors[name]
+	if n.typeFacts != nil && n.typeFacts.Mirrors[name] != "" {
+		argument = n.typeFacts.Mirrors[name]
 	}
-	raw, written := n.written().fields[argument]
-	set := pick(written, n.hasValue(argument), No)
-	if set == Yes {
-		return n.echo(argument, raw)
+
+	writtenValue, isWritten := n.writtenArguments().fields[argument]
+	isSet := ifElse(isWritten, n.hasValue(argument), No)
+	if isSet == Yes {
+		return n.mirroredArgument(argument, writtenValue)
 	}
-	computed := opaque(n.computed(name))
-	if !written {
+
+	computed := valueWithTaint(n.computedAttributeTaint(name))
+	if !isWritten {
 		return computed
 	}
-	if set == Maybe {
-		computed = computed.limit(Maybe)
+	if isSet == Maybe {
+		computed = computed.atMost(Maybe)
 	}
-	// Whoever sets the variable changes the attribute.
-	return union(computed, n.echo(argument, raw).limit(Maybe))
+	// The argument may be null. If a user sets it, the attribute repeats it.
+	return union(computed, n.mirroredArgument(argument, writtenValue).atMost(Maybe))
 }
 
-// computed is the taint of an attribute that the provider fills in.
-func (n *Node) computed(name string) Taint {
+// computedAttributeTaint returns the taint of an attribute that the provider fills in. It changes with
+// a replacement, and with the updates that n.typeFacts lists.
+func (n *Node) computedAttributeTaint(name string) Taint {
 	t := n.Replacement()
-	if n.row == nil {
-		return join(t, n.update(nil).limit(Maybe))
+	if n.typeFacts == nil {
+		return join(t, n.updateTaint(nil).atMost(Maybe))
 	}
-	for _, u := range n.row.Updates {
+	for _, u := range n.typeFacts.Updates {
 		if slices.Contains(u.Attributes, name) {
-			t = join(t, n.update(u.Except).limit(min(n.trust, n.holds(u.Needs))))
+			t = join(t, n.updateTaint(u.Except).atMost(min(n.factsCertainty, n.meetsAllNeeds(u.Needs))))
 		}
 	}
 	return t
 }
 
-// echo is an attribute that repeats an argument. An ignored argument keeps its
-// value until the resource is replaced.
-func (n *Node) echo(name string, raw *Value) *Value {
-	effective := n.effective().fields[name]
+// mirroredArgument returns the taints of an attribute that repeats an argument. An argument in
+// ignore_changes keeps its value until the resource is replaced.
+func (n *Node) mirroredArgument(name string, written *Value) *Value {
+	effective := n.effectiveArguments().fields[name]
 	if effective == nil {
-		effective = clean
+		effective = untainted
 	}
-	if effective == raw {
-		return raw
+	if effective == written {
+		return written
 	}
-	return effective.under(both(n.Replacement(), raw.total()))
+	return effective.withTaint(intersect(n.Replacement(), written.totalTaint()))
 }
 
-// hasValue is how certain an argument is not null.
+// hasValue returns how certain it is that an argument is not null.
 func (n *Node) hasValue(argument string) Certainty {
-	places := n.places(argument)
+	sites := n.argumentSites(argument)
 	switch {
-	case len(places) != 1:
+	case len(sites) != 1:
 		return Yes
-	case places[0].unset():
+	case sites[0].isUnset():
 		return No
-	case !places[0].settled().IsKnown() && places[0].instance.nullable(places[0].expr):
+	case !sites[0].likelyValue().IsKnown() && sites[0].instance.canBeNull(sites[0].expr):
 		return Maybe
 	}
 	return Yes
 }
 
-// nullable reports an expression that is null in some case, user variables at
-// their defaults.
-func (i *instance) nullable(x hclsyntax.Expression) bool {
-	_, null := possible(func(q *question) bool {
-		q.usual = true
-		return q.null(i, x)
+// canBeNull reports whether x is null for some outcome of its conditions, assuming the defaults of user
+// variables.
+func (i *moduleInstance) canBeNull(x hclsyntax.Expression) bool {
+	_, null := findCase(func(q *caseEvaluator) bool {
+		q.assumeDefaults = true
+		return q.isNull(i, x)
 	})
 	return null == Yes
 }

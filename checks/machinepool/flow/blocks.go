@@ -8,35 +8,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// metaArguments are no arguments of the provider.
+// metaArguments are handled by Terraform itself, not by the provider.
 var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
 
-// body follows the arguments and nested blocks of a block. Blocks become lists.
-func (i *instance) body(e *env, b *hclsyntax.Body, path string, skip []string) *Value {
-	out := &Value{fields: map[string]*Value{}, closed: true}
+// evalBody returns the taints (dependencies on inputs) of a block's arguments and nested blocks, except
+// those in skip. The nested blocks of each type become a list.
+func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip []string) *Value {
+	out := &Value{fields: map[string]*Value{}, hasOnlyKnownFields: true}
 	for name, a := range b.Attributes {
 		if slices.Contains(skip, name) {
 			continue
 		}
-		out.fields[name] = i.eval(e, a.Expr).via(i.trace(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
+		out.fields[name] = i.eval(e, a.Expr).withStep(i.keepsProofs(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
 	}
+
 	for _, nested := range b.Blocks {
 		name, content, dynamic := nestedBlock(nested)
 		if content == nil || slices.Contains(skip, name) {
 			continue
 		}
-		for _, t := range i.turns(e, dynamic) {
-			v := i.body(t.env, content, path+"."+name, nil)
+		for _, generated := range i.blockInstances(e, dynamic) {
+			v := i.evalBody(generated.env, content, path+"."+name, nil)
 			if dynamic != nil {
-				made := withoutForms(i.eval(e, expressionOf(dynamic.Body, "for_each")).taint)
-				v = v.under(made.via(func() Step { return Step{Text: path + "." + name, Range: dynamic.DefRange()} }))
+				forEachTaint := withoutPayloadForms(i.eval(e, argumentExpr(dynamic.Body, "for_each")).taint)
+				v = v.withTaint(forEachTaint.withStep(func() Step { return Step{Text: path + "." + name, Range: dynamic.DefRange()} }))
 			}
 			list := out.fields[name]
 			if list == nil || list.fields == nil {
-				list = &Value{list: true, fields: map[string]*Value{}}
+				list = &Value{isList: true, fields: map[string]*Value{}}
 				out.fields[name] = list
 			}
-			list.fields[keyOfPosition(len(list.fields))] = v
+			list.fields[indexKey(len(list.fields))] = v
 		}
 	}
 	return out
@@ -56,42 +58,42 @@ func nestedBlock(b *hclsyntax.Block) (name string, content *hclsyntax.Body, dyna
 	return b.Labels[0], nil, b
 }
 
-func expressionOf(b *hclsyntax.Body, name string) hclsyntax.Expression {
+func argumentExpr(b *hclsyntax.Body, name string) hclsyntax.Expression {
 	if a := b.Attributes[name]; a != nil {
 		return a.Expr
 	}
 	return nil
 }
 
-// BlockTaint is what an argument follows in those blocks of a type where
-// another argument has a value, or may have it.
+// BlockTaint returns the taint of an argument in the nested blocks of a type. If when is not empty,
+// only the blocks count in which the argument named when may equal is.
 func (n *Node) BlockTaint(block, argument, when, is string) Taint {
-	blocks := n.written().fields[block]
+	blocks := n.writtenArguments().fields[block]
 	if blocks == nil {
 		return Taint{}
 	}
 	var out Taint
-	at := 0
+	index := 0
 	for _, b := range module.Blocks(n.resource.Block.Body, block) {
-		for _, t := range n.instance.turns(n.bound(), b.Dynamic) {
-			v := blocks.fields[keyOfPosition(at)]
+		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
+			v := blocks.fields[indexKey(index)]
 			if v == nil {
 				v = blocks.element()
 			}
-			if when == "" || n.mayBe(t.env, b.Body, when, is) {
-				out = join(out, v.get(argument).total())
+			if when == "" || n.argumentMayEqual(generated.env, b.Body, when, is) {
+				out = join(out, v.child(argument).totalTaint())
 			}
-			at++
+			index++
 		}
 	}
 	return out
 }
 
-func (n *Node) mayBe(e *env, b *hclsyntax.Body, when, is string) bool {
-	x := expressionOf(b, when)
+func (n *Node) argumentMayEqual(e *env, b *hclsyntax.Body, name, value string) bool {
+	x := argumentExpr(b, name)
 	if x == nil {
 		return false
 	}
-	v := e.evaluate(n.instance.strict, x)
-	return !v.IsWhollyKnown() || textOf(v) == is
+	v := e.evaluate(n.instance.givenScope, x)
+	return !v.IsWhollyKnown() || textOf(v) == value
 }

@@ -6,94 +6,96 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// child is the instance of a call.
-func (i *instance) child(c *module.Call) *instance {
-	if k := i.children[c.Name]; k != nil {
-		return k
+// child returns the instance of the module that c calls.
+func (i *moduleInstance) child(c *module.Call) *moduleInstance {
+	if cached := i.children[c.Name]; cached != nil {
+		return cached
 	}
-	k := &instance{
-		run: i.run, module: c.Module, parent: i, call: c, prefix: i.prefix + "module." + c.Name + ".",
-		strict: i.strict.Child(c), likely: i.likely.Child(c),
+	callee := &moduleInstance{
+		run: i.run, module: c.Module, parent: i, call: c, addressPrefix: i.addressPrefix + "module." + c.Name + ".",
+		givenScope: i.givenScope.Child(c), defaultsScope: i.defaultsScope.Child(c),
 	}
-	k.init()
-	i.children[c.Name] = k
-	for _, p := range i.pairs {
-		k.pairs = append(k.pairs, p.child(c))
+	callee.init()
+	i.children[c.Name] = callee
+	for _, p := range i.samples {
+		callee.samples = append(callee.samples, p.child(c))
 	}
-	k.repeated, k.env = i.repetition(c.Repetition)
-	k.presence = join(k.repeated, i.presence)
-	return k
+	callee.repetitionTaint, callee.env = i.evalRepetition(c.Repetition)
+	callee.presenceTaint = join(callee.repetitionTaint, i.presenceTaint)
+	return callee
 }
 
-// called resolves a reference to a module call. Of a single one only the output
-// that is meant is worked out: the others may depend on this very value.
-func (i *instance) called(t hcl.Traversal) *Value {
+// evalModuleReference returns the taints of a reference to a module call. For a call without count or
+// for_each it evaluates only the named output, as the others may depend on this value.
+func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 	c := i.module.Call(stepName(t, 1))
 	switch {
 	case c == nil:
-		return clean
+		return untainted
 	case c.Module == nil:
-		return i.repeatedCall(c, i.remote(c), Taint{}, t)
+		return i.selectFromOutputs(c, i.remoteOutputs(c), Taint{}, t)
 	}
-	k := i.child(c)
+	callee := i.child(c)
 	if name := stepName(t, 2); !c.Repeated() && name != "" {
-		return i.rest(k.output(name), t, 3)
+		return i.applyStepsFrom(callee.output(name), t, 3)
 	}
 	object := &Value{fields: map[string]*Value{}}
 	for _, o := range c.Module.Outputs {
-		object.fields[o.Name] = k.output(o.Name)
+		object.fields[o.Name] = callee.output(o.Name)
 	}
-	return i.repeatedCall(c, object, k.repeated, t)
+	return i.selectFromOutputs(c, object, callee.repetitionTaint, t)
 }
 
-// repeatedCall makes a collection of the outputs of a call with count or
-// for_each.
-func (i *instance) repeatedCall(c *module.Call, object *Value, repeated Taint, t hcl.Traversal) *Value {
+// selectFromOutputs applies the rest of the reference t to the outputs of a call, which form a
+// collection if it has count or for_each.
+func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repetitionTaint Taint, t hcl.Traversal) *Value {
 	if c.Repeated() {
-		object = &Value{taint: repeated, elem: object, list: c.Count != nil, members: i.eachOf(c.Repetition)}
+		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, listOrigins: i.repetitionOrigins(c.Repetition)}
 	}
-	return i.rest(object, t, 2)
+	return i.applyStepsFrom(object, t, 2)
 }
 
-// remote stands for the outputs of a module that is not read. Its arguments may
-// follow its own outputs.
-func (i *instance) remote(c *module.Call) *Value {
+// remoteOutputs returns the taint of the outputs of a module whose source is not available. They may
+// depend on any of its arguments.
+func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	if v, ok := i.remotes[c.Name]; ok {
 		if v == nil {
-			return i.circle(c.Block.Body)
+			return i.cyclicValue(c.Block.Body)
 		}
 		return v
 	}
+
 	i.remotes[c.Name] = nil
-	t, _ := i.repetition(c.Repetition)
+	t, _ := i.evalRepetition(c.Repetition)
 	for _, a := range module.SortedAttributes(c.Block.Body) {
 		if c.Arguments[a.Name] != nil {
-			t = join(t, i.eval(nil, a.Expr).total())
+			t = join(t, i.eval(nil, a.Expr).totalTaint())
 		}
 	}
-	i.remotes[c.Name] = opaque(t.limit(Maybe))
+	i.remotes[c.Name] = valueWithTaint(t.atMost(Maybe))
 	return i.remotes[c.Name]
 }
 
-// repetition evaluates what decides which instances are there, and the names bound
-// inside. An instance keeps its key for as long as it lives, and the values of a set
-// are its keys.
-func (i *instance) repetition(r module.Repetition) (Taint, *env) {
-	var e *env
+// evalRepetition returns the taint of count, for_each or enabled, and an env that binds count or each.
+// Keys are untainted, because an instance keeps its key for life. So are the values of a set, which are
+// its keys.
+func (i *moduleInstance) evalRepetition(r module.Repetition) (Taint, *env) {
+	var emptyEnv *env
 	if r.Count != nil {
-		return i.eval(nil, r.Count).total(), e.bind("count", clean)
+		return i.eval(nil, r.Count).totalTaint(), emptyEnv.bind("count", untainted)
 	}
 	if r.ForEach == nil {
-		return i.eval(nil, r.Enabled).total(), nil
+		return i.eval(nil, r.Enabled).totalTaint(), nil
 	}
+
 	v := i.eval(nil, r.ForEach)
 	value := v.element()
 	switch {
-	case v.steady:
-		value = v.elem
-	case e.evaluate(i.strict, r.ForEach).Type().IsSetType():
-		value = clean
+	case v.stableElements:
+		value = v.anyElement
+	case emptyEnv.evaluate(i.givenScope, r.ForEach).Type().IsSetType():
+		value = untainted
 	}
-	each := &Value{fields: map[string]*Value{"key": clean, "value": value}}
-	return v.taint, e.bind("each", each)
+	each := &Value{fields: map[string]*Value{"key": untainted, "value": value}}
+	return v.taint, emptyEnv.bind("each", each)
 }

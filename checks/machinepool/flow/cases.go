@@ -8,52 +8,53 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// Case says how conditions turn out that the inputs leave open, by their
-// spelling. Two conditions of the same spelling turn out alike.
+// Case is an assumed outcome for conditions that the inputs do not decide. Its keys are the conditions'
+// canonical texts, so equal conditions have the same outcome.
 type Case map[string]bool
 
-// question is asked about one case; open is the first condition that it does not
-// decide.
-type question struct {
+// caseEvaluator evaluates conditions in one Case.
+type caseEvaluator struct {
 	Case
-	open string
-	// usual lets user variables with a default decide.
-	usual bool
+	// firstUndecided is the first condition that was needed and that the case lacks.
+	firstUndecided string
+	// assumeDefaults is true if the defaults of user variables may decide conditions.
+	assumeDefaults bool
 }
 
-func (q *question) ask(condition string) bool {
+// assumedOutcome looks up a condition in the case. If it is missing, the result is false and the
+// condition is recorded as undecided.
+func (q *caseEvaluator) assumedOutcome(condition string) bool {
 	value, known := q.Case[condition]
 	if known {
 		return value
 	}
-	// What equals one constant does not equal another one.
-	if subject, _, equals := strings.Cut(condition, equalTo); equals {
+	// A value that equals one constant does not equal another.
+	if subject, _, equals := strings.Cut(condition, equalsSeparator); equals {
 		for other, holds := range q.Case {
-			if s, _, ok := strings.Cut(other, equalTo); ok && s == subject && holds {
+			if s, _, ok := strings.Cut(other, equalsSeparator); ok && s == subject && holds {
 				return false
 			}
 		}
 	}
-	if q.open == "" {
-		q.open = condition
+	if q.firstUndecided == "" {
+		q.firstUndecided = condition
 	}
 	return false
 }
 
-// caseLimit bounds the cases that are tried.
 const caseLimit = 256
 
-// possible looks for a case in which a statement holds. It may hold where there
-// are too many cases to try.
-func possible(statement func(*question) bool) (Case, Certainty) {
+// findCase searches for a case in which statement is true, by trying both outcomes of each undecided
+// condition. It returns Maybe if there are too many cases.
+func findCase(statement func(*caseEvaluator) bool) (Case, Certainty) {
 	cases := []Case{{}}
 	for n := 0; n < len(cases); n++ {
 		if n == caseLimit {
 			return nil, Maybe
 		}
-		q := &question{Case: cases[n]}
+		q := &caseEvaluator{Case: cases[n]}
 		holds := statement(q)
-		if q.open == "" {
+		if q.firstUndecided == "" {
 			if holds {
 				return q.Case, Yes
 			}
@@ -61,48 +62,48 @@ func possible(statement func(*question) bool) (Case, Certainty) {
 		}
 		for _, value := range []bool{true, false} {
 			next := maps.Clone(q.Case)
-			next[q.open] = value
+			next[q.firstUndecided] = value
 			cases = append(cases, next)
 		}
 	}
 	return nil, No
 }
 
-// Contested lists the settings of an argument of a group that have a value in a
-// case in which the group and one of the scalers exist. Without scalers somebody
-// else's is taken to be there. Null counts as a value unless the provider fills
-// it in.
+// Contested returns the settings of a group's argument, such as its size, that compete with an
+// autoscaler: they have a value in a case in which the group and one of the scalers exist. If scalers
+// is empty, an external one is assumed. Null counts as a value unless computed is true, which means
+// that the provider fills it in.
 func (n *Node) Contested(argument string, computed bool, scalers []*Node) []Setting {
 	settings := n.Settings(argument)
 	var out []Setting
-	for k, p := range n.places(argument) {
-		_, set := possible(func(q *question) bool {
+	for k, site := range n.argumentSites(argument) {
+		_, competes := findCase(func(q *caseEvaluator) bool {
 			scaled := len(scalers) == 0 || slices.ContainsFunc(scalers, q.exists)
 			if !scaled || !q.exists(n) {
 				return false
 			}
-			nullCounts := !computed || len(p.rest) > 0
-			return nullCounts || !q.null(p.instance, p.expr)
+			nullCounts := !computed || len(site.subpath) > 0
+			return nullCounts || !q.isNull(site.instance, site.expr)
 		})
-		if set == Yes {
+		if competes == Yes {
 			out = append(out, settings[k])
 		}
 	}
 	return out
 }
 
-// Present is a case in which a resource exists; ok is false when there is none.
+// Present returns a case in which the resource has instances. ok is false if none was found.
 func (n *Node) Present() (c Case, ok bool) {
-	c, found := possible(func(q *question) bool { return q.exists(n) })
+	c, found := findCase(func(q *caseEvaluator) bool { return q.exists(n) })
 	return c, found == Yes
 }
 
-// assumed is how a condition turns out in the case of the run.
-func (i *instance) assumed(x hclsyntax.Expression) (value, known bool) {
-	if len(i.run.assumed) == 0 {
+// assumedOutcome returns the value of a condition in the case that the run assumes.
+func (i *moduleInstance) assumedOutcome(x hclsyntax.Expression) (value, known bool) {
+	if len(i.run.assumedCase) == 0 {
 		return false, false
 	}
-	q := &question{Case: i.run.assumed}
-	value = q.truth(i, x)
-	return value, q.open == ""
+	q := &caseEvaluator{Case: i.run.assumedCase}
+	value = q.isTrue(i, x)
+	return value, q.firstUndecided == ""
 }

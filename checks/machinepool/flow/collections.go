@@ -8,9 +8,11 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-func (i *instance) key(e *env, x *hclsyntax.ObjectConsKeyExpr) *Value {
+// evalObjectKey returns the taints of a key in an object literal: the tracked inputs that it depends
+// on.
+func (i *moduleInstance) evalObjectKey(e *env, x *hclsyntax.ObjectConsKeyExpr) *Value {
 	if _, constant := constantKey(x); constant {
-		return clean
+		return untainted
 	}
 	return i.eval(e, x.Wrapped)
 }
@@ -30,7 +32,7 @@ func constantKey(key hclsyntax.Expression) (string, bool) {
 	return "", false
 }
 
-func (i *instance) object(e *env, x *hclsyntax.ObjectConsExpr) *Value {
+func (i *moduleInstance) evalObject(e *env, x *hclsyntax.ObjectConsExpr) *Value {
 	out := &Value{fields: make(map[string]*Value, len(x.Items))}
 	for _, item := range x.Items {
 		v := i.eval(e, item.ValueExpr)
@@ -39,13 +41,13 @@ func (i *instance) object(e *env, x *hclsyntax.ObjectConsExpr) *Value {
 			continue
 		}
 		key := i.eval(e, item.KeyExpr)
-		out.taint = join(out.taint, key.total())
-		out.elem = union(out.elem, v)
+		out.taint = join(out.taint, key.totalTaint())
+		out.anyElement = union(out.anyElement, v)
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }
 
-func (i *instance) tuple(e *env, exprs []hclsyntax.Expression) *Value {
+func (i *moduleInstance) evalTuple(e *env, exprs []hclsyntax.Expression) *Value {
 	items := make([]*Value, len(exprs))
 	for n, x := range exprs {
 		items[n] = i.eval(e, x)
@@ -53,25 +55,26 @@ func (i *instance) tuple(e *env, exprs []hclsyntax.Expression) *Value {
 	return listOf(items)
 }
 
-func (i *instance) index(e *env, x *hclsyntax.IndexExpr) *Value {
+func (i *moduleInstance) evalIndex(e *env, x *hclsyntax.IndexExpr) *Value {
 	v := i.eval(e, x.Collection)
-	if key := keyOf(e.evaluate(i.strict, x.Key)); key != "" {
-		return v.get(key)
+	if key := keyOf(e.evaluate(i.givenScope, x.Key)); key != "" {
+		return v.child(key)
 	}
-	if v.elem != nil && len(v.elem.nodes) > 0 && ownKey(x.Key) {
-		return v.elem
+	// The collection holds the instances of a resource, and the key selects the matching one.
+	if v.anyElement != nil && len(v.anyElement.resources) > 0 && isInstanceKey(x.Key) {
+		return v.anyElement
 	}
 	out := v.element()
-	if len(v.nodes) > 0 {
-		out = opaque(v.total())
+	if len(v.resources) > 0 {
+		out = valueWithTaint(v.totalTaint())
 	}
-	return out.under(i.choosing(i.eval(e, x.Key).total()))
+	return out.withTaint(i.selectorTaint(i.eval(e, x.Key).totalTaint()))
 }
 
-// ownKey reports count.index and each.key: under its own key, a resource finds the
-// same instance of another one for as long as it lives, however many there are.
-func ownKey(key hclsyntax.Expression) bool {
-	t, ok := unwrap(key).(*hclsyntax.ScopeTraversalExpr)
+// isInstanceKey reports whether key is count.index or each.key. With that key, an instance always
+// selects the same instance of another resource, however many there are.
+func isInstanceKey(key hclsyntax.Expression) bool {
+	t, ok := stripParentheses(key).(*hclsyntax.ScopeTraversalExpr)
 	if !ok || len(t.Traversal) != 2 {
 		return false
 	}
@@ -79,53 +82,61 @@ func ownKey(key hclsyntax.Expression) bool {
 	return reference == "count.index" || reference == "each.key"
 }
 
-func (i *instance) splat(e *env, x *hclsyntax.SplatExpr) *Value {
+func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 	v := i.eval(e, x.Source)
-	if v.list && v.elem == nil && len(v.fields) > 0 {
+	if v.isList && v.anyElement == nil && len(v.fields) > 0 {
 		items := make([]*Value, len(v.fields))
 		for n := range items {
-			items[n] = i.eval(&env{symbol: x.Item, value: v.get(strconv.Itoa(n)), next: e}, x.Each)
+			items[n] = i.eval(&env{splatItem: x.Item, value: v.child(strconv.Itoa(n)), outer: e}, x.Each)
 		}
 		out := listOf(items)
-		out.taint, out.members = v.taint, v.members
+		out.taint, out.listOrigins = v.taint, v.listOrigins
 		return out
 	}
 	item := v
-	if v.collection() {
+	if v.isCollection() {
 		item = v.element()
 	}
-	each := i.eval(&env{symbol: x.Item, value: item, next: e}, x.Each)
-	return &Value{taint: v.taint, elem: each, list: true, members: v.members}
+	each := i.eval(&env{splatItem: x.Item, value: item, outer: e}, x.Each)
+	return &Value{taint: v.taint, anyElement: each, isList: true, listOrigins: v.listOrigins}
 }
 
-// forExpr binds the iterators to what every element has in common.
-func (i *instance) forExpr(e *env, x *hclsyntax.ForExpr) *Value {
-	c := i.eval(e, x.CollExpr)
-	if out := i.unrolled(e, x, c); out != nil {
+// evalFor returns the taints of a for expression. Unless it can be unrolled, the body is analyzed once,
+// for an arbitrary element.
+func (i *moduleInstance) evalFor(e *env, x *hclsyntax.ForExpr) *Value {
+	collection := i.eval(e, x.CollExpr)
+	if out := i.unrollFor(e, x, collection); out != nil {
 		return out
 	}
-	inner, key, item := e, opaque(c.taint), c.element()
+	inner := e
+	key := valueWithTaint(collection.taint)
+	item := collection.element()
 	switch {
-	case len(c.nodes) > 0:
-		item = opaque(c.total())
-	case c.steady:
-		key, item = clean, c.elem
+	case len(collection.resources) > 0:
+		item = valueWithTaint(collection.totalTaint())
+	case collection.stableElements:
+		key, item = untainted, collection.anyElement
 	}
 	if x.KeyVar != "" {
 		inner = inner.bind(x.KeyVar, key)
 	}
 	inner = inner.bind(x.ValVar, item)
+
 	each := i.eval(inner, x.ValExpr)
 	if x.Group {
-		each = &Value{elem: each, list: true}
+		each = &Value{anyElement: each, isList: true}
 	}
-	out := &Value{taint: c.taint, elem: each, list: x.KeyExpr == nil, members: c.members, steady: c.steady && x.CondExpr == nil}
+
+	out := &Value{
+		taint: collection.taint, anyElement: each, isList: x.KeyExpr == nil,
+		listOrigins: collection.listOrigins, stableElements: collection.stableElements && x.CondExpr == nil,
+	}
 	if x.KeyExpr != nil {
-		out.taint = join(out.taint, i.eval(inner, x.KeyExpr).total())
+		out.taint = join(out.taint, i.eval(inner, x.KeyExpr).totalTaint())
 	}
 	if x.CondExpr != nil {
-		out.taint = join(out.taint, withoutForms(i.eval(inner, x.CondExpr).total()))
-		out.members = filtered(c.members, &filter{instance: i, env: inner, expr: x, cond: x.CondExpr})
+		out.taint = join(out.taint, withoutPayloadForms(i.eval(inner, x.CondExpr).totalTaint()))
+		out.listOrigins = addFilter(collection.listOrigins, &filter{instance: i, env: inner, loop: x, cond: x.CondExpr})
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }

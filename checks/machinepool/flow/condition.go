@@ -2,55 +2,57 @@ package flow
 
 import "github.com/hashicorp/hcl/v2/hclsyntax"
 
-// Refuses tells whether the mode makes every apply fail that would have the
-// resource: one of the validations, preconditions and postconditions that follow it
-// holds in no case in which the resource exists. Maybe stands for conditions that only fail with user variables at their
-// defaults, or that call a function nobody knows.
+// Refuses returns how certain it is that the module rejects the view's mode (its known inputs) whenever
+// n exists: a validation, precondition or postcondition that depends on those inputs always fails. It
+// returns Maybe if the condition fails only with the defaults of user variables, or calls an unknown
+// function.
 func (v *View) Refuses(n *Node) Certainty {
-	if c, known := v.refused[n]; known {
+	if c, known := v.refusesCache[n]; known {
 		return c
 	}
-	v.refused[n] = v.refuses(n)
-	return v.refused[n]
+	v.refusesCache[n] = v.computeRefuses(n)
+	return v.refusesCache[n]
 }
 
-func (v *View) refuses(n *Node) Certainty {
+func (v *View) computeRefuses(n *Node) Certainty {
 	out := No
 	for _, i := range v.run.instances() {
 		for _, variable := range i.module.Variables {
-			out = max(out, i.fails(variable.Validations, nil, n))
+			out = max(out, i.anyAlwaysFails(variable.Validations, nil, n))
 		}
 		for _, o := range i.module.Outputs {
-			out = max(out, i.fails(o.Preconditions, nil, n))
+			out = max(out, i.anyAlwaysFails(o.Preconditions, nil, n))
 		}
 	}
-	for _, of := range v.nodes {
-		l := of.resource.Lifecycle
-		out = max(out, of.instance.fails(l.Preconditions, of, n), of.instance.fails(l.Postconditions, of, n))
+	for _, owner := range v.nodes {
+		l := owner.resource.Lifecycle
+		out = max(out, owner.instance.anyAlwaysFails(l.Preconditions, owner, n), owner.instance.anyAlwaysFails(l.Postconditions, owner, n))
 	}
 	return out
 }
 
-// fails looks for a condition that holds in no case in which a resource exists.
-// Conditions of another one are asked only where that has instances.
-func (i *instance) fails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
+// anyAlwaysFails returns how certain it is that one of the conditions fails whenever n exists. owner is
+// the resource that declares them, or nil.
+func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
 	out := No
 	for _, c := range conditions {
-		if c == nil || !i.strict.Decides(c) {
+		// Skip conditions that do not depend on the mode's inputs.
+		if c == nil || !i.givenScope.Decides(c) {
 			continue
 		}
-		if holds, known := truth(i.strict.Value(c, nil)); known && holds {
+		if holds, known := asBool(i.givenScope.Value(c, nil)); known && holds {
 			continue
 		}
-		out = max(out, Yes-i.canHold(c, owner, n))
+		out = max(out, i.canPass(c, owner, n).negated())
 	}
 	return out
 }
 
-// canHold looks for a case in which a resource exists and a condition does not stand in its way.
-func (i *instance) canHold(condition hclsyntax.Expression, owner, n *Node) Certainty {
-	inSomeCase := func(holds func(*question, *instance, hclsyntax.Expression) bool) Certainty {
-		_, found := possible(func(q *question) bool {
+// canPass returns how certain it is that there is a case in which n exists, and the condition is true
+// or is skipped because its owner has no instances.
+func (i *moduleInstance) canPass(condition hclsyntax.Expression, owner, n *Node) Certainty {
+	inSomeCase := func(holds func(*caseEvaluator, *moduleInstance, hclsyntax.Expression) bool) Certainty {
+		_, found := findCase(func(q *caseEvaluator) bool {
 			if !q.exists(n) {
 				return false
 			}
@@ -60,11 +62,11 @@ func (i *instance) canHold(condition hclsyntax.Expression, owner, n *Node) Certa
 		return found
 	}
 
-	if found := inSomeCase((*question).truth); found != Yes {
+	if found := inSomeCase((*caseEvaluator).isTrue); found != Yes {
 		return found
 	}
-	callsUnknownFunction := len(i.valuesBehind(condition).functions) > 0
-	if callsUnknownFunction || inSomeCase((*question).usually) == No {
+	callsUnknownFunction := len(i.directSources(condition).unknownCalls) > 0
+	if callsUnknownFunction || inSomeCase((*caseEvaluator).isTrueWithDefaults) == No {
 		return Maybe
 	}
 	return Yes

@@ -6,106 +6,109 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// delivery says whether new members get the present value of the source.
+// delivery says whether new members of a scaling group get the current value of a source (a tracked
+// input).
 type delivery struct {
 	Certainty
-	// stuck tells where an old value stays, for messages; at is its place.
-	stuck string
-	at    hcl.Range
-	trail *trail
+	// whyStale explains why members keep getting an old value, and at is its position.
+	whyStale string
+	at       hcl.Range
+	proof    *proofChain
 }
 
-// better prefers the more certain delivery, and of two failures the one that
-// can say why.
-func better(a, b delivery) delivery {
-	saysMore := a.stuck == "" && b.stuck != ""
-	if b.Certainty > a.Certainty || b.Certainty == a.Certainty && saysMore {
+// betterDelivery returns the more certain delivery or, if they are equal, one that has an explanation.
+func betterDelivery(a, b delivery) delivery {
+	onlyBExplains := a.whyStale == "" && b.whyStale != ""
+	if b.Certainty > a.Certainty || b.Certainty == a.Certainty && onlyBExplains {
 		return b
 	}
 	return a
 }
 
-// delivers follows the source into what a group starts new members with.
-func (n *Node) delivers(bit uint64) delivery {
-	if n.trust != Yes {
+// deliveryToMembers looks for the source in the user data of a group and of its launch templates.
+func (n *Node) deliveryToMembers(sourceBit uint64) delivery {
+	if n.factsCertainty != Yes {
 		return delivery{Certainty: Maybe}
 	}
-	out := n.holdsPayload(bit)
-	for _, l := range n.row.Launches {
-		for _, path := range l.Arguments {
-			out = better(out, n.through(l, path, bit))
+	out := n.deliveryByUserData(sourceBit)
+	for _, launchRef := range n.typeFacts.Launches {
+		for _, path := range launchRef.Arguments {
+			out = betterDelivery(out, n.deliveryByLaunchTemplate(launchRef, path, sourceBit))
 		}
 	}
 	return out
 }
 
-// holdsPayload looks for the source in the user data of one resource.
-func (n *Node) holdsPayload(bit uint64) delivery {
+// deliveryByUserData looks for the source in the user data of one resource.
+func (n *Node) deliveryByUserData(sourceBit uint64) delivery {
 	var out delivery
-	for _, p := range n.row.Payloads {
-		raw, effective := argumentIn(n.written(), p.Argument), n.Argument(p.Argument)
-		if n.row.Kind == provider.Machine {
-			effective = raw
+	for _, payload := range n.typeFacts.Payloads {
+		written := taintAtPath(n.writtenArguments(), payload.Argument)
+		effective := n.Argument(payload.Argument)
+		if n.typeFacts.Kind == provider.Machine {
+			effective = written
 		}
-		if effective.forms == Hashed {
-			continue // a digest tells one payload from the next, and starts nothing
+		if effective.payloadForms == Hashed {
+			continue // A machine cannot use a digest of the value.
 		}
-		found := delivery{Certainty: effective.of(bit), trail: effective.trail}
-		if raw.of(bit) > found.Certainty && found.Certainty == No {
-			found = delivery{stuck: n.address + "." + p.Argument + " is under ignore_changes", at: n.ignoredRange(), trail: raw.trail}
-			if c := both(n.Replacement(), raw).of(bit); c != No {
-				found = delivery{Certainty: c, trail: raw.trail}
+		found := delivery{Certainty: effective.certainty(sourceBit), proof: effective.proof}
+		// If only the written argument has the source, ignore_changes keeps the old value, unless the
+		// same change also replaces the resource.
+		if written.certainty(sourceBit) > found.Certainty && found.Certainty == No {
+			found = delivery{whyStale: n.address + "." + payload.Argument + " is under ignore_changes", at: n.ignoreChangesRange(), proof: written.proof}
+			if c := intersect(n.Replacement(), written).certainty(sourceBit); c != No {
+				found = delivery{Certainty: c, proof: written.proof}
 			}
 		}
-		out = better(out, found)
+		out = betterDelivery(out, found)
 	}
 	return out
 }
 
-// holdsBack reports an argument whose change new members never see. Single machines
-// have none: ignore_changes spares those that exist, and a new one is made as it is
-// written.
-func (n *Node) holdsBack(path string) bool {
-	return n.row.Kind != provider.Machine && n.Ignores(path)
+// newMembersIgnore reports whether ignore_changes hides an argument's changes from new members. That
+// never applies to single machines, as a new one is created from the current configuration.
+func (n *Node) newMembersIgnore(path string) bool {
+	return n.typeFacts.Kind != provider.Machine && n.Ignores(path)
 }
 
-func (n *Node) ignoredRange() hcl.Range {
+func (n *Node) ignoreChangesRange() hcl.Range {
 	if a := n.resource.Lifecycle.IgnoreAttribute; a != nil {
 		return a.NameRange
 	}
 	return n.resource.Block.DefRange()
 }
 
-// through follows a reference of the group to a launch resource.
-func (n *Node) through(l provider.LaunchReference, path string, bit uint64) delivery {
+// deliveryByLaunchTemplate looks for the source in the launch templates that the argument at path
+// refers to.
+func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, sourceBit uint64) delivery {
 	var out delivery
-	for _, p := range n.set(path) {
-		v := p.instance.eval(p.env, p.expr).at(p.rest...)
+	for _, site := range n.nonNullSites(path) {
+		v := site.instance.eval(site.env, site.expr).atPath(site.subpath...)
 		targets := launchTargets(v)
 		if len(targets) == 0 {
-			// A template that exists already, or one that nothing is known of.
-			out = better(out, delivery{Certainty: Maybe})
+			// The template is not managed by this module, or is of an unknown type.
+			out = betterDelivery(out, delivery{Certainty: Maybe})
 		}
-		for _, t := range targets {
-			held := t.holdsPayload(bit)
-			if t.trust != Yes {
-				held = delivery{Certainty: Maybe}
+		for _, template := range targets {
+			inTemplate := template.deliveryByUserData(sourceBit)
+			if template.factsCertainty != Yes {
+				inTemplate = delivery{Certainty: Maybe}
 			}
-			if held.Certainty != No {
-				held = n.follows(l, path, t, held)
+			if inTemplate.Certainty != No {
+				inTemplate = n.limitByTemplateVersion(launchRef, path, template, inTemplate)
 			}
-			out = better(out, held)
+			out = betterDelivery(out, inTemplate)
 		}
 	}
 	return out
 }
 
-// launchTargets are the resources that a reference leads to. A resource of
-// another kind, or of an unknown type, hides what is behind it.
+// launchTargets returns the launch templates that v is an attribute of. It returns nil if v may also
+// come from any other resource.
 func launchTargets(v *Value) []*Node {
 	var out []*Node
-	for _, o := range v.origins {
-		if o.node.row == nil || o.node.row.Kind != provider.Launch {
+	for _, o := range v.copiedFrom {
+		if o.node.typeFacts == nil || o.node.typeFacts.Kind != provider.Launch {
 			return nil
 		}
 		out = append(out, o.node)
@@ -113,18 +116,19 @@ func launchTargets(v *Value) []*Node {
 	return out
 }
 
-// follows tells whether the group takes the newest form of a launch resource.
-func (n *Node) follows(l provider.LaunchReference, path string, target *Node, held delivery) delivery {
-	if l.Version == "" {
-		if n.holdsBack(path) {
-			return delivery{stuck: n.address + "." + path + " is under ignore_changes", at: n.ignoredRange(), trail: held.trail}
+// limitByTemplateVersion lowers inTemplate unless the group certainly uses the newest state of the
+// launch template target.
+func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, target *Node, inTemplate delivery) delivery {
+	if launchRef.Version == "" {
+		if n.newMembersIgnore(path) {
+			return delivery{whyStale: n.address + "." + path + " is under ignore_changes", at: n.ignoreChangesRange(), proof: inTemplate.proof}
 		}
-		return held
+		return inTemplate
 	}
-	c, why, at := n.followsVersion(l, target)
+	c, why, at := n.usesNewestVersion(launchRef, target)
 	if c == No {
-		return delivery{stuck: why, at: at, trail: held.trail}
+		return delivery{whyStale: why, at: at, proof: inTemplate.proof}
 	}
-	held.Certainty = min(held.Certainty, c)
-	return held
+	inTemplate.Certainty = min(inTemplate.Certainty, c)
+	return inTemplate
 }

@@ -1,44 +1,42 @@
-// Package flow answers what a change of an input does to a module: which
-// arguments change, which resources are updated in place or replaced, and
-// whether the members of a scaling group roll.
+// Package flow is a taint analysis of a Terraform module. It determines what a
+// change of an input does: which arguments change, which resources are updated in
+// place or replaced, and whether the instances of a scaling group roll.
 //
-// The model has values and resources. A value carries, for each source (an
-// input), whether a change of the source changes it: no, maybe or yes. Objects
-// and lists keep that per field and element. Locals, module calls, templates,
-// functions, conditionals, splats and dynamic blocks are followed; conditions
-// that the given inputs decide are followed on one branch only.
+// Its terms are:
 //
-// A resource turns changed arguments into changed attributes. Edges are
+//   - source: an input whose changes are tracked;
+//   - taint: the sources that a value depends on, each with no, maybe or yes;
+//   - proof: the chain of references from a source to a value;
+//   - member: an instance of a scaling group;
+//   - payload: the bootstrap data;
+//   - user variable: an input that is not part of the contract;
+//   - mode: a set of inputs with known values, such as autoscaling enabled;
+//   - table, row: the facts about resource types in package provider.
 //
-//   - expression: an argument follows what its expression reads;
-//   - update: attributes that the table lists change with an update in place;
-//   - replacement: every computed attribute changes when an argument that
-//     replaces the resource changes, or a replace_triggered_by;
-//   - ignored: an argument under ignore_changes keeps its value until the
-//     resource is replaced;
-//   - write-only: such an argument counts only together with its version;
-//   - read back: a data source that looks at a resource of the module repeats it;
-//   - resolved version: "$Latest" follows the template's newest version where the
-//     cloud stores the number;
-//   - depends_on of a data source: it is read again, after the apply, when
-//     something that it depends on changes.
+// Taints are tracked per field and element, through locals, module calls, templates,
+// functions, splats, dynamic blocks, and the branches that the given inputs allow.
+// An object keeps its fields through for, lookup and merge if it has at most 100
+// known keys. In a reference cycle, a value may depend on everything it refers to.
 //
-// References may form a circle, through modules that are not read for example. A
-// value that is asked for while it is worked out may follow everything behind it.
+// Resources pass taints on in these ways:
+//
+//   - An update in place changes the attributes that the table lists.
+//   - A replacement, also by replace_triggered_by, changes every computed attribute.
+//   - An argument in ignore_changes keeps its value until the resource is replaced.
+//   - A write-only argument counts only together with its version argument.
+//   - A data source that reads a resource of the module repeats its attributes.
+//   - "$Latest" follows the template's newest version if the cloud stores the number.
+//   - A data source is read again, after the apply, when its depends_on changes.
 //
 // Preconditions, validations, checks, descriptions, provisioners and outputs of
-// the root module are no edges.
+// the root module pass nothing on.
 //
-// "Yes" is a proof with a path; everything that rests on an unknown resource
-// type, an unknown function, a remote module or an unverified fact is at most
-// "maybe". A function result that follows its argument only sometimes (a
-// comparison, a length) is "maybe" too, until evaluating it with two concrete
-// values of the source decides.
+// Yes always has a proof. Anything that involves an unknown resource type or
+// function, a remote module or an unverified fact is at most Maybe. So is a result
+// that only some changes affect, such as a comparison or a length, unless sample
+// values of the source decide it.
 //
-// The fields of a settings object are followed one by one through for, lookup and merge, if its keys
-// are known and at most 100.
-//
-// For the node pools of EKS, GKE and AKS, the rules that use the flow differ in three ways:
+// For the node pools of EKS, GKE and AKS, the rules that use this package differ:
 //
 //   - The service joins the nodes, so the module need not use bootstrap_data.
 //   - node_labels may go into the pool's own labels argument.

@@ -9,89 +9,91 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Replacement is what replaces the resource.
+// Replacement returns the taint of the resource's replacement: the inputs whose change replaces it.
 func (n *Node) Replacement() Taint {
-	if n.replaced != nil {
-		return *n.replaced
+	if n.cachedReplacement != nil {
+		return *n.cachedReplacement
 	}
-	n.replaced = &Taint{}
+	// Cache each intermediate result, as a reference cycle may lead back here.
+	n.cachedReplacement = &Taint{}
 	var t Taint
-	if n.row != nil {
-		for _, e := range n.row.Replaces {
-			t = join(t, n.effect(e).limit(n.trust))
+	if n.typeFacts != nil {
+		for _, e := range n.typeFacts.Replaces {
+			t = join(t, n.effectTaint(e).atMost(n.factsCertainty))
 		}
-		for _, path := range n.row.MayReplace {
-			t = join(t, n.Argument(path).limit(Maybe))
+		for _, path := range n.typeFacts.MayReplace {
+			t = join(t, n.Argument(path).atMost(Maybe))
 		}
 	} else {
-		t = n.effective().total().limit(Maybe)
+		// For an unknown type, any argument may force a replacement.
+		t = n.effectiveArguments().totalTaint().atMost(Maybe)
 	}
-	t = t.via(func() Step { return Step{Text: n.address + " is replaced", Range: n.resource.Block.DefRange()} })
-	n.replaced = &t
+	t = t.withStep(func() Step { return Step{Text: n.address + " is replaced", Range: n.resource.Block.DefRange()} })
+	n.cachedReplacement = &t
 	for _, trigger := range n.resource.Lifecycle.ReplaceTriggeredBy {
-		t = join(t, n.triggered(trigger))
-		n.replaced = &t
+		t = join(t, n.replaceTriggerTaint(trigger))
+		n.cachedReplacement = &t
 	}
 	return t
 }
 
-// triggered follows one entry of replace_triggered_by: a resource that is
-// updated or replaced, or an attribute that changes.
-func (n *Node) triggered(expr hclsyntax.Expression) Taint {
-	v := n.instance.eval(n.bound(), expr)
-	return v.total().via(func() Step {
+// replaceTriggerTaint returns the taint of one entry of replace_triggered_by.
+func (n *Node) replaceTriggerTaint(expr hclsyntax.Expression) Taint {
+	v := n.instance.eval(n.iteratorEnv(), expr)
+	return v.totalTaint().withStep(func() Step {
 		return Step{Text: n.address + " is replaced (replace_triggered_by)", Range: expr.Range()}
 	})
 }
 
-// effect is the taint of an effect: its arguments, as far as its needs hold.
-func (n *Node) effect(e provider.Effect) Taint {
-	holds := n.holds(e.Needs)
-	if holds == No {
+// effectTaint returns the inputs that cause an effect, such as a replacement or an instance refresh. It
+// is at most as certain as the effect's conditions.
+func (n *Node) effectTaint(e provider.Effect) Taint {
+	enabled := n.meetsAllNeeds(e.Needs)
+	if enabled == No {
 		return Taint{}
 	}
 	if e.Unverified {
-		holds = Maybe
+		enabled = Maybe
 	}
 	var t Taint
-	more, complete := n.listed(e.Listed)
-	for _, path := range slices.Concat(e.Arguments, more) {
-		t = join(t, join(n.resolved(path), n.Argument(path)))
+	extraArguments, complete := n.stringList(e.Listed)
+	for _, path := range slices.Concat(e.Arguments, extraArguments) {
+		t = join(t, join(n.versionAliasTaint(path), n.Argument(path)))
 	}
 	if !complete {
-		t = join(t, n.update(nil).limit(Maybe))
+		t = join(t, n.updateTaint(nil).atMost(Maybe))
 	}
-	return t.limit(holds)
+	return t.atMost(enabled)
 }
 
-// update is the taint of an update in place, as far as it is not only of the
-// excepted arguments.
-func (n *Node) update(except []string) Taint {
-	if len(except) == 0 && n.updated != nil {
-		return *n.updated
+// updateTaint returns the inputs that update the resource in place, through any argument that is not in
+// except.
+func (n *Node) updateTaint(except []string) Taint {
+	if len(except) == 0 && n.cachedUpdate != nil {
+		return *n.cachedUpdate
 	}
 	var t Taint
-	for _, name := range sortedKeys(n.effective().fields) {
+	for _, name := range sortedKeys(n.effectiveArguments().fields) {
 		if !slices.Contains(except, name) {
-			t = joinSorted(t, n.effective().fields[name].total())
+			t = joinDeterministically(t, n.effectiveArguments().fields[name].totalTaint())
 		}
 	}
-	t = join(t, n.effective().taint)
+	t = join(t, n.effectiveArguments().taint)
 	if len(except) == 0 {
-		n.updated = &t
+		n.cachedUpdate = &t
 	}
 	return t
 }
 
-// changes is the taint of any change of the resource as a whole.
-func (n *Node) changes() Taint {
-	if n.busy || n.changing {
-		return n.instance.circle(n.resource.Block.Body).taint
+// anyChangeTaint returns the inputs that update, replace, create or remove the resource.
+func (n *Node) anyChangeTaint() Taint {
+	if n.loadingArguments || n.computingChanges {
+		return n.instance.cyclicValue(n.resource.Block.Body).taint
 	}
-	n.changing = true
-	defer func() { n.changing = false }()
+	n.computingChanges = true
+	defer func() { n.computingChanges = false }()
 	if n.resource.Mode == module.DataRead {
-		return n.read()
+		return n.dataSourceTaint()
 	}
-	return join(join(n.update(nil), n.Replacement()), n.Presence())
+	return join(join(n.updateTaint(nil), n.Replacement()), n.Presence())
 }

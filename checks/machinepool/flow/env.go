@@ -7,59 +7,59 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// env binds names inside an expression: iterators, each, count.
+// env is a linked list of the names that are bound inside an expression: iterators, each and count.
+// value holds a name's taints.
 type env struct {
-	name   string
-	value  *Value
-	symbol *hclsyntax.AnonSymbolExpr
-	// in evaluates the name in a scope; nil when nothing is known.
-	in func(*module.Scope) cty.Value
-	// turns is the number of elements of the unrolled loop that binds the name.
-	turns int
-	next  *env
+	name      string
+	value     *Value
+	splatItem *hclsyntax.AnonSymbolExpr
+	// concreteValue evaluates the name in a scope. It is nil if the value is unknown.
+	concreteValue func(*module.Scope) cty.Value
+	// iterations is the length of the unrolled loop that binds the name.
+	iterations int
+	outer      *env
 }
 
-func (e *env) bind(name string, v *Value) *env { return &env{name: name, value: v, next: e} }
+func (e *env) bind(name string, v *Value) *env { return &env{name: name, value: v, outer: e} }
 
 func (e *env) lookup(name string) *Value {
-	for ; e != nil; e = e.next {
-		if e.symbol == nil && e.name == name {
+	for ; e != nil; e = e.outer {
+		if e.splatItem == nil && e.name == name {
 			return e.value
 		}
 	}
 	return nil
 }
 
-func (e *env) anonymous(s *hclsyntax.AnonSymbolExpr) *Value {
-	for ; e != nil; e = e.next {
-		if e.symbol == s {
+func (e *env) lookupSplatItem(s *hclsyntax.AnonSymbolExpr) *Value {
+	for ; e != nil; e = e.outer {
+		if e.splatItem == s {
 			return e.value
 		}
 	}
-	return clean
+	return untainted
 }
 
-// names are the bound names as a scope knows them. Those that it does not know
-// are unknown values, so that evaluation does not mistake an iterator for
-// something else.
-func (e *env) names(s *module.Scope) map[string]cty.Value {
+// concreteValues returns the value of each bound name in a scope. A name without one is an unknown
+// value, so that it is not mistaken for a resource.
+func (e *env) concreteValues(s *module.Scope) map[string]cty.Value {
 	if e == nil {
 		return nil
 	}
 	out := map[string]cty.Value{}
-	for ; e != nil; e = e.next {
-		if _, hidden := out[e.name]; e.symbol != nil || hidden {
+	for ; e != nil; e = e.outer {
+		if _, shadowed := out[e.name]; e.splatItem != nil || shadowed {
 			continue
 		}
 		out[e.name] = cty.DynamicVal
-		if e.in != nil {
-			out[e.name] = e.in(s)
+		if e.concreteValue != nil {
+			out[e.name] = e.concreteValue(s)
 		}
 	}
 	return out
 }
 
-// evaluate works an expression out in a scope.
+// evaluate returns the concrete value of x in a scope.
 func (e *env) evaluate(s *module.Scope, x hclsyntax.Expression) cty.Value {
-	return s.Value(x, e.names(s))
+	return s.Value(x, e.concreteValues(s))
 }

@@ -4,89 +4,88 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// depthLimit bounds expressions in expressions, through all references. No
-// module comes near.
+// depthLimit limits the nesting of expressions, counted across references. Real modules stay far below
+// it.
 const depthLimit = 10_000
 
-// eval follows an expression.
-func (i *instance) eval(e *env, expr hclsyntax.Expression) *Value {
+// eval returns the taints of an expression: which sources (tracked inputs) its value depends on.
+func (i *moduleInstance) eval(e *env, expr hclsyntax.Expression) *Value {
 	if i.run.depth >= depthLimit {
-		return i.circle(expr)
+		return i.cyclicValue(expr)
 	}
 	i.run.depth++
-	v := i.follow(e, expr)
+	v := i.evalSyntax(e, expr)
 	i.run.depth--
-	if i.run.single != nil {
+	if i.run.soleSource != nil {
 		v = i.refine(e, expr, v)
 	}
 	return v
 }
 
-func (i *instance) follow(e *env, expr hclsyntax.Expression) *Value {
+func (i *moduleInstance) evalSyntax(e *env, expr hclsyntax.Expression) *Value {
 	switch x := expr.(type) {
 	case nil, *hclsyntax.LiteralValueExpr:
-		return clean
+		return untainted
 	case *hclsyntax.ScopeTraversalExpr:
-		return i.traversal(e, x.Traversal)
+		return i.evalReference(e, x.Traversal)
 	case *hclsyntax.RelativeTraversalExpr:
-		return i.steps(i.eval(e, x.Source), x.Traversal)
+		return i.applySteps(i.eval(e, x.Source), x.Traversal)
 	case *hclsyntax.ParenthesesExpr:
 		return i.eval(e, x.Expression)
 	case *hclsyntax.TemplateWrapExpr:
 		return i.eval(e, x.Wrapped)
 	case *hclsyntax.TemplateExpr:
-		return i.template(e, x.Parts)
+		return i.evalTemplate(e, x.Parts)
 	case *hclsyntax.TemplateJoinExpr:
-		return i.embed(i.eval(e, x.Tuple).total())
+		return i.embeddedInText(i.eval(e, x.Tuple).totalTaint())
 	case *hclsyntax.ObjectConsKeyExpr:
-		return i.key(e, x)
+		return i.evalObjectKey(e, x)
 	case *hclsyntax.ObjectConsExpr:
-		return i.object(e, x)
+		return i.evalObject(e, x)
 	case *hclsyntax.TupleConsExpr:
-		return i.tuple(e, x.Exprs)
+		return i.evalTuple(e, x.Exprs)
 	case *hclsyntax.FunctionCallExpr:
-		return i.callFunction(e, x)
+		return i.evalCall(e, x)
 	case *hclsyntax.ConditionalExpr:
-		return i.conditional(e, x)
+		return i.evalConditional(e, x)
 	case *hclsyntax.BinaryOpExpr:
-		return i.binary(e, x)
+		return i.evalBinary(e, x)
 	case *hclsyntax.UnaryOpExpr:
-		return opaque(i.eval(e, x.Val).total())
+		return valueWithTaint(i.eval(e, x.Val).totalTaint())
 	case *hclsyntax.IndexExpr:
-		return i.index(e, x)
+		return i.evalIndex(e, x)
 	case *hclsyntax.SplatExpr:
-		return i.splat(e, x)
+		return i.evalSplat(e, x)
 	case *hclsyntax.ForExpr:
-		return i.forExpr(e, x)
+		return i.evalFor(e, x)
 	case *hclsyntax.AnonSymbolExpr:
-		return e.anonymous(x)
+		return e.lookupSplatItem(x)
 	}
-	return i.anythingIn(e, expr)
+	return i.evalUnsupported(e, expr)
 }
 
-// anythingIn stands for expressions of kinds that are not known here.
-func (i *instance) anythingIn(e *env, expr hclsyntax.Expression) *Value {
+// evalUnsupported handles other kinds of expression, which may depend on anything that they refer to.
+func (i *moduleInstance) evalUnsupported(e *env, expr hclsyntax.Expression) *Value {
 	var t Taint
 	for _, ref := range expr.Variables() {
-		t = join(t, i.traversal(e, ref).total())
+		t = join(t, i.evalReference(e, ref).totalTaint())
 	}
-	return opaque(t.limit(Maybe))
+	return valueWithTaint(t.atMost(Maybe))
 }
 
-// template is a quoted string with interpolations.
-func (i *instance) template(e *env, parts []hclsyntax.Expression) *Value {
+func (i *moduleInstance) evalTemplate(e *env, parts []hclsyntax.Expression) *Value {
 	var t Taint
 	for _, p := range parts {
-		t = join(t, i.eval(e, p).total())
+		t = join(t, i.eval(e, p).totalTaint())
 	}
 	if len(parts) == 1 {
-		return opaque(t)
+		return valueWithTaint(t)
 	}
-	return i.embed(t)
+	return i.embeddedInText(t)
 }
 
-// embed is a text that holds another one.
-func (i *instance) embed(t Taint) *Value {
-	t.forms = mixing.apply(t.forms)
-	return opaque(t)
+// embeddedInText returns a text that contains a value with taint t.
+func (i *moduleInstance) embeddedInText(t Taint) *Value {
+	t.payloadForms = afterEmbed.apply(t.payloadForms)
+	return valueWithTaint(t)
 }

@@ -5,49 +5,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Address of the resource, with the module path where it is nested.
+// Address returns the resource's address, including its module path.
 func (n *Node) Address() string { return n.address }
 
-// Resource as written.
+// Resource returns the resource's declaration.
 func (n *Node) Resource() *module.Resource { return n.resource }
 
-// Row is what the table knows, nil for an unknown type.
-func (n *Node) Row() *provider.Row { return n.row }
+// Row returns the facts about the resource's type, or nil for an unknown type.
+func (n *Node) Row() *provider.Row { return n.typeFacts }
 
-// Trust says how far the row holds here: Yes, Maybe for unverified rows and
-// other providers, No for unknown types.
-func (n *Node) Trust() Certainty { return n.trust }
+// Trust returns how reliable Row is: Yes, Maybe for an unverified row or another provider, or No for an
+// unknown type.
+func (n *Node) Trust() Certainty { return n.factsCertainty }
 
 // Kind of the resource; Other for unknown types.
 func (n *Node) Kind() provider.Kind {
-	if n.row == nil {
+	if n.typeFacts == nil {
 		return provider.Other
 	}
-	return n.row.Kind
+	return n.typeFacts.Kind
 }
 
-// Written is what an argument follows as it is written.
-func (n *Node) Written(path string) Taint { return argumentIn(n.written(), path) }
+// Written returns the taint of an argument, even if ignore_changes covers it.
+func (n *Node) Written(path string) Taint { return taintAtPath(n.writtenArguments(), path) }
 
-// Steps is the proof of the taint, source first; empty in views without proofs.
-func (t Taint) Steps() []Step { return t.trail.steps() }
+// Steps returns the proof of the taint, starting at the source. It is empty in views without proofs.
+func (t Taint) Steps() []Step { return t.proof.steps() }
 
-// Forms is how the value holds the payload.
-func (t Taint) Forms() Form { return t.forms }
+// Forms returns the encodings in which the value holds the bootstrap payload.
+func (t Taint) Forms() Form { return t.payloadForms }
 
-// Without is what all arguments but one follow, ignored ones left out.
+// Without returns the taint of all arguments except path and those in ignore_changes.
 func (n *Node) Without(path string) Taint {
 	if path == "" {
-		return n.effective().total()
+		return n.effectiveArguments().totalTaint()
 	}
-	return prune(n.effective(), splitPath(path)).total()
+	return withoutPath(n.effectiveArguments(), splitPath(path)).totalTaint()
 }
 
 // Arguments lists the written arguments and nested blocks, sorted.
-func (n *Node) Arguments() []string { return sortedKeys(n.written().fields) }
+func (n *Node) Arguments() []string { return sortedKeys(n.writtenArguments().fields) }
 
 // Known reports whether the table knows the type of the resource.
-func (n *Node) Known() bool { return n.row != nil }
+func (n *Node) Known() bool { return n.typeFacts != nil }
 
 // Managed reports a managed resource.
 func (n *Node) Managed() bool { return n.resource.Mode == module.Managed }

@@ -9,67 +9,66 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// anyCloud holds words that modules use for states of their own. A condition
-// that lets the first through and none of the others is a filter everywhere.
-var anyCloud = provider.States{
+// genericStates are state names that modules commonly define themselves. A filter (the condition of a
+// for expression) that accepts Running and rejects all the others selects by state on any cloud.
+var genericStates = provider.States{
 	Running: "running", Live: []string{"pending", "provisioning", "staging", "starting", "stopping", "stopped", "unknown"},
 }
 
-// leavesOut tries the words of the clouds on what the condition reads from an
-// element: it leaves a live state out when it lets a running member through and
-// that state not, both spelled in the same way. Parts of a condition that must
-// all hold are tried one by one, since the others may be unknown.
-func (f *filter) leavesOut(clouds []provider.States) []string {
-	if f.busy {
+// excludedStates returns the states of existing instances that the filter drops although it keeps
+// running ones. It evaluates the condition with each state name of the clouds. Operands of && are tried
+// separately, since the others may be unknown.
+func (f *filter) excludedStates(clouds []provider.States) []string {
+	if f.evaluating {
 		return nil
 	}
-	f.busy = true
-	defer func() { f.busy = false }()
-	for _, part := range f.parts() {
-		if left := part.tryAll(clouds); len(left) > 0 {
-			return left
+	f.evaluating = true
+	defer func() { f.evaluating = false }()
+	for _, part := range f.conjuncts() {
+		if excluded := part.statesRejectedByCondition(clouds); len(excluded) > 0 {
+			return excluded
 		}
 	}
 	return nil
 }
 
-// parts splits a condition at its logical ands.
-func (f *filter) parts() []*filter {
-	x, ok := unwrap(f.cond).(*hclsyntax.BinaryOpExpr)
+// conjuncts splits the condition at each &&.
+func (f *filter) conjuncts() []*filter {
+	x, ok := stripParentheses(f.cond).(*hclsyntax.BinaryOpExpr)
 	if !ok || x.Op != hclsyntax.OpLogicalAnd || f.negated {
 		return []*filter{f}
 	}
 	left, right := *f, *f
 	left.cond, right.cond = x.LHS, x.RHS
-	return append(left.parts(), right.parts()...)
+	return append(left.conjuncts(), right.conjuncts()...)
 }
 
-func (f *filter) tryAll(clouds []provider.States) []string {
-	if n := f.restrictedList(); n != nil {
-		return n
+func (f *filter) statesRejectedByCondition(clouds []provider.States) []string {
+	if excluded := f.statesMissingFromContainsList(); excluded != nil {
+		return excluded
 	}
-	for _, t := range f.references() {
+	for _, path := range f.elementPaths() {
 		for _, s := range clouds {
-			if left := f.tryStates(t, s); len(left) > 0 {
-				return left
+			if excluded := f.rejectedStates(path, s); len(excluded) > 0 {
+				return excluded
 			}
 		}
-		if left := f.tryStates(t, anyCloud); len(left) == len(anyCloud.Live) {
-			return left
+		if excluded := f.rejectedStates(path, genericStates); len(excluded) == len(genericStates.Live) {
+			return excluded
 		}
-		if f.tryFlag(t) {
+		if f.dropsUnhealthy(path) {
 			return []string{"unhealthy"}
 		}
 	}
 	return nil
 }
 
-// references lists what the condition reads from the element, as paths.
-func (f *filter) references() [][]string {
+// elementPaths returns the paths that the condition reads from the element, such as ["vm", "state"].
+func (f *filter) elementPaths() [][]string {
 	var out [][]string
 	for _, t := range f.cond.Variables() {
 		root := t.RootName()
-		if root != f.expr.ValVar && root != f.expr.KeyVar {
+		if root != f.loop.ValVar && root != f.loop.KeyVar {
 			continue
 		}
 		path := []string{root}
@@ -83,20 +82,22 @@ func (f *filter) references() [][]string {
 	return out
 }
 
-// with evaluates the condition with one thing read from the element known.
-func (f *filter) with(path []string, v cty.Value) (value, known bool) {
-	extra := f.env.names(f.instance.strict)
+// keepsElementWith reports whether the filter keeps an element that has v at path. Its other attributes
+// are unknown.
+func (f *filter) keepsElementWith(path []string, v cty.Value) (keeps, known bool) {
+	names := f.env.concreteValues(f.instance.givenScope)
+	// Build the element around v, as in {state = v}.
 	for n := len(path) - 1; n > 0; n-- {
 		v = cty.ObjectVal(map[string]cty.Value{path[n]: v})
 	}
-	for _, other := range f.references() {
-		if otherAttribute(path, other) {
+	for _, other := range f.elementPaths() {
+		if areSiblingPaths(path, other) {
 			v = withUnknown(v, other[1:])
 		}
 	}
-	extra[path[0]] = v
-	value, known = truth(f.instance.strict.Value(f.cond, extra))
-	return value != f.negated, known
+	names[path[0]] = v
+	keeps, known = asBool(f.instance.givenScope.Value(f.cond, names))
+	return keeps != f.negated, known
 }
 
 // withUnknown adds an attribute of unknown value.
@@ -119,7 +120,7 @@ func withUnknown(v cty.Value, path []string) cty.Value {
 	return cty.ObjectVal(fields)
 }
 
-func unwrap(x hclsyntax.Expression) hclsyntax.Expression {
+func stripParentheses(x hclsyntax.Expression) hclsyntax.Expression {
 	for {
 		p, ok := x.(*hclsyntax.ParenthesesExpr)
 		if !ok {
@@ -131,48 +132,47 @@ func unwrap(x hclsyntax.Expression) hclsyntax.Expression {
 
 // filter is the condition of a for expression.
 type filter struct {
-	instance *instance
+	instance *moduleInstance
 	env      *env
-	expr     *hclsyntax.ForExpr
+	loop     *hclsyntax.ForExpr
 	cond     hclsyntax.Expression
-	// negated filters let through what the condition refuses.
+	// negated is true if the filter keeps the elements for which cond is false.
 	negated bool
-	// busy while the filter is judged: a list may be filtered by itself.
-	busy bool
+	// evaluating prevents endless recursion, as a list may be filtered by itself.
+	evaluating bool
 }
 
-// dropped is the filter that compact makes of a for expression whose elements
-// are empty on one branch of a conditional; nil for anything else.
-func (i *instance) dropped(e *env, x hclsyntax.Expression) *filter {
-	loop, ok := unwrap(x).(*hclsyntax.ForExpr)
+// compactFilter returns the filter that is implied by compact([for ... : cond ? value : ""]), given
+// compact's argument. It returns nil for any other argument.
+func (i *moduleInstance) compactFilter(e *env, x hclsyntax.Expression) *filter {
+	loop, ok := stripParentheses(x).(*hclsyntax.ForExpr)
 	if !ok {
 		return nil
 	}
-	c, ok := unwrap(loop.ValExpr).(*hclsyntax.ConditionalExpr)
+	c, ok := stripParentheses(loop.ValExpr).(*hclsyntax.ConditionalExpr)
 	if !ok {
 		return nil
 	}
-	f := &filter{instance: i, env: e.bind(loop.ValVar, clean), expr: loop, cond: c.Condition}
+	f := &filter{instance: i, env: e.bind(loop.ValVar, untainted), loop: loop, cond: c.Condition}
 	switch {
-	case isEmptyText(c.FalseResult):
+	case isNullOrEmpty(c.FalseResult):
 		return f
-	case isEmptyText(c.TrueResult):
+	case isNullOrEmpty(c.TrueResult):
 		f.negated = true
 		return f
 	}
 	return nil
 }
 
-// otherAttribute reports two paths to different attributes of one element.
-func otherAttribute(a, b []string) bool {
+// areSiblingPaths reports whether a and b are different attributes of the same element.
+func areSiblingPaths(a, b []string) bool {
 	if len(a) < 2 || len(b) < 2 {
 		return false
 	}
 	return a[0] == b[0] && !slices.Equal(a, b)
 }
 
-// isEmptyText reports null and "".
-func isEmptyText(x hclsyntax.Expression) bool {
+func isNullOrEmpty(x hclsyntax.Expression) bool {
 	v, diags := x.Value(nil)
 	if diags.HasErrors() || !v.IsKnown() {
 		return false

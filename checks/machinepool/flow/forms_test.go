@@ -183,6 +183,6 @@ variable "in" {}
 resource "aws_launch_template" "l" { user_data = var.in }
 `).Of("s")
 	for name, want := range map[string]Certainty{"again": Yes, "once": No} {
-		assert.Equal(t, want, view.Of(view.Node("data.aws_instances."+name).attribute("ids").total(), "s"), name)
+		assert.Equal(t, want, view.Of(view.Node("data.aws_instances."+name).attribute("ids").totalTaint(), "s"), name)
 	}
 }

@@ -1,53 +1,51 @@
 package flow
 
-// class says how a function treats its arguments.
-type class int8
+// functionClass says how the result of a Terraform function depends on its arguments. The result of a
+// function without a class depends on all of them.
+type functionClass int8
 
 const (
-	// keeps: the result is the first argument. All other functions compute a new value that
-	// follows every argument.
-	keeps class = iota + 1
-	// picks: the result is one of the arguments.
-	picks
-	// lists: the elements of the first argument in another order or number.
-	lists
-	// joins: the elements of all arguments.
-	joins
-	// tests: a result that follows the arguments only now and then.
-	tests
-	// reads: what stands under a name that the arguments are.
-	reads
-	// hashes: a digest.
-	hashes
-	// edits: text that was parsed or changed.
-	edits
-	// impure: another result in each plan.
-	impure
-	// special functions have a case of their own.
-	special
+	// returnsArgument returns its first argument.
+	returnsArgument functionClass = iota + 1
+	// choosesArgument returns one of its arguments.
+	choosesArgument
+	// rearrangesList reorders or removes elements of its first argument.
+	rearrangesList
+	// joinsLists returns the elements of all its arguments.
+	joinsLists
+	// testsArguments returns a result that only some changes of the arguments affect.
+	testsArguments
+	readsFile
+	computesDigest
+	// editsText parses or changes text.
+	editsText
+	// impureFunction returns a different result in each plan.
+	impureFunction
+	// specialCase has its own case in evalSpecialFunction.
+	specialCase
 )
 
-var classes = map[string]class{
-	"nonsensitive": keeps, "sensitive": keeps, "tostring": keeps, "tonumber": keeps, "tobool": keeps, "tomap": keeps, "tolist": keeps,
-	"trimspace": keeps, "chomp": keeps, "ephemeralasnull": special,
-	"try": picks, "coalesce": picks,
-	"sort": lists, "distinct": lists, "reverse": lists, "compact": lists, "slice": lists, "chunklist": special, "toset": special,
-	"concat": joins, "coalescelist": joins, "setunion": joins,
-	"startswith": tests, "endswith": tests, "contains": tests, "strcontains": tests, "can": tests, "alltrue": tests, "anytrue": tests,
-	"issensitive": tests, "length": special, "timecmp": tests, "fileexists": tests, "index": tests, "cidrcontains": tests,
-	"file": reads, "filebase64": reads,
-	"md5": hashes, "sha1": hashes, "sha256": hashes, "sha512": hashes, "base64sha256": hashes, "base64sha512": hashes, "uuidv5": hashes,
-	"regex": edits, "regexall": edits, "replace": edits, "split": edits, "substr": special, "yamldecode": edits, "jsondecode": edits,
-	"csvdecode": edits, "trim": edits, "trimprefix": edits, "trimsuffix": edits, "strrev": edits, "upper": edits, "lower": edits,
-	"title": edits, "textdecodebase64": special, "textencodebase64": special,
-	"timestamp": impure, "plantimestamp": impure, "uuid": impure, "bcrypt": impure,
-	"merge": special, "flatten": special, "one": special, "element": special, "lookup": special, "keys": special, "values": special,
-	"zipmap": special, "base64encode": special, "base64decode": special, "base64gzip": special, "templatefile": special,
-	"setintersection": special, "setsubtract": special, "setproduct": special, "matchkeys": special, "range": special, "join": special,
-	"format": special, "indent": special, "jsonencode": special, "yamlencode": special, "templatestring": special, "formatlist": special,
+var functionClasses = map[string]functionClass{
+	"nonsensitive": returnsArgument, "sensitive": returnsArgument, "tostring": returnsArgument, "tonumber": returnsArgument, "tobool": returnsArgument, "tomap": returnsArgument, "tolist": returnsArgument,
+	"trimspace": returnsArgument, "chomp": returnsArgument, "ephemeralasnull": specialCase,
+	"try": choosesArgument, "coalesce": choosesArgument,
+	"sort": rearrangesList, "distinct": rearrangesList, "reverse": rearrangesList, "compact": rearrangesList, "slice": rearrangesList, "chunklist": specialCase, "toset": specialCase,
+	"concat": joinsLists, "coalescelist": joinsLists, "setunion": joinsLists,
+	"startswith": testsArguments, "endswith": testsArguments, "contains": testsArguments, "strcontains": testsArguments, "can": testsArguments, "alltrue": testsArguments, "anytrue": testsArguments,
+	"issensitive": testsArguments, "length": specialCase, "timecmp": testsArguments, "fileexists": testsArguments, "index": testsArguments, "cidrcontains": testsArguments,
+	"file": readsFile, "filebase64": readsFile,
+	"md5": computesDigest, "sha1": computesDigest, "sha256": computesDigest, "sha512": computesDigest, "base64sha256": computesDigest, "base64sha512": computesDigest, "uuidv5": computesDigest,
+	"regex": editsText, "regexall": editsText, "replace": editsText, "split": editsText, "substr": specialCase, "yamldecode": editsText, "jsondecode": editsText,
+	"csvdecode": editsText, "trim": editsText, "trimprefix": editsText, "trimsuffix": editsText, "strrev": editsText, "upper": editsText, "lower": editsText,
+	"title": editsText, "textdecodebase64": specialCase, "textencodebase64": specialCase,
+	"timestamp": impureFunction, "plantimestamp": impureFunction, "uuid": impureFunction, "bcrypt": impureFunction,
+	"merge": specialCase, "flatten": specialCase, "one": specialCase, "element": specialCase, "lookup": specialCase, "keys": specialCase, "values": specialCase,
+	"zipmap": specialCase, "base64encode": specialCase, "base64decode": specialCase, "base64gzip": specialCase, "templatefile": specialCase,
+	"setintersection": specialCase, "setsubtract": specialCase, "setproduct": specialCase, "matchkeys": specialCase, "range": specialCase, "join": specialCase,
+	"format": specialCase, "indent": specialCase, "jsonencode": specialCase, "yamlencode": specialCase, "templatestring": specialCase, "formatlist": specialCase,
 }
 
-func coreName(name string) string {
+func trimCorePrefix(name string) string {
 	const core = "core::"
 	if len(name) > len(core) && name[:len(core)] == core {
 		return name[len(core):]

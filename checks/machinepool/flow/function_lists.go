@@ -4,80 +4,80 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// set makes elements keys: a changed element is another key.
-func (i *instance) set(v *Value) *Value {
-	out := v.anyOrder()
-	return out.under(out.elem.total())
+// evalToSet returns the taints of toset(v). The elements of a set are its keys, so their taint applies
+// to the set as a whole.
+func (i *moduleInstance) evalToSet(v *Value) *Value {
+	out := v.asUnorderedList()
+	return out.withTaint(out.anyElement.totalTaint())
 }
 
-// joinLists concatenates; positions stay known when all are.
-func (i *instance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
-	out := &Value{list: true}
+// joinLists returns the taints of a concatenation, in which positions are no longer tracked.
+func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+	out := &Value{isList: true}
 	for n, a := range args {
 		if x.ExpandFinal && n == len(args)-1 {
-			a = a.anyOrder()
+			a = a.asUnorderedList()
 		}
 		out.taint = join(out.taint, a.taint)
-		if a.collection() {
-			out.elem = union(out.elem, a.element())
-		} else if len(a.nodes) > 0 {
-			out.elem = a
+		if a.isCollection() {
+			out.anyElement = union(out.anyElement, a.element())
+		} else if len(a.resources) > 0 {
+			out.anyElement = a
 		}
 	}
 	return out
 }
 
-// mergeObjects lets later attributes replace earlier ones.
+// mergeObjects returns the taints of merge(args...), in which later attributes replace earlier ones.
 func mergeObjects(args []*Value) *Value {
 	out := &Value{fields: map[string]*Value{}}
 	for _, a := range args {
-		if len(a.nodes) > 0 {
-			a = opaque(a.total())
+		if len(a.resources) > 0 {
+			a = valueWithTaint(a.totalTaint())
 		}
 		out.taint = join(out.taint, a.taint)
-		out.partial = out.partial || a.partial
+		out.mayLackFields = out.mayLackFields || a.mayLackFields
 		for _, k := range sortedKeys(a.fields) {
-			if a.partial {
+			if a.mayLackFields {
 				out.fields[k] = union(out.fields[k], a.fields[k])
 			} else {
 				out.fields[k] = a.fields[k]
 			}
 		}
-		if a.elem != nil {
-			out.elem = union(out.elem, a.elem)
+		if a.anyElement != nil {
+			out.anyElement = union(out.anyElement, a.anyElement)
 		}
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }
 
-// flatten dissolves lists in lists.
 func flatten(v *Value) *Value {
-	if !v.collection() {
+	if !v.isCollection() {
 		return v
 	}
-	out := &Value{taint: v.taint, list: true, members: v.members}
+	out := &Value{taint: v.taint, isList: true, listOrigins: v.listOrigins}
 	el := v.element()
-	for depth := 0; el.list && depth < 8; depth++ {
+	for depth := 0; el.isList && depth < 8; depth++ {
 		out.taint = join(out.taint, el.taint)
-		out.members = within(out.members, el.members)
+		out.listOrigins = combineOrigins(out.listOrigins, el.listOrigins)
 		el = el.element()
 	}
-	if !el.list {
-		out.members = within(out.members, el.members)
+	if !el.isList {
+		out.listOrigins = combineOrigins(out.listOrigins, el.listOrigins)
 	}
-	out.elem = el
+	out.anyElement = el
 	return out
 }
 
-func (i *instance) lookupKey(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	if len(args) < 2 {
-		return opaque(totalOf(args))
+		return valueWithTaint(totalTaintOf(args))
 	}
 	var out *Value
-	if key := keyOf(e.evaluate(i.strict, x.Args[1])); key != "" {
-		out = args[0].get(key)
+	if key := keyOf(e.evaluate(i.givenScope, x.Args[1])); key != "" {
+		out = args[0].child(key)
 	} else {
-		out = args[0].element().under(i.choosing(args[1].total()))
+		out = args[0].element().withTaint(i.selectorTaint(args[1].totalTaint()))
 	}
 	if len(args) > 2 {
 		out = union(out, args[2])
@@ -85,12 +85,14 @@ func (i *instance) lookupKey(e *env, x *hclsyntax.FunctionCallExpr, args []*Valu
 	return out
 }
 
-func (i *instance) combineSets(name string, args []*Value) *Value {
-	out := args[0].anyOrder()
+// combineSets returns the taints of a set operation such as setintersection, whose result has elements
+// of the first argument.
+func (i *moduleInstance) combineSets(name string, args []*Value) *Value {
+	out := args[0].asUnorderedList()
 	for _, a := range args[1:] {
-		out = out.under(withoutForms(a.total()))
+		out = out.withTaint(withoutPayloadForms(a.totalTaint()))
 		if name != "setsubtract" {
-			out.members = within(out.members, a.members)
+			out.listOrigins = combineOrigins(out.listOrigins, a.listOrigins)
 		}
 	}
 	return out

@@ -4,63 +4,68 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-func (i *instance) impure(x *hclsyntax.FunctionCallExpr) Taint {
-	bit := i.run.bits[Impure]
+// impureTaint returns the taint (the set of tracked causes of a change) that a call such as timestamp()
+// introduces.
+func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
+	bit := i.run.sourceBits[Impure]
 	if bit == 0 {
 		return Taint{}
 	}
 	t := Taint{yes: bit}
-	if i.trace() {
-		t.trail = &trail{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
+	if i.keepsProofs() {
+		t.proof = &proofChain{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
 	}
 	return t
 }
 
-func (i *instance) digest(t Taint) *Value {
-	t.forms = hashing.apply(t.forms)
-	v := *opaque(t)
-	v.hashed = true
+func (i *moduleInstance) evalDigest(t Taint) *Value {
+	t.payloadForms = afterHash.apply(t.payloadForms)
+	v := *valueWithTaint(t)
+	v.isDigest = true
 	return &v
 }
 
-// edit reads parts of a text. The step tells where that happened.
-func (i *instance) edit(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
-	t := totalOf(args)
-	before := t.forms
-	if how := editing; before != 0 {
-		if i.cuts(e, name, x) {
-			how = cutting
+// evalTextEdit handles a function that parses or changes text. If that alters the bootstrap payload,
+// the call is added to the proof.
+func (i *moduleInstance) evalTextEdit(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+	t := totalTaintOf(args)
+	before := t.payloadForms
+	if before != 0 {
+		transition := afterEdit
+		if i.splitsRegardlessOfContent(e, name, x) {
+			transition = afterCut
 		}
-		t.forms = how.apply(t.forms)
+		t.payloadForms = transition.apply(t.payloadForms)
 	}
-	if t.forms != before {
-		t = t.via(func() Step { return Step{Text: name + "()", Range: x.NameRange, Kind: Parsed} })
+	if t.payloadForms != before {
+		t = t.withStep(func() Step { return Step{Text: name + "()", Range: x.NameRange, Kind: Parsed} })
 	}
-	v := *opaque(t)
-	v.hashed = args[0].hashed
+	v := *valueWithTaint(t)
+	v.isDigest = args[0].isDigest
 	return &v
 }
 
-// substring of a digest follows it; of other text it may lie outside the change.
-func (i *instance) substring(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
-	v := i.edit(e, name, x, args)
-	if args[0].hashed {
+// evalSubstr handles substr. Any part of a digest changes with its input, but a part of other text may
+// not.
+func (i *moduleInstance) evalSubstr(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+	v := i.evalTextEdit(e, name, x, args)
+	if args[0].isDigest {
 		return v
 	}
-	return v.limit(Maybe)
+	return v.atMost(Maybe)
 }
 
-func (i *instance) encode(name string, args []*Value) *Value {
-	t := totalOf(args)
-	t.forms = encoding.apply(t.forms)
-	return opaque(t)
+func (i *moduleInstance) evalBase64Encode(name string, args []*Value) *Value {
+	t := totalTaintOf(args)
+	t.payloadForms = afterEncode.apply(t.payloadForms)
+	return valueWithTaint(t)
 }
 
-func (i *instance) decode(x *hclsyntax.FunctionCallExpr, v *Value) *Value {
-	t := v.total()
-	if t.forms&AsGiven != 0 {
-		t = t.via(func() Step { return Step{Text: "base64decode()", Range: x.NameRange, Kind: Decoded} })
+func (i *moduleInstance) evalBase64Decode(x *hclsyntax.FunctionCallExpr, v *Value) *Value {
+	t := v.totalTaint()
+	if t.payloadForms&AsGiven != 0 {
+		t = t.withStep(func() Step { return Step{Text: "base64decode()", Range: x.NameRange, Kind: Decoded} })
 	}
-	t.forms = decoding.apply(t.forms)
-	return opaque(t)
+	t.payloadForms = afterDecode.apply(t.payloadForms)
+	return valueWithTaint(t)
 }

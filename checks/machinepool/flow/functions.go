@@ -9,151 +9,158 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-func (i *instance) callFunction(e *env, x *hclsyntax.FunctionCallExpr) *Value {
-	name := coreName(x.Name)
+// evalCall returns the taints of a function call: which sources (tracked inputs) its result depends on.
+func (i *moduleInstance) evalCall(e *env, x *hclsyntax.FunctionCallExpr) *Value {
+	name := trimCorePrefix(x.Name)
 	if name == "templatefile" && len(x.Args) == 2 {
-		return i.templateFile(e, x)
+		return i.evalTemplateFile(e, x)
 	}
+
 	args := make([]*Value, len(x.Args))
 	for n, a := range x.Args {
 		args[n] = i.eval(e, a)
 	}
 	if x.ExpandFinal && len(args) > 0 {
 		last := args[len(args)-1]
-		args[len(args)-1] = last.element().under(last.taint)
+		args[len(args)-1] = last.element().withTaint(last.taint)
 	}
+
 	if !module.KnownFunction(x.Name) {
-		return opaque(totalOf(args).limit(Maybe))
+		return valueWithTaint(totalTaintOf(args).atMost(Maybe))
 	}
-	if len(args) == 0 && classes[name] != impure {
-		return clean
+	if len(args) == 0 && functionClasses[name] != impureFunction {
+		return untainted
 	}
-	out := i.apply(e, name, classes[name], x, args)
-	if len(out.members) == 0 {
-		out = out.among(membersOf(args))
+
+	out := i.applyFunction(e, name, functionClasses[name], x, args)
+	// Unless the function says otherwise, a result list is filtered like its arguments.
+	if len(out.listOrigins) == 0 {
+		out = out.withListOrigins(listOriginsOf(args))
 	}
 	if name == "compact" {
-		if f := i.dropped(e, x.Args[0]); f != nil {
-			out = out.among(filtered(out.members, f))
+		if f := i.compactFilter(e, x.Args[0]); f != nil {
+			out = out.withListOrigins(addFilter(out.listOrigins, f))
 		}
 	}
 	return out
 }
 
-func membersOf(args []*Value) []choice {
-	var out []choice
+func listOriginsOf(args []*Value) []listOrigin {
+	var out []listOrigin
 	for _, a := range args {
-		out = append(out, a.members...)
+		out = append(out, a.listOrigins...)
 	}
 	return out
 }
 
-func totalOf(args []*Value) Taint {
+func totalTaintOf(args []*Value) Taint {
 	var t Taint
 	for _, a := range args {
-		t = join(t, a.total())
+		t = join(t, a.totalTaint())
 	}
 	return t
 }
 
-func (i *instance) apply(e *env, name string, c class, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch c {
-	case keeps:
+	case returnsArgument:
 		return args[0]
-	case picks:
-		return union(i.reached(e, x, args)...)
-	case lists:
-		return args[0].anyOrder().under(withoutForms(totalOf(args[1:])))
-	case joins:
+	case choosesArgument:
+		return union(i.reachableArguments(e, x, args)...)
+	case rearrangesList:
+		return args[0].asUnorderedList().withTaint(withoutPayloadForms(totalTaintOf(args[1:])))
+	case joinsLists:
 		return i.joinLists(x, args)
-	case tests:
-		return opaque(i.sometimes(withoutForms(totalOf(args))))
-	case reads:
-		return opaque(withoutForms(totalOf(args)))
-	case hashes:
-		return i.digest(totalOf(args))
-	case edits:
-		return i.edit(e, name, x, args)
-	case impure:
-		v := *opaque(join(i.impure(x), totalOf(args)))
-		v.hashed = name == "uuid" || name == "bcrypt"
+	case testsArguments:
+		return valueWithTaint(i.possiblyChanged(withoutPayloadForms(totalTaintOf(args))))
+	case readsFile:
+		return valueWithTaint(withoutPayloadForms(totalTaintOf(args)))
+	case computesDigest:
+		return i.evalDigest(totalTaintOf(args))
+	case editsText:
+		return i.evalTextEdit(e, name, x, args)
+	case impureFunction:
+		v := *valueWithTaint(join(i.impureTaint(x), totalTaintOf(args)))
+		v.isDigest = name == "uuid" || name == "bcrypt"
 		return &v
-	case special:
-		return i.special(e, name, x, args)
+	case specialCase:
+		return i.evalSpecialFunction(e, name, x, args)
 	}
-	return opaque(totalOf(args))
+	return valueWithTaint(totalTaintOf(args))
 }
 
-// reached are the arguments that try and coalesce get to: none behind one that
-// certainly has a value. Another form of the payload is only there for a payload that
-// the first one cannot have.
-func (i *instance) reached(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
+// reachableArguments returns the arguments that try or coalesce may return: none after one that
+// certainly has a value. If the first argument holds the bootstrap payload, the encodings of the
+// fallbacks are ignored, as they apply only to a payload that the first cannot handle.
+func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
 	for n := range args {
-		if n > 0 && args[0].total().forms != 0 {
-			args[n] = args[n].each(withoutForms)
+		if n > 0 && args[0].totalTaint().payloadForms != 0 {
+			args[n] = args[n].mapTaints(withoutPayloadForms)
 		}
 	}
-	if !slices.ContainsFunc(args, func(a *Value) bool { return a != clean }) {
+	if !slices.ContainsFunc(args, func(a *Value) bool { return a != untainted }) {
 		return args[:1]
 	}
 	for n, a := range x.Args[:len(x.Args)-1] {
-		if v := e.evaluate(i.strict, a); v.IsWhollyKnown() && !v.IsNull() && !v.RawEquals(cty.StringVal("")) {
+		if v := e.evaluate(i.givenScope, a); v.IsWhollyKnown() && !v.IsNull() && !v.RawEquals(cty.StringVal("")) {
 			return args[:n+1]
 		}
 	}
 	return args
 }
 
-func (i *instance) special(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch name {
 	case "ephemeralasnull":
-		if i.upstreamOf(x.Args[0]).ephemeral(i.run.top.module) {
-			return clean
+		if i.transitiveSources(x.Args[0]).hasEphemeral(i.run.root.module) {
+			return untainted
 		}
 		return args[0]
 	case "toset":
-		return i.set(args[0])
+		return i.evalToSet(args[0])
 	case "chunklist":
-		return &Value{taint: args[0].taint, elem: args[0].anyOrder(), list: true}
+		return &Value{taint: args[0].taint, anyElement: args[0].asUnorderedList(), isList: true}
 	case "length":
-		return opaque(i.sometimes(withoutForms(args[0].taint)))
+		return valueWithTaint(i.possiblyChanged(withoutPayloadForms(args[0].taint)))
 	case "substr":
-		return i.substring(e, name, x, args)
+		return i.evalSubstr(e, name, x, args)
 	case "merge":
 		return mergeObjects(args)
 	case "flatten":
 		return flatten(args[0])
 	case "one", "element":
 		out := args[0].element()
-		if !args[0].collection() {
+		if !args[0].isCollection() {
 			out = args[0]
 		}
 		for _, a := range args[1:] {
-			out = out.under(withoutForms(a.total()))
+			out = out.withTaint(withoutPayloadForms(a.totalTaint()))
 		}
 		return out
 	case "lookup":
-		return i.lookupKey(e, x, args)
+		return i.evalLookup(e, x, args)
 	case "keys":
-		return &Value{taint: args[0].taint, elem: opaque(args[0].taint), list: true}
+		return &Value{taint: args[0].taint, anyElement: valueWithTaint(args[0].taint), isList: true}
 	case "values":
-		return args[0].anyOrder()
+		return args[0].asUnorderedList()
 	case "zipmap":
-		return &Value{taint: join(args[0].total(), args[1].taint), elem: args[1].element()}
+		return &Value{taint: join(args[0].totalTaint(), args[1].taint), anyElement: args[1].element()}
 	case "base64encode", "base64gzip", "textencodebase64":
-		return i.encode(name, args)
+		return i.evalBase64Encode(name, args)
 	case "base64decode", "textdecodebase64":
-		return i.decode(x, args[0])
+		return i.evalBase64Decode(x, args[0])
 	case "range":
-		t := withoutForms(totalOf(args))
+		// The elements of range(n) stay the same when n changes, unless there is a step or the start
+		// varies.
+		t := withoutPayloadForms(totalTaintOf(args))
 		hasStep := len(args) > 2
-		startMoves := len(args) == 2 && !args[0].total().None()
-		if hasStep || startMoves {
-			return opaque(t)
+		startVaries := len(args) == 2 && !args[0].totalTaint().None()
+		if hasStep || startVaries {
+			return valueWithTaint(t)
 		}
-		return &Value{taint: t, elem: clean, list: true, steady: true}
+		return &Value{taint: t, anyElement: untainted, isList: true, stableElements: true}
 	case "setintersection", "setproduct", "setsubtract", "matchkeys":
 		return i.combineSets(name, args)
 	}
-	return i.embed(totalOf(args))
+	return i.embeddedInText(totalTaintOf(args))
 }

@@ -8,24 +8,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// prune takes an ignored path out of the arguments.
-func prune(v *Value, path []string) *Value {
+// withoutPath returns a copy of v in which the value at path is untainted, as ignore_changes makes it.
+func withoutPath(v *Value, path []string) *Value {
 	if len(path) == 0 {
-		return clean
+		return untainted
 	}
 	out := *v
 	name := path[0]
 	if f := v.fields[name]; f != nil {
-		out.fields = withField(v.fields, name, prune(f, path[1:]))
+		out.fields = withField(v.fields, name, withoutPath(f, path[1:]))
 		return &out
 	}
 
-	isTuple := v.list && v.elem == nil && len(v.fields) > 0
-	if isTuple && !isPosition(name) {
-		// A path may leave out the index of a block that stands once.
+	isTuple := v.isList && v.anyElement == nil && len(v.fields) > 0
+	if isTuple && !isListIndex(name) {
+		// A path may omit the index of a block that occurs once.
 		out.fields = make(map[string]*Value, len(v.fields))
 		for k, f := range v.fields {
-			out.fields[k] = prune(f, path)
+			out.fields[k] = withoutPath(f, path)
 		}
 		return &out
 	}
@@ -38,25 +38,25 @@ func withField(fields map[string]*Value, name string, v *Value) map[string]*Valu
 	return out
 }
 
-func isPosition(name string) bool {
+func isListIndex(name string) bool {
 	return name != "" && strings.Trim(name, "0123456789") == ""
 }
 
-// Ignores reports an argument that ignore_changes covers.
+// Ignores reports whether ignore_changes covers an argument.
 func (n *Node) Ignores(path string) bool {
 	if n.resource.Lifecycle.IgnoreAll {
 		return true
 	}
 	names := splitPath(path)
 	return slices.ContainsFunc(n.resource.Lifecycle.Ignore, func(ignored module.IgnoredPath) bool {
-		return covers(withoutPositions(traversalNames(ignored.Traversal)), names)
+		return isPathPrefix(withoutIndexes(traversalNames(ignored.Traversal)), names)
 	})
 }
 
-func covers(ignored, path []string) bool {
+func isPathPrefix(ignored, path []string) bool {
 	return len(ignored) <= len(path) && slices.Equal(ignored, path[:len(ignored)])
 }
 
-func withoutPositions(names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), isPosition)
+func withoutIndexes(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), isListIndex)
 }

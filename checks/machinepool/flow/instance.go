@@ -4,113 +4,116 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// instance is one call of a module in one run.
-type instance struct {
-	run    *run
+// moduleInstance is the root module, or one call of a module, in one run of the taint analysis. It
+// caches the taints of its variables, locals and outputs.
+type moduleInstance struct {
+	run    *analysisRun
 	module *module.Module
-	parent *instance
+	parent *moduleInstance
 	call   *module.Call
-	// prefix of addresses: "" or "module.x.".
-	prefix string
-	// strict knows what is given, likely the defaults of user variables too.
-	strict, likely *module.Scope
-	pairs          []scopePair
+	// addressPrefix is "" or, for example, "module.x.".
+	addressPrefix string
+	// givenScope knows only the given inputs. defaultsScope also assumes the defaults of user
+	// variables.
+	givenScope, defaultsScope *module.Scope
+	samples                   []sampleScopes
 
 	vars, locals, outputs map[string]*Value
-	active                map[string]bool
+	localsInProgress      map[string]bool
 	resources             map[*module.Resource]*Node
-	children              map[string]*instance
-	// remotes are calls of modules that are not read; nil while one is worked out.
+	children              map[string]*moduleInstance
+	// remotes holds the results of modules whose source is not available. An entry is nil while it is
+	// computed.
 	remotes map[string]*Value
-	// repeated is the taint of the call's own count and for_each, presence that of
-	// all calls on the way.
-	repeated, presence Taint
+	// repetitionTaint is the taint of the call's count or for_each. presenceTaint includes that of all
+	// enclosing calls.
+	repetitionTaint, presenceTaint Taint
 	// env binds each and count inside the arguments of the call.
 	env *env
 }
 
-func (i *instance) init() {
-	i.vars, i.locals, i.outputs = map[string]*Value{}, map[string]*Value{}, map[string]*Value{}
-	i.active = map[string]bool{}
+func (i *moduleInstance) init() {
+	i.vars = map[string]*Value{}
+	i.locals = map[string]*Value{}
+	i.outputs = map[string]*Value{}
+	i.localsInProgress = map[string]bool{}
 	i.resources = map[*module.Resource]*Node{}
-	i.children = map[string]*instance{}
+	i.children = map[string]*moduleInstance{}
 	i.remotes = map[string]*Value{}
 }
 
-// trace reports whether proofs are kept.
-func (i *instance) trace() bool { return i.run.single != nil }
+func (i *moduleInstance) keepsProofs() bool { return i.run.soleSource != nil }
 
-// variable is the value of an input: a source, or what the call passes.
-func (i *instance) variable(name string) *Value {
+// variable returns the taints of an input variable: its own source in the root module, or else those of
+// the call's argument.
+func (i *moduleInstance) variable(name string) *Value {
 	if v, ok := i.vars[name]; ok {
 		return v
 	}
-	v := i.input(name)
+	v := i.evalVariable(name)
 	i.vars[name] = v
 	return v
 }
 
-func (i *instance) input(name string) *Value {
+func (i *moduleInstance) evalVariable(name string) *Value {
 	decl := i.module.Variable(name)
 	if decl == nil {
-		return clean
+		return untainted
 	}
-	step := func() Step { return Step{Text: i.prefix + "var." + name, Range: decl.Block.DefRange()} }
+	step := func() Step { return Step{Text: i.addressPrefix + "var." + name, Range: decl.Block.DefRange()} }
 	if i.parent == nil {
-		bit, ok := i.run.bits[name]
+		bit, ok := i.run.sourceBits[name]
 		if !ok {
-			return clean
+			return untainted
 		}
 		t := Taint{yes: bit}
-		if s := i.run.single; s != nil {
-			t.forms, t.trail = s.Form, &trail{Step: step()}
+		if s := i.run.soleSource; s != nil {
+			t.payloadForms, t.proof = s.Form, &proofChain{Step: step()}
 		}
-		return opaque(t)
+		return valueWithTaint(t)
 	}
 	a := i.call.Arguments[name]
 	if a == nil {
-		return clean
+		return untainted
 	}
-	return i.parent.eval(i.env, a.Expr).via(i.trace(), step)
+	return i.parent.eval(i.env, a.Expr).withStep(i.keepsProofs(), step)
 }
 
-// local is the value of a named value.
-func (i *instance) local(name string) *Value {
+func (i *moduleInstance) local(name string) *Value {
 	if v, ok := i.locals[name]; ok {
 		return v
 	}
 	l := i.module.Local(name)
 	switch {
 	case l == nil:
-		return clean
-	case i.active[name]:
-		return i.circle(l.Expr)
+		return untainted
+	case i.localsInProgress[name]:
+		return i.cyclicValue(l.Expr)
 	}
-	i.active[name] = true
-	v := i.eval(nil, l.Expr).via(i.trace(), func() Step {
-		return Step{Text: i.prefix + "local." + name, Range: l.NameRange}
+	i.localsInProgress[name] = true
+	v := i.eval(nil, l.Expr).withStep(i.keepsProofs(), func() Step {
+		return Step{Text: i.addressPrefix + "local." + name, Range: l.NameRange}
 	})
-	delete(i.active, name)
+	delete(i.localsInProgress, name)
 	i.locals[name] = v
 	return v
 }
 
-// output is the value of an output of this module.
-func (i *instance) output(name string) *Value {
+func (i *moduleInstance) output(name string) *Value {
 	o := i.module.Output(name)
 	if o == nil || o.Value == nil {
-		return clean
+		return untainted
 	}
 	if v, ok := i.outputs[name]; ok {
 		if v == nil {
-			return i.circle(o.Value.Expr)
+			return i.cyclicValue(o.Value.Expr)
 		}
 		return v
 	}
 	i.outputs[name] = nil
 	v := i.eval(nil, o.Value.Expr)
 	if i.parent != nil {
-		v = v.via(i.trace(), func() Step { return Step{Text: i.prefix + name, Range: o.Value.NameRange} })
+		v = v.withStep(i.keepsProofs(), func() Step { return Step{Text: i.addressPrefix + name, Range: o.Value.NameRange} })
 	}
 	i.outputs[name] = v
 	return v

@@ -6,20 +6,21 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// knownText is as much of the text at a place as is known: its strings where it can be
-// evaluated, else the literals and the defaults of user variables that it is made of.
-func (p place) knownText() string {
-	if v := p.settled(); v.IsWhollyKnown() {
+// knownText returns the known parts of an argument's text: its strings if it can be evaluated, or else
+// the literals and variable defaults in its expression.
+func (p argumentSite) knownText() string {
+	if v := p.likelyValue(); v.IsWhollyKnown() {
 		return stringsIn(v)
 	}
-	spelled, _ := p.instance.spell(p.expr)
+	canonical, _ := p.instance.canonicalText(p.expr)
 	var text strings.Builder
-	text.WriteString(strings.ReplaceAll(spelled, mark+"?", mark)) // that is the operator of a conditional
-	top := p.instance.run.top
-	for _, name := range p.instance.valuesBehind(p.expr).Inputs {
+	// Remove the operator of conditionals, which would be mistaken for a wildcard.
+	text.WriteString(strings.ReplaceAll(canonical, delimiter+"?", delimiter))
+	top := p.instance.run.root
+	for _, name := range p.instance.directSources(p.expr).Inputs {
 		if v := top.module.Variable(name); v != nil && v.Default != nil {
-			value, _ := v.Default.Expr.Value(nil) // what is no constant stays unknown
-			text.WriteString(mark + stringsIn(value))
+			value, _ := v.Default.Expr.Value(nil) // On an error, the value is unknown.
+			text.WriteString(delimiter + stringsIn(value))
 		}
 	}
 	return text.String()
@@ -33,5 +34,5 @@ func stringsIn(v cty.Value) string {
 			texts = append(texts, textOf(part))
 		}
 	}
-	return strings.Join(texts, mark)
+	return strings.Join(texts, delimiter)
 }

@@ -8,65 +8,63 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Moving is the source of values that change although no input does, such as the
-// newest image. Only the view Of(Moving) follows it. The first step of a proof says
-// what moves.
+// Moving is the source (cause of a change) for values that change although no input does, such as the
+// newest image. Only the view Of(Moving) tracks it. The first step of a proof names the value.
 const Moving = "a value that changes by itself"
 
-// MayMove reports whether the table knows a way in which the resource starts the
-// source Moving. It evaluates nothing.
+// MayMove reports whether the resource's type has a value that can change by itself. It evaluates
+// nothing.
 func (n *Node) MayMove() bool {
-	if n.row == nil {
+	if n.typeFacts == nil {
 		return false
 	}
-	return len(n.row.Moves) > 0 || slices.ContainsFunc(n.row.Launches, func(l provider.LaunchReference) bool { return l.Resolved })
+	return len(n.typeFacts.Moves) > 0 || slices.ContainsFunc(n.typeFacts.Launches, func(launchRef provider.LaunchReference) bool { return launchRef.Resolved })
 }
 
-// moving is the taint of an attribute that changes although no argument does.
-func (n *Node) moving(attribute string) Taint {
-	if n.row == nil || n.instance.run.bits[Moving] == 0 {
+// selfChangeTaint returns the Moving taint of an attribute, if it changes although no argument does.
+func (n *Node) selfChangeTaint(attribute string) Taint {
+	if n.typeFacts == nil || n.instance.run.sourceBits[Moving] == 0 {
 		return Taint{}
 	}
 	var t Taint
-	for _, m := range n.row.Moves {
+	for _, m := range n.typeFacts.Moves {
 		if slices.Contains(m.Attributes, attribute) {
 			origin := Step{Text: m.What + " (" + n.address + ")", Range: n.resource.Block.DefRange()}
-			t = join(t, n.startMoving(origin).limit(min(n.trust, n.moves(m))))
+			t = join(t, n.newMovingTaint(origin).atMost(min(n.factsCertainty, n.meetsMoveConditions(m))))
 		}
 	}
 	return t
 }
 
-func (n *Node) startMoving(origin Step) Taint {
-	bit := n.instance.run.bits[Moving]
+func (n *Node) newMovingTaint(origin Step) Taint {
+	bit := n.instance.run.sourceBits[Moving]
 	if bit == 0 {
 		return Taint{}
 	}
-	return Taint{yes: bit, trail: &trail{Step: origin}}
+	return Taint{yes: bit, proof: &proofChain{Step: origin}}
 }
 
-// moves is how certain the conditions of a move hold.
-func (n *Node) moves(m provider.Move) Certainty {
+func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	switch {
-	case m.Without != "" && len(n.set(m.Without)) > 0:
+	case m.Without != "" && len(n.nonNullSites(m.Without)) > 0:
 		return No
-	case m.With != "" && len(n.set(m.With)) == 0:
+	case m.With != "" && len(n.nonNullSites(m.With)) == 0:
 		return No
-	case len(m.Containing) > 0 && !anyContains(n.set(m.With), m.Containing):
+	case len(m.Containing) > 0 && !anyContains(n.nonNullSites(m.With), m.Containing):
 		return No
 	case n.hasExactFilter(m.ExactFilters):
 		return No
 	}
-	return n.holds(m.Needs)
+	return n.meetsAllNeeds(m.Needs)
 }
 
-// hasExactFilter reports a filter block with one of the names and without a wildcard.
+// hasExactFilter reports whether a filter block has one of the names and no wildcard in its values.
 func (n *Node) hasExactFilter(names []string) bool {
 	for _, block := range module.Blocks(n.resource.Block.Body, "filter") {
-		for _, turn := range n.instance.turns(n.bound(), block.Dynamic) {
-			name := findPlaces(n.instance, turn.env, block.Body, []string{"name"}, turn.sure)
-			values := findPlaces(n.instance, turn.env, block.Body, []string{"values"}, turn.sure)
-			if decide(name, names, "") == Yes && !anyContains(values, []string{"*", "?"}) {
+		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), block.Dynamic) {
+			name := findArgumentSites(n.instance, generated.env, block.Body, []string{"name"}, generated.exists)
+			values := findArgumentSites(n.instance, generated.env, block.Body, []string{"values"}, generated.exists)
+			if hasOneOfValues(name, names, "") == Yes && !anyContains(values, []string{"*", "?"}) {
 				return true
 			}
 		}
@@ -74,10 +72,10 @@ func (n *Node) hasExactFilter(names []string) bool {
 	return false
 }
 
-// anyContains reports whether the text at one of the places contains one of the parts.
-func anyContains(places []place, parts []string) bool {
-	for _, p := range places {
-		text := p.knownText()
+// anyContains reports whether the known text of any argument contains one of the parts.
+func anyContains(sites []argumentSite, parts []string) bool {
+	for _, site := range sites {
+		text := site.knownText()
 		if slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) }) {
 			return true
 		}
@@ -85,39 +83,39 @@ func anyContains(places []place, parts []string) bool {
 	return false
 }
 
-// resolved is what a version such as "$Latest" follows where the cloud stores the
-// number behind it: every apply then sends the version of that moment.
-func (n *Node) resolved(path string) Taint {
+// versionAliasTaint returns the taint of a version alias such as "$Latest" on a cloud that stores the
+// actual number. Every apply then sends the template's version of that moment.
+func (n *Node) versionAliasTaint(path string) Taint {
 	var t Taint
-	for _, l := range n.row.Launches {
-		if !l.Resolved || l.Version != path || n.Ignores(path) {
+	for _, launchRef := range n.typeFacts.Launches {
+		if !launchRef.Resolved || launchRef.Version != path || n.Ignores(path) {
 			continue
 		}
-		for _, p := range n.set(path) {
-			t = join(t, n.resolvedAt(l, p))
+		for _, site := range n.nonNullSites(path) {
+			t = join(t, n.versionAliasTaintAt(launchRef, site))
 		}
 	}
 	return t
 }
 
-func (n *Node) resolvedAt(l provider.LaunchReference, p place) Taint {
+func (n *Node) versionAliasTaintAt(launchRef provider.LaunchReference, site argumentSite) Taint {
 	var attribute string
-	alias := textOf(p.settled())
+	alias := textOf(site.likelyValue())
 	switch {
-	case slices.Contains(l.Latest, alias):
-		attribute = l.LatestAttribute
-	case slices.Contains(l.Moving, alias):
-		attribute = l.MovingAttribute
+	case slices.Contains(launchRef.Latest, alias):
+		attribute = launchRef.LatestAttribute
+	case slices.Contains(launchRef.Moving, alias):
+		attribute = launchRef.MovingAttribute
 	default:
 		return Taint{}
 	}
 	// Someone else may add a version to the template too.
-	t := n.startMoving(Step{Text: "the template version " + alias, Range: p.expr.Range()})
+	t := n.newMovingTaint(Step{Text: "the template version " + alias, Range: site.expr.Range()})
 	templates, _ := n.Launches()
 	for _, template := range templates {
-		t = join(t, template.attribute(attribute).total())
+		t = join(t, template.attribute(attribute).totalTaint())
 	}
-	return t.limit(p.sure).via(func() Step {
-		return Step{Text: n.address + "." + l.Version, Range: p.attribute.NameRange}
+	return t.atMost(site.blockExists).withStep(func() Step {
+		return Step{Text: n.address + "." + launchRef.Version, Range: site.attribute.NameRange}
 	})
 }

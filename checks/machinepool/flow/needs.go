@@ -9,20 +9,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// holds is how certain all needs hold.
-func (n *Node) holds(needs []provider.Need) Certainty {
+// meetsAllNeeds returns how certain it is that the resource meets all needs: conditions on its
+// configuration, such as a block that must be present.
+func (n *Node) meetsAllNeeds(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
-		c := n.need(need)
-		if c == No && need.Unknown {
-			c = Maybe
+		met := n.meetsNeed(need)
+		if met == No && need.Unknown {
+			met = Maybe
 		}
-		out = min(out, c)
+		out = min(out, met)
 	}
 	return out
 }
 
-func (n *Node) releaseWithin(need provider.Need) Certainty {
+func (n *Node) providerVersionWithin(need provider.Need) Certainty {
 	all, some := n.release.Within(need.Since, need.Until)
 	switch {
 	case all:
@@ -33,18 +34,18 @@ func (n *Node) releaseWithin(need provider.Need) Certainty {
 	return No
 }
 
-func (n *Node) need(need provider.Need) Certainty {
+func (n *Node) meetsNeed(need provider.Need) Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
-		return n.releaseWithin(need)
+		return n.providerVersionWithin(need)
 	case need.Block != "":
 		return n.hasBlock(need.Block)
 	case need.Without != "":
-		return Yes - n.hasBlock(need.Without)
+		return n.hasBlock(need.Without).negated()
 	case need.Feature != "":
-		return n.feature(need)
+		return n.featureEnabled(need)
 	}
-	return decide(n.places(need.Argument), need.In, need.Default)
+	return hasOneOfValues(n.argumentSites(need.Argument), need.In, need.Default)
 }
 
 func (n *Node) hasBlock(name string) Certainty {
@@ -53,64 +54,64 @@ func (n *Node) hasBlock(name string) Certainty {
 		if b.Dynamic == nil {
 			return Yes
 		}
-		forEach := expressionOf(b.Dynamic.Body, "for_each")
-		if some := n.instance.someElements(n.bound(), forEach); some != Maybe || !n.usuallyEmpty(forEach) {
-			out = max(out, some)
+		forEach := argumentExpr(b.Dynamic.Body, "for_each")
+		hasElements := n.instance.hasElements(n.iteratorEnv(), forEach)
+		absentByDefault := hasElements == Maybe && n.isEmptyByDefault(forEach)
+		if !absentByDefault {
+			out = max(out, hasElements)
 		}
 	}
 	return out
 }
 
-// usuallyEmpty reports a list that is empty with user variables at their
-// defaults.
-func (n *Node) usuallyEmpty(list hclsyntax.Expression) bool {
-	count, known := lengthOf(n.bound().evaluate(n.instance.likely, list))
+// isEmptyByDefault reports whether a list is empty when user variables have their defaults.
+func (n *Node) isEmptyByDefault(list hclsyntax.Expression) bool {
+	count, known := lengthOf(n.iteratorEnv().evaluate(n.instance.defaultsScope, list))
 	return known && count == 0
 }
 
-// decide compares an argument with the values that are wanted. Where user
-// variables decide, their defaults do.
-func decide(places []place, want []string, def string) Certainty {
+// hasOneOfValues returns how certain it is that an argument has one of the wanted values, assuming the
+// defaults of user variables. defaultValue applies if the argument is absent.
+func hasOneOfValues(sites []argumentSite, want []string, defaultValue string) Certainty {
 	out := No
 	seen := false
-	for _, p := range places {
-		c, present := p.oneOf(want)
+	for _, site := range sites {
+		c, present := site.isOneOf(want)
 		if present {
 			seen = true
-			out = max(out, min(c, p.sure))
+			out = max(out, min(c, site.blockExists))
 		}
 	}
 	switch {
 	case seen:
 		return out
-	case def == "":
+	case defaultValue == "":
 		return Maybe
-	case slices.Contains(want, def):
+	case slices.Contains(want, defaultValue):
 		return Yes
 	}
 	return No
 }
 
-func (p place) oneOf(want []string) (c Certainty, present bool) {
-	v := p.settled()
+func (site argumentSite) isOneOf(want []string) (c Certainty, present bool) {
+	v := site.likelyValue()
 	switch {
 	case !v.IsWhollyKnown():
 		return Maybe, true
 	case v.IsNull():
 		return No, false
 	}
-	return pick(slices.Contains(want, textOf(v)), Yes, No), true
+	return ifElse(slices.Contains(want, textOf(v)), Yes, No), true
 }
 
-// listed returns the strings of a list argument; complete is false when there
-// may be others.
-func (n *Node) listed(path string) (out []string, complete bool) {
+// stringList returns the strings of a list argument. complete is false if some are unknown.
+func (n *Node) stringList(path string) (out []string, complete bool) {
 	if path == "" {
 		return nil, true
 	}
 	complete = true
-	for _, p := range n.places(path) {
-		v := p.settled()
+	for _, site := range n.argumentSites(path) {
+		v := site.likelyValue()
 		if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
 			complete = complete && v.IsKnown()
 			continue
@@ -124,5 +125,5 @@ func (n *Node) listed(path string) (out []string, complete bool) {
 	return out, complete
 }
 
-// Meets is how certain the resource meets a need of the table.
-func (n *Node) Meets(need provider.Need) Certainty { return n.need(need) }
+// Meets returns how certain it is that the resource meets one condition.
+func (n *Node) Meets(need provider.Need) Certainty { return n.meetsNeed(need) }

@@ -7,132 +7,129 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Node is a resource or data source in one run.
+// Node is a resource or data source in one run of the taint analysis, which tracks the inputs that each
+// argument depends on. Its values are computed on first use.
 type Node struct {
-	instance *instance
+	instance *moduleInstance
 	resource *module.Resource
-	// row is nil for types that the table does not know.
-	row *provider.Row
-	// trust is Yes for verified rows of the right provider and major, Maybe for
-	// other rows, No for unknown types.
-	trust   Certainty
-	file    *provider.File
-	release provider.Release
-	address string
+	// typeFacts holds the facts about the resource's type. It is nil for an unknown type.
+	typeFacts *provider.Row
+	// factsCertainty is Yes if typeFacts is verified for this provider and major version, Maybe if it
+	// is not, and No for an unknown type.
+	factsCertainty Certainty
+	file           *provider.File
+	release        provider.Release
+	address        string
 
-	// counted is set with the next two: env binds each and count, presence is what
-	// they follow.
-	counted  bool
-	env      *env
-	presence Taint
-	// loaded is set with the next two: raw are the arguments as written, args those
-	// that an apply would change, without ignored ones.
-	loaded    bool
-	raw, args *Value
+	// env binds each and count. presenceTaint is the taint of count and for_each.
+	repetitionLoaded bool
+	env              *env
+	presenceTaint    Taint
+	// writtenArgs are all arguments. effectiveArgs lack those whose change an apply ignores.
+	argumentsLoaded            bool
+	writtenArgs, effectiveArgs *Value
 
-	// original is what a data source reads back, once traced is set.
-	original *Node
-	traced   bool
+	// readResource is the managed resource that a data source reads.
+	readResource       *Node
+	readResourceLoaded bool
 
-	updated, replaced *Taint
-	ways              []roll
-	// attributes that others read; nil while one is worked out.
+	cachedUpdate, cachedReplacement *Taint
+	cachedRolls                     []rollTrigger
+	// attributes caches the attributes that were read. An entry is nil while it is computed.
 	attributes map[string]*Value
-	// busy while the arguments are evaluated, changing while changes is worked out.
-	busy, changing bool
+	// These flags detect reference cycles.
+	loadingArguments, computingChanges bool
 }
 
-func (i *instance) node(r *module.Resource) *Node {
+func (i *moduleInstance) node(r *module.Resource) *Node {
 	if n := i.resources[r]; n != nil {
 		return n
 	}
-	n := &Node{instance: i, resource: r, address: i.prefix + r.Address(), attributes: map[string]*Value{}, raw: clean, args: clean}
+	n := &Node{instance: i, resource: r, address: i.addressPrefix + r.Address(), attributes: map[string]*Value{}, writtenArgs: untainted, effectiveArgs: untainted}
 	i.resources[r] = n
-	n.lookUp()
+	n.lookUpType()
 	return n
 }
 
-// repetition evaluates count and for_each, at first use: most questions are
-// about a few resources only.
-func (n *Node) repetition() {
-	if n.counted {
+func (n *Node) loadRepetition() {
+	if n.repetitionLoaded {
 		return
 	}
-	n.counted = true
-	n.presence, n.env = n.instance.repetition(n.resource.Repetition)
-	n.presence = join(n.presence, n.instance.presence)
+	n.repetitionLoaded = true
+	n.presenceTaint, n.env = n.instance.evalRepetition(n.resource.Repetition)
+	n.presenceTaint = join(n.presenceTaint, n.instance.presenceTaint)
 }
 
-func (n *Node) bound() *env {
-	n.repetition()
+func (n *Node) iteratorEnv() *env {
+	n.loadRepetition()
 	return n.env
 }
 
-// Presence is what count and for_each follow, here and on the way here.
+// Presence returns the taint of count and for_each, including those of enclosing module calls.
 func (n *Node) Presence() Taint {
-	n.repetition()
-	return n.presence
+	n.loadRepetition()
+	return n.presenceTaint
 }
 
-// load evaluates the arguments, at first use.
-func (n *Node) load() {
-	if n.loaded {
+func (n *Node) loadArguments() {
+	if n.argumentsLoaded {
 		return
 	}
-	n.loaded, n.busy = true, true
+	n.argumentsLoaded = true
+	n.loadingArguments = true
 	r := n.resource
-	n.raw = n.instance.body(n.bound(), r.Block.Body, n.address, metaArguments)
-	n.args = n.raw
+	n.writtenArgs = n.instance.evalBody(n.iteratorEnv(), r.Block.Body, n.address, metaArguments)
+	n.effectiveArgs = n.writtenArgs
 	if r.Lifecycle.IgnoreAll {
-		n.args = clean
+		n.effectiveArgs = untainted
 	}
 	for _, ignored := range r.Lifecycle.Ignore {
-		n.args = prune(n.args, traversalNames(ignored.Traversal))
+		n.effectiveArgs = withoutPath(n.effectiveArgs, traversalNames(ignored.Traversal))
 	}
-	n.args = n.sent(n.args)
-	n.busy = false
+	n.effectiveArgs = n.limitWriteOnlyTaints(n.effectiveArgs)
+	n.loadingArguments = false
 }
 
-func (n *Node) written() *Value {
-	n.load()
-	return n.raw
+func (n *Node) writtenArguments() *Value {
+	n.loadArguments()
+	return n.writtenArgs
 }
 
-func (n *Node) effective() *Value {
-	n.load()
-	return n.args
+func (n *Node) effectiveArguments() *Value {
+	n.loadArguments()
+	return n.effectiveArgs
 }
 
-// managed and dataSource find a resource of the module, nil without one.
-func (i *instance) managed(typ, name string) *Node {
-	return i.found(i.module.Resource(typ, name))
+func (i *moduleInstance) managedNode(typ, name string) *Node {
+	return i.nodeOrNil(i.module.Resource(typ, name))
 }
 
-func (i *instance) dataSource(typ, name string) *Node {
-	return i.found(i.module.DataSource(typ, name))
+func (i *moduleInstance) dataSourceNode(typ, name string) *Node {
+	return i.nodeOrNil(i.module.DataSource(typ, name))
 }
 
-func (i *instance) found(r *module.Resource) *Node {
+func (i *moduleInstance) nodeOrNil(r *module.Resource) *Node {
 	if r == nil {
 		return nil
 	}
 	return i.node(r)
 }
 
-// eachOf says which members there is an instance for.
-func (i *instance) eachOf(r module.Repetition) []choice {
-	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).members
+// repetitionOrigins returns the origins of the elements that for_each or count iterates over.
+func (i *moduleInstance) repetitionOrigins(r module.Repetition) []listOrigin {
+	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).listOrigins
 }
 
-// resourceValue is what a reference to a resource stands for.
-func (i *instance) resourceValue(r *module.Resource) *Value {
+// resourceValue returns the value of a reference to a resource: an object, or a collection if it has
+// count or for_each.
+func (i *moduleInstance) resourceValue(r *module.Resource) *Value {
 	if r == nil {
-		return clean
+		return untainted
 	}
 	n := i.node(r)
-	object := &Value{nodes: []*Node{n}}
+	object := &Value{resources: []*Node{n}}
 	if !r.Repeated() {
 		return object
 	}
-	return &Value{taint: n.Presence(), elem: object, list: r.Count != nil, members: i.eachOf(r.Repetition)}
+	return &Value{taint: n.Presence(), anyElement: object, isList: r.Count != nil, listOrigins: i.repetitionOrigins(r.Repetition)}
 }

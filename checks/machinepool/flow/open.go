@@ -7,34 +7,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Open is something that leaves a question about a group undecided.
+// Open is an unknown value that keeps the analysis from deciding whether a scaling group rolls. Either
+// Argument or Function is set.
 type Open struct {
-	// Argument that decides and has no known value, with the address of its
-	// resource; empty for a function.
+	// Argument is the address of a relevant argument whose value is unknown.
 	Argument string
-	// Function whose result nobody knows.
+	// Function is a called function whose result is unknown.
 	Function string
-	// Inputs of the root module that the argument follows and that have no default.
+	// Inputs are the root module's variables without a default on which Argument depends.
 	Inputs []string
 }
 
-// Open lists what is not known about a group and what it starts members with:
-// arguments that decide and follow an input without a default, and functions of
-// providers, or such that the language does not have.
+// Open returns the unknown values that matter for a group and its launch templates: arguments that
+// depend on an input without a default, and calls of unknown functions, such as a provider's.
 func (n *Node) Open() []Open {
-	out := append(n.openSettings(n.decisive()), n.openBlocks()...)
+	out := append(n.unknownArguments(n.rolloutArguments()), n.unknownDynamicBlocks()...)
 	launches, _ := n.Launches()
-	for _, l := range n.row.Launches {
+	for _, launchRef := range n.typeFacts.Launches {
 		for _, target := range launches {
-			out = append(out, target.openSettings([]string{l.Moves, l.MovingAttribute})...)
+			out = append(out, target.unknownArguments([]string{launchRef.Moves, launchRef.MovingAttribute})...)
 		}
 	}
-	return append(out, openFunctions(n.instance.upstreamOf(n.resource.Block.Body))...)
+	return append(out, unknownFunctionCalls(n.instance.transitiveSources(n.resource.Block.Body))...)
 }
 
-func openFunctions(u *Sources) []Open {
+func unknownFunctionCalls(sources *Sources) []Open {
 	var out []Open
-	for _, f := range u.functions {
+	for _, f := range sources.unknownCalls {
 		if o := (Open{Function: f.Name + "()"}); !slices.ContainsFunc(out, func(x Open) bool { return x.Function == o.Function }) {
 			out = append(out, o)
 		}
@@ -42,47 +41,47 @@ func openFunctions(u *Sources) []Open {
 	return out
 }
 
-// decisive lists the arguments whose values say what a change does.
-func (n *Node) decisive() []string {
+// rolloutArguments returns the arguments whose values decide whether a change rolls the group.
+func (n *Node) rolloutArguments() []string {
 	var out []string
-	for _, e := range n.row.Rolls {
-		out = appendNew(out, e.Listed)
-		for _, need := range e.Needs {
+	for _, effect := range n.typeFacts.Rolls {
+		out = appendNew(out, effect.Listed)
+		for _, need := range effect.Needs {
 			out = appendNew(out, need.Argument)
 		}
 	}
-	for _, l := range n.row.Launches {
-		out = appendNew(out, l.Version)
+	for _, launchRef := range n.typeFacts.Launches {
+		out = appendNew(out, launchRef.Version)
 	}
 	return out
 }
 
-func (n *Node) openSettings(paths []string) []Open {
+func (n *Node) unknownArguments(paths []string) []Open {
 	var out []Open
 	for _, path := range paths {
 		if path == "" {
 			continue
 		}
-		for _, p := range n.places(path) {
-			if inputs := p.openInputs(); len(inputs) > 0 {
+		for _, site := range n.argumentSites(path) {
+			if inputs := site.inputsWithoutDefault(); len(inputs) > 0 {
 				out = append(out, Open{Argument: n.address + "." + path, Inputs: inputs})
 			}
 		}
 	}
-	return append(out, n.openFeatures()...)
+	return append(out, n.unknownFeatureFlags()...)
 }
 
-// openBlocks looks at blocks that must be there, made from a list.
-func (n *Node) openBlocks() []Open {
+// unknownDynamicBlocks returns the blocks that a rollout requires and whose for_each is unknown.
+func (n *Node) unknownDynamicBlocks() []Open {
 	var out []Open
-	for _, e := range n.row.Rolls {
-		for _, need := range e.Needs {
+	for _, effect := range n.typeFacts.Rolls {
+		for _, need := range effect.Needs {
 			for _, b := range module.Blocks(n.resource.Block.Body, need.Block) {
 				if b.Dynamic == nil {
 					continue
 				}
-				p := place{instance: n.instance, env: n.bound(), expr: expressionOf(b.Dynamic.Body, "for_each")}
-				if inputs := p.openInputs(); len(inputs) > 0 {
+				site := argumentSite{instance: n.instance, env: n.iteratorEnv(), expr: argumentExpr(b.Dynamic.Body, "for_each")}
+				if inputs := site.inputsWithoutDefault(); len(inputs) > 0 {
 					out = append(out, Open{Argument: n.address + "." + need.Block, Inputs: inputs})
 				}
 			}
@@ -91,31 +90,31 @@ func (n *Node) openBlocks() []Open {
 	return out
 }
 
-// openInputs are the inputs that keep the value of a place unknown.
-func (p place) openInputs() []string {
-	if p.settled().IsWhollyKnown() {
+// inputsWithoutDefault returns the inputs because of which the argument's value is unknown.
+func (site argumentSite) inputsWithoutDefault() []string {
+	if site.likelyValue().IsWhollyKnown() {
 		return nil
 	}
-	return slices.DeleteFunc(p.instance.valuesBehind(p.expr).Inputs, func(name string) bool {
-		v := p.instance.run.top.module.Variable(name)
+	return slices.DeleteFunc(site.instance.directSources(site.expr).Inputs, func(name string) bool {
+		v := site.instance.run.root.module.Variable(name)
 		return v == nil || v.Default != nil
 	})
 }
 
-// openFeatures looks at the flags of the provider configuration.
-func (n *Node) openFeatures() []Open {
+// unknownFeatureFlags returns the relevant flags of the provider configuration whose value is unknown.
+func (n *Node) unknownFeatureFlags() []Open {
 	config, i, known := n.providerConfig()
-	if !known || config == nil || n.row.Kind != provider.Group {
+	if !known || config == nil || n.typeFacts.Kind != provider.Group {
 		return nil
 	}
 	var out []Open
-	for _, e := range n.row.Rolls {
-		for _, need := range e.Needs {
+	for _, effect := range n.typeFacts.Rolls {
+		for _, need := range effect.Needs {
 			if need.Feature == "" {
 				continue
 			}
-			for _, p := range findPlaces(i, nil, config.Block.Body, featurePath(need), Yes) {
-				if inputs := p.openInputs(); len(inputs) > 0 {
+			for _, site := range findArgumentSites(i, nil, config.Block.Body, featurePath(need), Yes) {
+				if inputs := site.inputsWithoutDefault(); len(inputs) > 0 {
 					out = append(out, Open{Argument: "provider." + config.Address() + ".features." + need.Feature, Inputs: inputs})
 				}
 			}

@@ -5,38 +5,38 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// conditional follows the branches that the condition admits. A branch that
-// only other values of user variables reach is a maybe.
-func (i *instance) conditional(e *env, x *hclsyntax.ConditionalExpr) *Value {
-	if c, ok := truth(e.evaluate(i.strict, x.Condition)); ok {
-		return i.eval(e, pick(c, x.TrueResult, x.FalseResult))
+// evalConditional returns the taints of the branches that the condition can select. A branch that is
+// not taken with the defaults of user variables is at most Maybe.
+func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *Value {
+	if c, ok := asBool(e.evaluate(i.givenScope, x.Condition)); ok {
+		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
-	if c, ok := i.assumed(x.Condition); ok {
-		return i.eval(e, pick(c, x.TrueResult, x.FalseResult))
+	if c, ok := i.assumedOutcome(x.Condition); ok {
+		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
-	yes, no := i.eval(e, x.TrueResult), i.eval(e, x.FalseResult)
-	if c, ok := truth(e.evaluate(i.likely, x.Condition)); ok {
+	ifTrue, ifFalse := i.eval(e, x.TrueResult), i.eval(e, x.FalseResult)
+	if c, ok := asBool(e.evaluate(i.defaultsScope, x.Condition)); ok {
 		if c {
-			no = no.limit(Maybe)
+			ifFalse = ifFalse.atMost(Maybe)
 		} else {
-			yes = yes.limit(Maybe)
+			ifTrue = ifTrue.atMost(Maybe)
 		}
 	}
-	out := union(yes, no)
+	out := union(ifTrue, ifFalse)
 	if sameConstant(x.TrueResult, x.FalseResult) {
 		return out
 	}
-	return out.under(i.choosing(i.eval(e, x.Condition).total()))
+	return out.withTaint(i.selectorTaint(i.eval(e, x.Condition).totalTaint()))
 }
 
-func pick[T any](c bool, yes, no T) T {
+func ifElse[T any](c bool, ifTrue, ifFalse T) T {
 	if c {
-		return yes
+		return ifTrue
 	}
-	return no
+	return ifFalse
 }
 
-func truth(v cty.Value) (value, known bool) {
+func asBool(v cty.Value) (value, known bool) {
 	if !v.IsKnown() || v.IsNull() || v.Type() != cty.Bool {
 		return false, false
 	}
@@ -49,38 +49,39 @@ func sameConstant(a, b hclsyntax.Expression) bool {
 	return !d1.HasErrors() && !d2.HasErrors() && x.RawEquals(y)
 }
 
-// withoutForms is the taint of a value that depends on the payload without
-// holding it.
-func withoutForms(t Taint) Taint {
-	t.forms = 0
+// withoutPayloadForms returns the taint of a value that depends on the bootstrap payload but does not contain
+// it.
+func withoutPayloadForms(t Taint) Taint {
+	t.payloadForms = 0
 	return t
 }
 
-// choosing is the taint of what picks a value: nothing of its own text is in that.
-func (i *instance) choosing(t Taint) Taint {
-	if s := i.run.single; s != nil && s.Mark != "" {
+// selectorTaint returns the taint that a condition or index passes to the value that it selects. That
+// is none for a source with a Mark, whose text must itself reach the value.
+func (i *moduleInstance) selectorTaint(t Taint) Taint {
+	if s := i.run.soleSource; s != nil && s.Mark != "" {
 		return Taint{}
 	}
-	return withoutForms(t)
+	return withoutPayloadForms(t)
 }
 
-// binary: logic and arithmetic follow their operands, comparisons only now and
-// then.
-func (i *instance) binary(e *env, x *hclsyntax.BinaryOpExpr) *Value {
-	t := withoutForms(join(i.eval(e, x.LHS).total(), i.eval(e, x.RHS).total()))
+// evalBinary treats logic and arithmetic as changing with their operands, and comparisons as only
+// possibly changing.
+func (i *moduleInstance) evalBinary(e *env, x *hclsyntax.BinaryOpExpr) *Value {
+	t := withoutPayloadForms(join(i.eval(e, x.LHS).totalTaint(), i.eval(e, x.RHS).totalTaint()))
 	switch x.Op {
 	case hclsyntax.OpLogicalAnd, hclsyntax.OpLogicalOr,
 		hclsyntax.OpAdd, hclsyntax.OpSubtract, hclsyntax.OpMultiply, hclsyntax.OpDivide, hclsyntax.OpModulo:
-		return opaque(t)
+		return valueWithTaint(t)
 	}
-	return opaque(i.sometimes(t))
+	return valueWithTaint(i.possiblyChanged(t))
 }
 
-// sometimes weakens a taint, except that of impure functions: a plan cannot
-// know anything that depends on them.
-func (i *instance) sometimes(t Taint) Taint {
-	impure := t.yes & i.run.bits[Impure]
-	t = t.limit(Maybe)
+// possiblyChanged lowers a taint to Maybe. The taint of impure functions stays, as anything that
+// depends on them is unknown in every plan.
+func (i *moduleInstance) possiblyChanged(t Taint) Taint {
+	impure := t.yes & i.run.sourceBits[Impure]
+	t = t.atMost(Maybe)
 	t.yes, t.maybe = impure, t.maybe&^impure
 	return t
 }

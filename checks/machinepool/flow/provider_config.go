@@ -9,13 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// ProviderTaint is what an argument of the provider configuration follows.
+// ProviderTaint returns the taint of an argument in the resource's provider configuration.
 func (n *Node) ProviderTaint(path string) Taint {
 	config, i, _ := n.providerConfig()
 	if config == nil {
 		return Taint{}
 	}
-	return argumentIn(i.body(nil, config.Block.Body, i.prefix+"provider."+config.Address(), nil), path)
+	return taintAtPath(i.evalBody(nil, config.Block.Body, i.addressPrefix+"provider."+config.Address(), nil), path)
 }
 
 // ProviderBlock is the configuration that the resource uses, nil without one.
@@ -27,26 +27,25 @@ func (n *Node) ProviderBlock() *hclsyntax.Block {
 	return config.Block
 }
 
-// feature looks a flag up in the provider configuration of the resource.
-func (n *Node) feature(need provider.Need) Certainty {
+// featureEnabled returns how certain it is that a flag in the provider's features block is true.
+func (n *Node) featureEnabled(need provider.Need) Certainty {
 	config, i, known := n.providerConfig()
 	switch {
 	case !known:
 		return Maybe
 	case config == nil:
-		return pick(need.Default == "true", Yes, No)
+		return ifElse(need.Default == "true", Yes, No)
 	}
-	return decide(findPlaces(i, nil, config.Block.Body, featurePath(need), Yes), []string{"true"}, need.Default)
+	return hasOneOfValues(findArgumentSites(i, nil, config.Block.Body, featurePath(need), Yes), []string{"true"}, need.Default)
 }
 
 func featurePath(need provider.Need) []string {
 	return append([]string{"features"}, splitPath(need.Feature)...)
 }
 
-// providerConfig finds the provider block that configures the resource, in its
-// module or a calling one. It is nil without a block; known is false when the
-// module does not say which one it is.
-func (n *Node) providerConfig() (config *module.Provider, where *instance, known bool) {
+// providerConfig returns the provider block that configures the resource, from its module or a caller.
+// config is nil if there is none. known is false if an alias cannot be resolved.
+func (n *Node) providerConfig() (config *module.Provider, where *moduleInstance, known bool) {
 	name := n.resource.Provider
 	if name == "" {
 		name, _, _ = strings.Cut(n.resource.Type, "_")
@@ -58,12 +57,14 @@ func (n *Node) providerConfig() (config *module.Provider, where *instance, known
 		if i.parent == nil {
 			break
 		}
-		if i.call.Providers != nil {
-			if name = i.call.Providers[name]; name == "" {
+		switch {
+		case i.call.Providers != nil:
+			name = i.call.Providers[name]
+			if name == "" {
 				return nil, nil, false
 			}
-		} else if strings.Contains(name, ".") {
-			return nil, nil, false
+		case strings.Contains(name, "."):
+			return nil, nil, false // A module does not inherit an aliased configuration.
 		}
 	}
 	return nil, nil, !strings.Contains(name, ".")

@@ -10,70 +10,68 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
-// Sources is what a part of a module depends on, conditions included: through named
-// values, inputs, outputs and the bodies of resources. Nothing is evaluated, so that
-// references may form a circle.
+// Sources lists what a part of a module refers to, directly or through locals, variables, outputs and
+// resource bodies. Nothing is evaluated, so cycles are harmless and both branches of a conditional
+// count.
 type Sources struct {
 	Nodes []*Node
 	// Inputs are those of the root module.
 	Inputs []string
-	// Unknown is true when something could not be followed: a module that is not
-	// read, a name that nothing declares, a function that nobody knows.
+	// Unknown is true if a remote module, an undeclared name or an unknown function could not be
+	// followed.
 	Unknown bool
-	// Single is true when something is not repeated by a count or for_each, so that
-	// the number of instances is not what is counted.
+	// Single is true if Nodes has a data source, or a resource without count or for_each.
 	Single bool
 
-	// functions are calls whose results nobody knows, also for want of the template.
-	functions []*hclsyntax.FunctionCallExpr
-	seen      map[string]bool
-	// shallow ends at resources.
-	shallow bool
+	// unknownCalls are calls of unknown functions, and of templatefile with an unreadable file.
+	unknownCalls    []*hclsyntax.FunctionCallExpr
+	seen            map[string]bool
+	stopAtResources bool
 }
 
-// SourcesOf gathers what an expression is made of, up to resources.
+// SourcesOf returns what an expression refers to, without looking into resources.
 func (v *View) SourcesOf(n shape.Node) *Sources {
 	if n.Expr == nil {
 		return &Sources{Unknown: true}
 	}
-	i := v.run.top
+	i := v.run.root
 	for _, c := range n.Frame.Calls() {
 		i = i.child(c)
 	}
-	return i.valuesBehind(n.Expr)
+	return i.directSources(n.Expr)
 }
 
-// upstreamOf gathers what is behind a body or an expression.
-func (i *instance) upstreamOf(part hclsyntax.Node) *Sources {
+// transitiveSources returns what a body or expression refers to, also through resources.
+func (i *moduleInstance) transitiveSources(part hclsyntax.Node) *Sources {
 	s := &Sources{seen: map[string]bool{}}
 	s.add(i, part)
 	return s
 }
 
-// valuesBehind gathers what an expression is made of, up to resources.
-func (i *instance) valuesBehind(part hclsyntax.Node) *Sources {
-	s := &Sources{seen: map[string]bool{}, shallow: true}
+// directSources is like transitiveSources, but does not look into resources.
+func (i *moduleInstance) directSources(part hclsyntax.Node) *Sources {
+	s := &Sources{seen: map[string]bool{}, stopAtResources: true}
 	s.add(i, part)
 	return s
 }
 
-// Behind lists the resources and data sources that a resource refers to, in any way.
-func (n *Node) Behind() []*Node { return n.instance.upstreamOf(n.resource.Block.Body).Nodes }
+// Behind returns the resources and data sources that n refers to, directly or indirectly.
+func (n *Node) Behind() []*Node { return n.instance.transitiveSources(n.resource.Block.Body).Nodes }
 
-// circle stands for a value that is asked for while it is worked out: it may
-// follow everything behind it.
-func (i *instance) circle(part hclsyntax.Node) *Value {
+// cyclicValue stands in for a value that is needed while it is being computed. It may depend on every
+// input that part refers to.
+func (i *moduleInstance) cyclicValue(part hclsyntax.Node) *Value {
 	if part == nil {
-		return clean
+		return untainted
 	}
 	var t Taint
-	for _, name := range i.upstreamOf(part).Inputs {
-		t.maybe |= i.run.bits[name]
+	for _, name := range i.transitiveSources(part).Inputs {
+		t.maybe |= i.run.sourceBits[name]
 	}
-	return opaque(t)
+	return valueWithTaint(t)
 }
 
-func (s *Sources) add(i *instance, part hclsyntax.Node) {
+func (s *Sources) add(i *moduleInstance, part hclsyntax.Node) {
 	if b, ok := part.(*hclsyntax.Body); ok {
 		for _, a := range module.SortedAttributes(b) {
 			s.add(i, a.Expr)
@@ -84,65 +82,64 @@ func (s *Sources) add(i *instance, part hclsyntax.Node) {
 		return
 	}
 	if x, ok := part.(hclsyntax.Expression); ok {
-		s.references(i, x)
+		s.addReferences(i, x)
 	}
 	_ = hclsyntax.VisitAll(part, func(node hclsyntax.Node) hcl.Diagnostics {
 		if x, ok := node.(*hclsyntax.FunctionCallExpr); ok {
 			known := module.KnownFunction(x.Name)
 			s.Unknown = s.Unknown || !known
-			if !known || i.unread(x) {
-				s.functions = appendNew(s.functions, x)
+			if !known || i.hasUnreadableTemplate(x) {
+				s.unknownCalls = appendNew(s.unknownCalls, x)
 			}
 		}
 		return nil
 	})
 }
 
-func (s *Sources) references(i *instance, x hclsyntax.Expression) {
+func (s *Sources) addReferences(i *moduleInstance, x hclsyntax.Expression) {
 	for _, t := range x.Variables() {
 		name := stepName(t, 1)
 		switch t.RootName() {
 		case "local":
 			if l := i.module.Local(name); l == nil {
 				s.Unknown = true
-			} else if s.first(i.prefix + "local." + name) {
+			} else if s.firstVisit(i.addressPrefix + "local." + name) {
 				s.add(i, l.Expr)
 			}
 		case "var":
-			s.input(i, name)
+			s.addInput(i, name)
 		case "module":
-			s.output(i, t)
+			s.addModuleOutput(i, t)
 		case "data":
-			s.resource(i.dataSource(name, stepName(t, 2)))
+			s.addResource(i.dataSourceNode(name, stepName(t, 2)))
 		case "ephemeral":
-			s.resource(i.found(i.module.EphemeralResource(name, stepName(t, 2))))
+			s.addResource(i.nodeOrNil(i.module.EphemeralResource(name, stepName(t, 2))))
 		case "each", "count", "path", "terraform", "self":
 		default:
-			s.resource(i.managed(t.RootName(), name))
+			s.addResource(i.managedNode(t.RootName(), name))
 		}
 	}
 }
 
-// first reports whether something is met for the first time.
-func (s *Sources) first(address string) bool {
-	met := s.seen[address]
+func (s *Sources) firstVisit(address string) bool {
+	seen := s.seen[address]
 	s.seen[address] = true
-	return !met
+	return !seen
 }
 
-func (s *Sources) input(i *instance, name string) {
+func (s *Sources) addInput(i *moduleInstance, name string) {
 	if i.parent == nil {
 		s.Inputs = appendNew(s.Inputs, name)
-	} else if a := i.call.Arguments[name]; a != nil && s.first(i.prefix+"var."+name) {
+	} else if a := i.call.Arguments[name]; a != nil && s.firstVisit(i.addressPrefix+"var."+name) {
 		s.add(i.parent, a.Expr)
 	}
 }
 
-func (s *Sources) output(i *instance, t hcl.Traversal) {
+func (s *Sources) addModuleOutput(i *moduleInstance, t hcl.Traversal) {
 	c := i.module.Call(stepName(t, 1))
 	if c == nil || c.Module == nil {
 		s.Unknown = true
-		if c != nil && s.first(i.prefix+"module."+c.Name) {
+		if c != nil && s.firstVisit(i.addressPrefix+"module."+c.Name) {
 			s.add(i, c.Block.Body)
 		}
 		return
@@ -159,36 +156,36 @@ func (s *Sources) output(i *instance, t hcl.Traversal) {
 		if o.Value == nil || !isRead {
 			continue
 		}
-		if s.first(called.prefix + "output." + o.Name) {
+		if s.firstVisit(called.addressPrefix + "output." + o.Name) {
 			s.add(called, o.Value.Expr)
 		}
 	}
 }
 
-func (s *Sources) resource(n *Node) {
+func (s *Sources) addResource(n *Node) {
 	if n == nil {
 		s.Unknown = true
 		return
 	}
-	if !s.first(n.address) {
+	if !s.firstVisit(n.address) {
 		return
 	}
 	s.Nodes = append(s.Nodes, n)
-	s.Single = s.Single || !n.Managed() || !n.repeated()
-	if !s.shallow {
+	s.Single = s.Single || !n.Managed() || !n.isRepeated()
+	if !s.stopAtResources {
 		s.add(n.instance, n.resource.Block.Body)
 	}
 }
 
-// repeated reports a resource with a key for each instance, here or on the way here.
-func (n *Node) repeated() bool {
-	return n.resource.Repeated() || slices.ContainsFunc(n.instance.calls(), (*module.Call).Repeated)
+// isRepeated reports whether the resource or an enclosing module call has count or for_each.
+func (n *Node) isRepeated() bool {
+	return n.resource.Repeated() || slices.ContainsFunc(n.instance.callPath(), (*module.Call).Repeated)
 }
 
-// calls lead to the instance from the root.
-func (i *instance) calls() []*module.Call {
+// callPath returns the module calls that lead from the root to i.
+func (i *moduleInstance) callPath() []*module.Call {
 	if i.parent == nil {
 		return nil
 	}
-	return append(i.parent.calls(), i.call)
+	return append(i.parent.callPath(), i.call)
 }

@@ -12,38 +12,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// refine replaces what the structure of an expression suggests by what two
-// concrete values of the source show: equal results are no change, different
-// results are one. With user variables at their defaults equality is no proof,
-// because another value may tell the two apart.
-func (i *instance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
-	if len(i.pairs) == 0 || !refinable(expr) {
+// refine corrects the taint v, which was derived from the syntax of expr, by evaluating expr with
+// sample values of the source (the tracked input). Different results prove a dependency, and equal
+// results disprove it. If the results needed the defaults of user variables, equality only lowers the
+// taint to Maybe.
+func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
+	if len(i.samples) == 0 || !isWorthRefining(expr) {
 		return v
 	}
-	if i.run.single.Form != 0 {
-		v = i.assembled(e, expr, v)
+	if i.run.soleSource.Form != 0 {
+		v = i.refinePayloadForm(e, expr, v)
 	}
 
-	bit := i.run.bits[i.run.single.Name]
-	level := v.total().of(bit)
-	if level == No {
+	bit := i.run.sourceBits[i.run.soleSource.Name]
+	bySyntax := v.totalTaint().certainty(bit)
+	if bySyntax == No {
 		return v
 	}
-	if mark := i.run.single.Mark; mark != "" {
-		if _, text := i.tried(e, expr); text != "" && !hasMark(text, mark) {
-			return &Value{members: v.members}
+	// A source with a Mark counts only where that substring survives in the text.
+	if mark := i.run.soleSource.Mark; mark != "" {
+		if _, text := i.evalWithSample(e, expr); text != "" && !hasMark(text, mark) {
+			return &Value{listOrigins: v.listOrigins}
 		}
 	}
 
-	switch compared, strict := i.compare(e, expr); {
-	case compared == No && strict:
-		return &Value{members: v.members, hashed: v.hashed, list: v.list}
-	case compared == No && level == Yes:
-		return v.limit(Maybe)
-	case compared == Maybe && i.run.single.Mark != "" && i.mayDrop(e, expr):
-		return v.limit(Maybe) // the marked part may be what is dropped
-	case compared == Yes && level == Maybe && v.isScalar():
-		return v.each(func(t Taint) Taint {
+	switch bySamples, withoutDefaults := i.compareSamples(e, expr); {
+	case bySamples == No && withoutDefaults:
+		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest, isList: v.isList}
+	case bySamples == No && bySyntax == Yes:
+		return v.atMost(Maybe)
+	case bySamples == Maybe && i.run.soleSource.Mark != "" && i.mayDropElements(e, expr):
+		return v.atMost(Maybe) // The dropped element may be the marked one.
+	case bySamples == Yes && bySyntax == Maybe && v.isScalar():
+		return v.mapTaints(func(t Taint) Taint {
 			t.yes |= t.maybe & bit
 			t.maybe &^= bit
 			return t
@@ -52,13 +53,13 @@ func (i *instance) refine(e *env, expr hclsyntax.Expression, v *Value) *Value {
 	return v
 }
 
-// isScalar reports a value that has no parts and stands for no resource.
+// isScalar reports whether v has no known parts and is not a resource.
 func (v *Value) isScalar() bool {
-	hasParts := v.fields != nil || v.elem != nil
-	return !hasParts && len(v.nodes) == 0
+	hasParts := v.fields != nil || v.anyElement != nil
+	return !hasParts && len(v.resources) == 0
 }
 
-// hasMark looks into base64 too, since user data is often encoded.
+// hasMark reports whether text contains mark, also after decoding it as base64.
 func hasMark(text, mark string) bool {
 	if strings.Contains(text, mark) {
 		return true
@@ -67,13 +68,13 @@ func hasMark(text, mark string) bool {
 	return err == nil && utf8.Valid(decoded) && strings.Contains(string(decoded), mark)
 }
 
-// mayDrop reports expressions that may leave out elements of a collection.
-func (i *instance) mayDrop(e *env, expr hclsyntax.Expression) bool {
+func (i *moduleInstance) mayDropElements(e *env, expr hclsyntax.Expression) bool {
 	switch x := expr.(type) {
 	case *hclsyntax.FunctionCallExpr:
-		return slices.Contains([]string{"setsubtract", "setintersection", "matchkeys"}, coreName(x.Name))
+		return slices.Contains([]string{"setsubtract", "setintersection", "matchkeys"}, trimCorePrefix(x.Name))
 	case *hclsyntax.ForExpr:
-		drops := x.CondExpr != nil || i.eval(e, x.CollExpr).total().None() // a list of what is allowed
+		// A loop over an untainted collection may be an allowlist.
+		drops := x.CondExpr != nil || i.eval(e, x.CollExpr).totalTaint().None()
 		_ = hclsyntax.VisitAll(x.ValExpr, func(n hclsyntax.Node) hcl.Diagnostics {
 			_, chooses := n.(*hclsyntax.ConditionalExpr)
 			drops = drops || chooses
@@ -84,8 +85,7 @@ func (i *instance) mayDrop(e *env, expr hclsyntax.Expression) bool {
 	return false
 }
 
-// refinable reports expressions that are worth evaluating.
-func refinable(expr hclsyntax.Expression) bool {
+func isWorthRefining(expr hclsyntax.Expression) bool {
 	switch x := expr.(type) {
 	case *hclsyntax.FunctionCallExpr, *hclsyntax.ConditionalExpr, *hclsyntax.BinaryOpExpr, *hclsyntax.IndexExpr,
 		*hclsyntax.RelativeTraversalExpr, *hclsyntax.TemplateExpr, *hclsyntax.TemplateJoinExpr, *hclsyntax.ForExpr, *hclsyntax.SplatExpr:
@@ -96,27 +96,27 @@ func refinable(expr hclsyntax.Expression) bool {
 	return false
 }
 
-// compare evaluates with every pair; strict is false when the answer needed the
-// defaults of user variables. Maybe means that nothing was found out.
-func (i *instance) compare(e *env, expr hclsyntax.Expression) (result Certainty, strict bool) {
-	result, strict = No, true
-	for _, p := range i.pairs {
-		changed, known := differ(p.strict, e, expr)
+// compareSamples returns whether expr differs for any pair of sample values, or Maybe if it cannot be
+// evaluated. withoutDefaults is false if that needed the defaults of user variables.
+func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) (result Certainty, withoutDefaults bool) {
+	result, withoutDefaults = No, true
+	for _, p := range i.samples {
+		changed, known := differsBetween(p.givenScopes, e, expr)
 		if !known {
-			strict = false
-			if changed, known = differ(p.likely, e, expr); !known {
+			withoutDefaults = false
+			if changed, known = differsBetween(p.defaultsScopes, e, expr); !known {
 				result = max(result, Maybe)
 				continue
 			}
 		}
 		if changed {
-			return Yes, strict
+			return Yes, withoutDefaults
 		}
 	}
-	return result, strict
+	return result, withoutDefaults
 }
 
-func differ(scopes [2]*module.Scope, e *env, expr hclsyntax.Expression) (changed, known bool) {
+func differsBetween(scopes [2]*module.Scope, e *env, expr hclsyntax.Expression) (changed, known bool) {
 	a, b := e.evaluate(scopes[0], expr), e.evaluate(scopes[1], expr)
 	if !a.IsWhollyKnown() || !b.IsWhollyKnown() {
 		return false, false

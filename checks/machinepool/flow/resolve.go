@@ -7,33 +7,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// resolveLimit bounds the names behind names.
 const resolveLimit = 50
 
-// resolve follows an expression that is nothing but a name to what stands behind
-// it, and to the instance in which that is written.
-func (i *instance) resolve(x hclsyntax.Expression) (*instance, hclsyntax.Expression) {
+// resolve follows a plain reference to the expression that defines it, and returns that with its module
+// instance.
+func (i *moduleInstance) resolve(x hclsyntax.Expression) (*moduleInstance, hclsyntax.Expression) {
 	for range resolveLimit {
-		x = unwrap(x)
+		x = stripParentheses(x)
 		t, ok := x.(*hclsyntax.ScopeTraversalExpr)
 		if !ok {
 			break
 		}
-		where, behind, rest := i.declared(t.Traversal)
-		for ; behind != nil && len(rest) > 0; rest = rest[1:] {
-			behind = attributeOf(behind, stepName(rest, 0))
+		where, definition, rest := i.definitionOf(t.Traversal)
+		for ; definition != nil && len(rest) > 0; rest = rest[1:] {
+			definition = attributeOf(definition, stepName(rest, 0))
 		}
-		if behind == nil {
+		if definition == nil {
 			break
 		}
-		i, x = where, behind
+		i, x = where, definition
 	}
 	return i, x
 }
 
-// declared finds the expression of a named value, of an input of a called module
-// or of an output, and the steps that go into it; nil for anything else.
-func (i *instance) declared(t hcl.Traversal) (where *instance, x hclsyntax.Expression, rest hcl.Traversal) {
+// definitionOf returns the expression that defines a local, a called module's input or an output, and
+// the remaining steps of t. x is nil for any other reference.
+func (i *moduleInstance) definitionOf(t hcl.Traversal) (where *moduleInstance, x hclsyntax.Expression, rest hcl.Traversal) {
 	name := stepName(t, 1)
 	switch t.RootName() {
 	case "local":
@@ -54,10 +53,9 @@ func (i *instance) declared(t hcl.Traversal) (where *instance, x hclsyntax.Expre
 	return nil, nil, nil
 }
 
-// attributeOf is the expression of an attribute of a written object, nil for any
-// other expression.
+// attributeOf returns the expression of an attribute if x is an object literal, or else nil.
 func attributeOf(x hclsyntax.Expression, name string) hclsyntax.Expression {
-	if object, ok := unwrap(x).(*hclsyntax.ObjectConsExpr); ok {
+	if object, ok := stripParentheses(x).(*hclsyntax.ObjectConsExpr); ok {
 		for _, item := range object.Items {
 			if module.KeyText(item.KeyExpr) == name {
 				return item.ValueExpr

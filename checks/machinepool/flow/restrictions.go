@@ -8,40 +8,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Restriction is something that keeps live members out of a list.
+// Restriction is a data source or filter that omits existing instances from a list of a group's
+// members, because of their state.
 type Restriction struct {
-	// Source is the data source that lists only some states, nil for a filter
-	// of the module.
+	// Source is the data source that lists only some states. It is nil for a filter in a for
+	// expression.
 	Source *Node
-	// Default is true when the source does so without being told.
+	// Default is true if the data source omits the states by default.
 	Default bool
-	// Missing are live states that it leaves out.
+	// Missing are the omitted states.
 	Missing []string
-	// At is the place: the argument, the data source or the condition.
+	// At is the position of the argument, data source or condition.
 	At hcl.Range
 }
 
-// Restrictions says what keeps live members out of an output with the list of
-// members. unknown is true when a source could not be judged.
+// Restrictions returns what omits existing instances from an output that lists members. unknown is true
+// if the state argument of a data source is unknown.
 func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
-	members := v.run.top.output(output).members
-	if len(members) == 0 {
+	origins := v.run.root.output(output).listOrigins
+	if len(origins) == 0 {
 		return nil, false
 	}
-	missing := map[string]int{}
-	for _, c := range members {
-		left, open := c.leavesOut()
-		unknown = unknown || open
-		for _, word := range left {
-			missing[word]++
+	omittedByOrigins := map[string]int{}
+	for _, origin := range origins {
+		omitted, originUnknown := origin.excludedStates()
+		unknown = unknown || originUnknown
+		for _, state := range omitted {
+			omittedByOrigins[state]++
 		}
 	}
-	// A state is lost when no choice lets it through.
-	lost := func(words []string) []string {
-		return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return missing[w] < len(members) })
+	// A state is lost only if every origin omits it.
+	lost := func(states []string) []string {
+		return slices.DeleteFunc(slices.Clone(states), func(state string) bool { return omittedByOrigins[state] < len(origins) })
 	}
-	for _, c := range members {
-		for _, r := range c.restrictions() {
+	for _, origin := range origins {
+		for _, r := range origin.restrictions() {
 			r.Missing = lost(r.Missing)
 			if len(r.Missing) > 0 && !slices.ContainsFunc(list, func(o Restriction) bool { return o.At == r.At }) {
 				list = append(list, r)
@@ -51,42 +52,42 @@ func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
 	return list, unknown
 }
 
-func (c choice) restrictions() []Restriction {
+func (origin listOrigin) restrictions() []Restriction {
 	var out []Restriction
-	for _, s := range c.sources {
-		if r, _ := s.restricts(); r != nil {
+	for _, s := range origin.sources {
+		if r, _ := s.stateRestriction(); r != nil {
 			out = append(out, *r)
 		}
 	}
-	states := c.states()
-	for _, f := range c.filters {
-		if left := f.leavesOut(states); len(left) > 0 {
-			out = append(out, Restriction{Missing: left, At: f.cond.Range()})
+	states := origin.cloudStates()
+	for _, f := range origin.filters {
+		if omitted := f.excludedStates(states); len(omitted) > 0 {
+			out = append(out, Restriction{Missing: omitted, At: f.cond.Range()})
 		}
 	}
 	return out
 }
 
-// leavesOut lists the live states that a choice does not let through.
-func (c choice) leavesOut() (missing []string, open bool) {
-	for _, s := range c.sources {
-		r, known := s.restricts()
-		open = open || !known
+// excludedStates returns the states that any data source or filter of the origin omits.
+func (origin listOrigin) excludedStates() (missing []string, unknown bool) {
+	for _, s := range origin.sources {
+		r, known := s.stateRestriction()
+		unknown = unknown || !known
 		if r != nil {
 			missing = appendNew(missing, r.Missing...)
 		}
 	}
-	states := c.states()
-	for _, f := range c.filters {
-		missing = appendNew(missing, f.leavesOut(states)...)
+	states := origin.cloudStates()
+	for _, f := range origin.filters {
+		missing = appendNew(missing, f.excludedStates(states)...)
 	}
-	return missing, open
+	return missing, unknown
 }
 
-// states are the vocabularies of the clouds that a choice reads from.
-func (c choice) states() []provider.States {
+// cloudStates returns the state names of the clouds that the origin's data sources belong to.
+func (origin listOrigin) cloudStates() []provider.States {
 	var out []provider.States
-	for _, s := range c.sources {
+	for _, s := range origin.sources {
 		if _, file := s.instance.run.table.DataSource(s.resource.Type); file != nil {
 			out = append(out, file.States...)
 		}
@@ -94,52 +95,49 @@ func (c choice) states() []provider.States {
 	return out
 }
 
-// choice is one way to get into a list: through all its sources and filters. A
-// list with several choices holds what any of them lets through.
-type choice struct {
+// listOrigin is one way for an element to get into a list: it must pass all of these data sources and
+// filters. A concatenation has several origins.
+type listOrigin struct {
 	sources []*Node
 	filters []*filter
 }
 
-// choiceLimit bounds the product of choices; beyond it they are merged, which
-// only makes the verdict more lenient.
-const choiceLimit = 64
+// originLimit limits the number of combined origins. Beyond it the inner restrictions are dropped,
+// which can only suppress findings.
+const originLimit = 64
 
-// among is the value with these members.
-func (v *Value) among(members []choice) *Value {
-	if len(members) == 0 {
+func (v *Value) withListOrigins(origins []listOrigin) *Value {
+	if len(origins) == 0 {
 		return v
 	}
 	out := *v
-	out.members = members
+	out.listOrigins = origins
 	return &out
 }
 
-// filtered adds a condition to every choice.
-func filtered(members []choice, f *filter) []choice {
-	if len(members) == 0 {
-		return []choice{{filters: []*filter{f}}}
+func addFilter(origins []listOrigin, f *filter) []listOrigin {
+	if len(origins) == 0 {
+		return []listOrigin{{filters: []*filter{f}}}
 	}
-	out := make([]choice, len(members))
-	for n, c := range members {
-		out[n] = choice{sources: c.sources, filters: append(c.filters[:len(c.filters):len(c.filters)], f)}
+	out := make([]listOrigin, len(origins))
+	for n, origin := range origins {
+		out[n] = listOrigin{sources: origin.sources, filters: append(origin.filters[:len(origin.filters):len(origin.filters)], f)}
 	}
 	return out
 }
 
-// within combines two conditions: an element must pass an outer and an inner
-// choice.
-func within(outer, inner []choice) []choice {
+// combineOrigins returns the origins of elements that must pass both an outer and an inner origin.
+func combineOrigins(outer, inner []listOrigin) []listOrigin {
 	switch {
 	case len(outer) == 0:
 		return inner
-	case len(inner) == 0 || len(outer)*len(inner) > choiceLimit:
+	case len(inner) == 0 || len(outer)*len(inner) > originLimit:
 		return outer
 	}
-	var out []choice
+	var out []listOrigin
 	for _, a := range outer {
 		for _, b := range inner {
-			out = append(out, choice{sources: appendNew(a.sources, b.sources...), filters: appendNew(a.filters, b.filters...)})
+			out = append(out, listOrigin{sources: appendNew(a.sources, b.sources...), filters: appendNew(a.filters, b.filters...)})
 		}
 	}
 	return out

@@ -8,51 +8,50 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Cause says in which way members roll.
+// Cause says how a change replaces the members (instances) of a scaling group.
 type Cause int8
 
 // The causes.
 const (
-	// Rolled: the group's own mechanism reaches its members.
+	// Rolled means that the group's own mechanism, such as an instance refresh, rolls the members.
 	Rolled Cause = iota
-	// Replaced: the group is replaced and its members with it.
+	// Replaced means that the group is replaced together with its members.
 	Replaced
-	// Counted: count or for_each removes or adds the group.
+	// Counted means that count or for_each removes or adds the group.
 	Counted
 )
 
-// roll is one way in which a change reaches the members of a group.
-type roll struct {
+// rollTrigger is one way in which a group rolls. Its taint holds the inputs that set it off.
+type rollTrigger struct {
 	taint Taint
 	cause Cause
-	// effect of the table; the zero effect for replacement and count.
-	effect provider.Effect
-	// end is the last step of a proof.
-	end Step
+	// effect is the entry in the table of resource types. It is set only for the cause Rolled.
+	effect   provider.Effect
+	lastStep Step
 }
 
-// rolls lists the ways of a group or single machine.
-func (n *Node) rolls() []roll {
-	if n.ways == nil {
-		n.ways = n.findRolls()
+func (n *Node) rollTriggers() []rollTrigger {
+	if n.cachedRolls == nil {
+		n.cachedRolls = n.findRollTriggers()
 	}
-	return n.ways
+	return n.cachedRolls
 }
 
-func (n *Node) findRolls() []roll {
+func (n *Node) findRollTriggers() []rollTrigger {
 	header := n.resource.Block.DefRange()
-	out := []roll{
-		{taint: n.Replacement(), cause: Replaced, end: Step{Text: "replacement", Range: header, Kind: Effect}},
-		{taint: n.countTaint(), cause: Counted, end: Step{Text: "instances of the resource are created or destroyed", Range: n.repetitionRange(), Kind: Effect}},
+	out := []rollTrigger{
+		{taint: n.Replacement(), cause: Replaced, lastStep: Step{Text: "replacement", Range: header, Kind: Effect}},
+		{taint: n.countTaint(), cause: Counted, lastStep: Step{Text: "instances of the resource are created or destroyed", Range: n.repetitionRange(), Kind: Effect}},
 	}
-	for _, e := range n.row.Rolls {
-		out = append(out, roll{taint: n.effect(e).limit(n.trust), cause: Rolled, effect: e, end: Step{Text: e.Name, Range: n.RangeOf(e.At), Kind: Effect}})
+	for _, e := range n.typeFacts.Rolls {
+		out = append(out, rollTrigger{taint: n.effectTaint(e).atMost(n.factsCertainty), cause: Rolled, effect: e, lastStep: Step{Text: e.Name, Range: n.RangeOf(e.At), Kind: Effect}})
 	}
 	return out
 }
 
-// keeps is how certain an effect leaves the members in place when the source changes.
-func (n *Node) keeps(e provider.Effect, bit uint64) Certainty {
+// keepsMembers returns how certain it is that members are only restarted or updated in place when the
+// source with this bit changes.
+func (n *Node) keepsMembers(e provider.Effect, bit uint64) Certainty {
 	if e.Restart {
 		return Yes
 	}
@@ -61,13 +60,14 @@ func (n *Node) keeps(e provider.Effect, bit uint64) Certainty {
 	if e.Spares == nil || !oneLaunch {
 		return No
 	}
-	if launches[0].update(e.Spares.Arguments).of(bit) != No {
+	// The change must affect only arguments of the template that running members can adopt.
+	if launches[0].updateTaint(e.Spares.Arguments).certainty(bit) != No {
 		return No
 	}
-	return n.holds(e.Spares.Needs)
+	return n.meetsAllNeeds(e.Spares.Needs)
 }
 
-// updatesLive is how certain members take over a change of the source while they run.
+// updatesLive returns how certain it is that members adopt a change of the source without a restart.
 func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 	if e.Spares == nil || len(e.Spares.Live) == 0 {
 		return No
@@ -76,19 +76,20 @@ func (n *Node) updatesLive(e provider.Effect, bit uint64) Certainty {
 	if len(launches) == 0 {
 		return No
 	}
-	out := n.holds(e.Spares.Live)
+	out := n.meetsAllNeeds(e.Spares.Live)
 	if !complete {
 		out = min(out, Maybe)
 	}
 	for _, l := range launches {
-		out = min(out, Yes-l.update(e.Spares.Arguments).of(bit))
+		needsRestart := l.updateTaint(e.Spares.Arguments).certainty(bit)
+		out = min(out, needsRestart.negated())
 	}
 	return out
 }
 
-// countTaint is the taint of count and for_each, with their place in the proof.
+// countTaint returns the taint of count and for_each, with a step for them in the proof.
 func (n *Node) countTaint() Taint {
-	return n.Presence().via(func() Step { return Step{Text: n.address + "." + n.repetitionName(), Range: n.repetitionRange()} })
+	return n.Presence().withStep(func() Step { return Step{Text: n.address + "." + n.repetitionName(), Range: n.repetitionRange()} })
 }
 
 func (n *Node) repetitionName() string {
@@ -107,8 +108,7 @@ func (n *Node) repetitionRange() hcl.Range {
 	return n.resource.Block.DefRange()
 }
 
-// RangeOf is where a block or argument of the resource stands, else the
-// resource itself.
+// RangeOf returns the position of a block or argument, or that of the resource if it is absent.
 func (n *Node) RangeOf(name string) hcl.Range {
 	if a := n.resource.Block.Body.Attributes[name]; a != nil {
 		return a.NameRange
@@ -122,10 +122,9 @@ func (n *Node) RangeOf(name string) hcl.Range {
 	return n.resource.Block.DefRange()
 }
 
-// CreatesFirst reports whether a replacement is created before the old resource
-// goes. heir is the resource that hands this down: the runtimes extend
-// create_before_destroy to everything that a resource depends on.
-func (v *View) CreatesFirst(n *Node) (first bool, heir *Node) {
+// CreatesFirst reports whether n has create_before_destroy. Terraform extends that setting to
+// everything that a resource depends on. In that case, inheritedFrom is the dependent resource.
+func (v *View) CreatesFirst(n *Node) (first bool, inheritedFrom *Node) {
 	if n.createsFirst() {
 		return true, nil
 	}
@@ -142,10 +141,9 @@ func (n *Node) createsFirst() bool {
 	if x == nil {
 		return false
 	}
-	return textOf(n.instance.strict.Value(x, nil)) == "true"
+	return textOf(n.instance.givenScope.Value(x, nil)) == "true"
 }
 
-// dependsOn follows references of a resource, through other resources.
 func (n *Node) dependsOn(target *Node) bool {
 	return slices.Contains(n.Behind(), target)
 }

@@ -71,7 +71,7 @@ func testRow(t *testing.T, text, rowType, typ string) {
 	view := analyse(t, "variable \"s\" {}\n"+text).Of("s")
 	claims := claim.FindAllStringSubmatch(text, -1)
 	require.NotEmpty(t, claims)
-	bit := view.run.bits["s"]
+	bit := view.run.sourceBits["s"]
 	for _, c := range claims {
 		address := c[2]
 		if rowType != typ {
@@ -87,7 +87,7 @@ func testRow(t *testing.T, text, rowType, typ string) {
 		got := No
 		switch c[1] {
 		case "attribute":
-			got = n.attribute(attribute).total().of(bit)
+			got = n.attribute(attribute).totalTaint().certainty(bit)
 		case "roll":
 			for _, r := range view.Rolls(n, "s") {
 				got = max(got, r.Certainty)

@@ -8,61 +8,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// Source is something whose changes are followed: an input of the root module,
-// or Impure.
+// Source is something whose changes the analysis tracks: an input of the root module, or Impure.
 type Source struct {
 	// Name of the input.
 	Name string
-	// Pairs are values before and after a typical change. Where an expression
-	// can be evaluated with both, the results decide whether it changes; with
-	// several pairs one difference is enough.
+	// Pairs are sample values before and after a typical change. If an expression can be evaluated with
+	// them, it depends on the source when its result differs for any pair.
 	Pairs [][2]cty.Value
-	// Form is how the payload is held; zero for other sources.
+	// Form is the encoding of the bootstrap payload. It is zero for other sources.
 	Form Form
-	// Mark is a part of the value. With one, texts that lost it follow the source
-	// no longer.
+	// Mark is a substring of the sample value. If it is set, a text that lacks it does not count as
+	// depending on the source.
 	Mark string
 }
 
-// Impure is the source of functions whose result is another one in each plan.
+// Impure is the source for functions such as timestamp(), whose result differs in each plan.
 const Impure = "a function that never gives the same result"
 
-// run is one evaluation of a module.
-type run struct {
+// analysisRun is one taint analysis of a module, for a set of sources.
+type analysisRun struct {
 	table *provider.Table
-	// bits of the sources by name.
-	bits map[string]uint64
-	// single is the only source of a run that keeps proofs, else nil.
-	single *Source
-	top    *instance
-	// assumed is the case in which conditions are judged; empty for all cases.
-	assumed Case
-	// depth of the evaluation.
+	// sourceBits maps each source's name to its bit in a Taint.
+	sourceBits map[string]uint64
+	// soleSource is set if the run has exactly one source. Only such a run keeps proofs.
+	soleSource *Source
+	root       *moduleInstance
+	// assumedCase fixes the outcome of some conditions. If it is empty, all outcomes are considered.
+	assumedCase Case
+	// depth is the current nesting of eval.
 	depth int
 	// templates caches parsed template files.
-	templates map[string]*template
-	spelled   map[written]spelled
+	templates      map[string]*template
+	canonicalCache map[exprInInstance]canonicalResult
 }
 
-// alone is how many sources of a run have a bit of their own. The others share
-// the next one, and Impure has the last.
-const alone = 62
+// maxDistinctSources is how many sources of a run have their own bit. Any others share the next bit,
+// and Impure has the last.
+const maxDistinctSources = 62
 
-// newRun prepares an evaluation.
-func newRun(s settings, sources []Source) *run {
-	r := &run{table: s.table, assumed: s.assumed, bits: map[string]uint64{}, templates: s.templates, spelled: s.spelled}
+func newRun(s runConfig, sources []Source) *analysisRun {
+	r := &analysisRun{table: s.table, assumedCase: s.assumed, sourceBits: map[string]uint64{}, templates: s.templates, canonicalCache: s.canonicalCache}
 	for i, src := range sources {
-		r.bits[src.Name] = 1 << min(i, alone)
+		r.sourceBits[src.Name] = 1 << min(i, maxDistinctSources)
 	}
 	if len(sources) > 1 {
-		r.bits[Impure] = 1 << 63
+		r.sourceBits[Impure] = 1 << 63
 	}
-	r.top = &instance{run: r, module: s.root, strict: s.strict, likely: s.likely}
-	r.top.init()
+	r.root = &moduleInstance{run: r, module: s.root, givenScope: s.givenScope, defaultsScope: s.defaultsScope}
+	r.root.init()
 	if len(sources) == 1 {
-		r.single = &sources[0]
+		r.soleSource = &sources[0]
 		for _, pair := range sources[0].Pairs {
-			r.top.pairs = append(r.top.pairs, s.pair(sources[0].Name, pair))
+			r.root.samples = append(r.root.samples, s.newSampleScopes(sources[0].Name, pair))
 		}
 	}
 	return r
@@ -70,7 +67,7 @@ func newRun(s settings, sources []Source) *run {
 
 // nodes lists the resources and data sources of all modules, in file order,
 // callers first.
-func (r *run) nodes() []*Node {
+func (r *analysisRun) nodes() []*Node {
 	var out []*Node
 	for _, i := range r.instances() {
 		for _, res := range slices.Concat(i.module.Resources, i.module.Data, i.module.Ephemerals) {
@@ -80,11 +77,10 @@ func (r *run) nodes() []*Node {
 	return out
 }
 
-// instances lists the module calls, the root first.
-func (r *run) instances() []*instance {
-	var out []*instance
-	var walk func(*instance)
-	walk = func(i *instance) {
+func (r *analysisRun) instances() []*moduleInstance {
+	var out []*moduleInstance
+	var walk func(*moduleInstance)
+	walk = func(i *moduleInstance) {
 		out = append(out, i)
 		for _, c := range i.module.Calls {
 			if c.Module != nil {
@@ -92,6 +88,6 @@ func (r *run) instances() []*instance {
 			}
 		}
 	}
-	walk(r.top)
+	walk(r.root)
 	return out
 }

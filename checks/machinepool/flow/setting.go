@@ -9,14 +9,14 @@ import (
 
 // Setting is one place where an argument is written.
 type Setting struct {
-	// Value with nothing but the given inputs, Usual with user variables at
-	// their defaults; unknown values where that does not decide.
+	// Value is evaluated with only the given inputs. Usual also assumes the defaults of user variables.
+	// Either may be unknown.
 	Value, Usual cty.Value
-	// Unset is true for null, also as the default of a user variable.
+	// Unset is true if the value is null, or null by default.
 	Unset bool
-	// Taint is what the setting follows, ignored or not.
+	// Taint holds the inputs that the setting depends on, even under ignore_changes.
 	Taint Taint
-	// Expr is the expression, unless the setting is inside a larger one.
+	// Expr is nil if the setting is an attribute inside a larger expression.
 	Expr hclsyntax.Expression
 	// Attribute is where it is written.
 	Attribute *hclsyntax.Attribute
@@ -24,13 +24,13 @@ type Setting struct {
 	Root bool
 }
 
-// Settings lists the places where an argument of the table is written.
+// Settings returns every place where the argument at a dotted path is written.
 func (n *Node) Settings(path string) []Setting {
 	var out []Setting
-	for _, p := range n.places(path) {
-		s := Setting{Value: p.value(), Usual: p.usual(), Unset: p.unset(), Attribute: p.attribute, Root: p.instance.parent == nil}
-		s.Taint = p.instance.eval(p.env, p.expr).at(p.rest...).total()
-		if len(p.rest) == 0 {
+	for _, p := range n.argumentSites(path) {
+		s := Setting{Value: p.givenValue(), Usual: p.valueWithDefaults(), Unset: p.isUnset(), Attribute: p.attribute, Root: p.instance.parent == nil}
+		s.Taint = p.instance.eval(p.env, p.expr).atPath(p.subpath...).totalTaint()
+		if len(p.subpath) == 0 {
 			s.Expr = p.expr
 		}
 		out = append(out, s)
@@ -38,13 +38,13 @@ func (n *Node) Settings(path string) []Setting {
 	return out
 }
 
-// Encodes is the encoding that a payload argument wants here; ok is false when
-// the module leaves it open.
+// Encodes returns the encoding that a user data argument expects. ok is false if that depends on an
+// unknown value.
 func (n *Node) Encodes(p provider.Payload) (enc provider.Encoding, ok bool) {
 	if p.SwitchedBy == "" {
 		return p.Encoding, true
 	}
-	switch decide(n.places(p.SwitchedBy), []string{"base64"}, string(p.Encoding)) {
+	switch hasOneOfValues(n.argumentSites(p.SwitchedBy), []string{"base64"}, string(p.Encoding)) {
 	case Yes:
 		return provider.Base64, true
 	case No:
@@ -53,7 +53,7 @@ func (n *Node) Encodes(p provider.Payload) (enc provider.Encoding, ok bool) {
 	return "", false
 }
 
-// Scalar is a known scalar as text; null and other values are not known.
+// Scalar returns a scalar as text. known is false for null and unknown values.
 func Scalar(v cty.Value) (text string, known bool) {
 	if !v.IsWhollyKnown() || v.IsNull() {
 		return "", false

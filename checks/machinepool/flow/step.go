@@ -18,11 +18,11 @@ const (
 	Decoded
 	// Parsed is a function that reads or edits the payload.
 	Parsed
-	// Effect is the last step: what happens to the members.
+	// Effect is the last step: what happens to the group's instances.
 	Effect
 )
 
-// Step is one link of a proof.
+// Step is one link of a proof: the chain of references from an input to a value that depends on it.
 type Step struct {
 	// Text is an address, "var.x" or "aws_launch_template.lt.user_data", or the
 	// name of an effect.
@@ -31,45 +31,45 @@ type Step struct {
 	Kind  StepKind
 }
 
-// trail is a proof under construction; trails share their beginnings.
-type trail struct {
+// proofChain is a proof as a linked list, last step first, so that proofs can share their beginnings.
+type proofChain struct {
 	Step
-	before *trail
+	previous *proofChain
 }
 
-func (t *trail) then(s Step) *trail {
+func (t *proofChain) withStep(s Step) *proofChain {
 	if t.Text == s.Text && t.Kind == s.Kind {
 		return t
 	}
-	return &trail{Step: s, before: t}
+	return &proofChain{Step: s, previous: t}
 }
 
 // steps returns the proof, source first.
-func (t *trail) steps() []Step {
+func (t *proofChain) steps() []Step {
 	var out []Step
-	for ; t != nil; t = t.before {
+	for ; t != nil; t = t.previous {
 		out = append(out, t.Step)
 	}
 	slices.Reverse(out)
 	return out
 }
 
-// joinSorted joins in a way that does not depend on map order: of two proofs
-// the shorter one, then the first by text and place, is kept.
-func joinSorted(a, b Taint) Taint {
+// joinDeterministically is like join, but its result does not depend on the order of its arguments. Of
+// two equally certain proofs it keeps the shorter, or else the first by text and position.
+func joinDeterministically(a, b Taint) Taint {
 	out := join(a, b)
-	if a.trail == nil || b.trail == nil {
+	if a.proof == nil || b.proof == nil {
 		return out
 	}
 
 	equallyCertain := (a.yes != 0) == (b.yes != 0)
-	if equallyCertain && b.trail.precedes(a.trail) {
-		out.trail = b.trail
+	if equallyCertain && b.proof.precedes(a.proof) {
+		out.proof = b.proof
 	}
 	return out
 }
 
-func (t *trail) precedes(o *trail) bool {
+func (t *proofChain) precedes(o *proofChain) bool {
 	a, b := t.steps(), o.steps()
 	if len(a) != len(b) {
 		return len(a) < len(b)

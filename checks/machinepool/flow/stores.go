@@ -11,59 +11,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// addressArguments say where an object is, in the words of the clouds. What
-// holds the text of the object is none.
+// addressArguments are the arguments that identify a stored object or secret, on all clouds.
 var addressArguments = []string{
 	"bucket", "key", "name", "object", "secret_id", "secret", "vault_id", "key_vault_id", "container", "container_name", "storage_container_name",
 	"storage_account_name", "storage_container_id", "secret_name", "parameter", "path",
 }
 
-// Fetches says whether new members of a group get the present value of a source
-// from an object store: from an object that holds it, and whose address is in
-// what they start with. Any other object is beside the point.
+// Fetches reports whether new members of a group get the current value of a source from an object
+// store. That requires an object that holds the value, and whose address appears in the members' user
+// data or metadata.
 func (v *View) Fetches(group *Node, source string) Delivery {
-	bit := v.run.bits[source]
+	bit := v.run.sourceBits[source]
 	var out delivery
-	start := ""
+	startupText := ""
 	for _, n := range v.nodes {
-		if n.Kind() != provider.Store || n.resource.Mode != "" || n.written().total().of(bit) == No {
+		isManagedStore := n.Kind() == provider.Store && n.resource.Mode == ""
+		if !isManagedStore || n.writtenArguments().totalTaint().certainty(bit) == No {
 			continue
 		}
-		if start == "" {
-			start = group.startText()
+		if startupText == "" {
+			startupText = group.startupText()
 		}
-		if found := n.addressIn(start, 0); found {
-			out = better(out, n.stores(bit))
+		if n.isMentionedIn(startupText, 0) {
+			out = betterDelivery(out, n.storesCurrentValue(bit))
 		}
 	}
-	return Delivery{Certainty: out.Certainty, Stuck: out.stuck, At: Step{Text: group.address, Range: out.at}, Path: out.trail.steps()}
+	return Delivery{Certainty: out.Certainty, Stuck: out.whyStale, At: Step{Text: group.address, Range: out.at}, Path: out.proof.steps()}
 }
 
-// stores says whether an object holds the present value.
-func (n *Node) stores(bit uint64) delivery {
-	written, effective := n.written().total(), join(n.effective().total(), n.Replacement())
-	if c := effective.of(bit); c != No {
-		return delivery{Certainty: c, trail: effective.trail}
+// storesCurrentValue reports whether the object is updated when the source with this bit changes.
+func (n *Node) storesCurrentValue(bit uint64) delivery {
+	written := n.writtenArguments().totalTaint()
+	effective := join(n.effectiveArguments().totalTaint(), n.Replacement())
+	if c := effective.certainty(bit); c != No {
+		return delivery{Certainty: c, proof: effective.proof}
 	}
-	why, at := n.stuckArgument(bit)
-	return delivery{stuck: why, at: at, trail: written.trail}
+	why, at := n.whyArgumentIsStale(bit)
+	return delivery{whyStale: why, at: at, proof: written.proof}
 }
 
-// startText is what members of a group start with, written down.
-func (n *Node) startText() string {
+// startupText returns the canonical text (with references expanded) of the user data and metadata of a
+// group and its launch templates.
+func (n *Node) startupText() string {
 	launches, _ := n.Launches()
 	var out strings.Builder
-	for _, holder := range append(launches, n) {
-		if holder.row == nil {
+	for _, resource := range append(launches, n) {
+		if resource.typeFacts == nil {
 			continue
 		}
 		var seen []hclsyntax.Expression
-		for _, path := range holder.startArguments() {
-			for _, p := range holder.set(path) {
+		for _, path := range resource.startupArguments() {
+			for _, p := range resource.nonNullSites(path) {
 				if !slices.Contains(seen, p.expr) {
 					seen = append(seen, p.expr)
-					text, _ := p.instance.spell(p.expr)
-					out.WriteString(mark + text)
+					text, _ := p.instance.canonicalText(p.expr)
+					out.WriteString(delimiter + text)
 				}
 			}
 		}
@@ -71,11 +73,11 @@ func (n *Node) startText() string {
 	return out.String()
 }
 
-// startArguments are user data with what stands beside it: all metadata, and
-// the tags that a machine can read.
-func (n *Node) startArguments() []string {
+// startupArguments returns the user data arguments. For one inside a map, such as metadata.user-data,
+// it returns the whole map, which a machine can read too.
+func (n *Node) startupArguments() []string {
 	var out []string
-	for _, p := range n.row.Payloads {
+	for _, p := range n.typeFacts.Payloads {
 		path := p.Argument
 		if cut := strings.LastIndexByte(path, '.'); cut >= 0 {
 			path = path[:cut]
@@ -85,11 +87,10 @@ func (n *Node) startArguments() []string {
 	return out
 }
 
-// addressIn reports whether a text holds the address of an object, or refers to
-// the object. An address that is that of another resource (the secret of a
-// version, the bucket of an object) is looked for in the words of that one too.
-func (n *Node) addressIn(text string, depth int) bool {
-	if strings.Contains(text, mark+n.address+mark) {
+// isMentionedIn reports whether a canonical text refers to the object n or contains its address. It
+// also tries the resources that the address comes from, such as the object's bucket.
+func (n *Node) isMentionedIn(text string, depth int) bool {
+	if strings.Contains(text, delimiter+n.address+delimiter) {
 		return true
 	}
 	const maxDepth = 3
@@ -98,16 +99,16 @@ func (n *Node) addressIn(text string, depth int) bool {
 		if a == nil {
 			continue
 		}
-		if address, whole := n.instance.spell(a.Expr); whole && holds(text, address) {
+		if address, complete := n.instance.canonicalText(a.Expr); complete && containsWord(text, address) {
 			return true
 		}
 		if depth >= maxDepth {
 			continue
 		}
 
-		for _, other := range n.instance.upstreamOf(a.Expr).Nodes {
-			mayHoldIt := other.Managed() && other != n
-			if mayHoldIt && other.addressIn(text, depth+1) {
+		for _, other := range n.instance.transitiveSources(a.Expr).Nodes {
+			mayBeContainer := other.Managed() && other != n
+			if mayBeContainer && other.isMentionedIn(text, depth+1) {
 				return true
 			}
 		}
@@ -115,8 +116,8 @@ func (n *Node) addressIn(text string, depth int) bool {
 	return false
 }
 
-// holds finds an address as a word of its own.
-func holds(text, address string) bool {
+// containsWord reports whether text contains address, other than as part of a longer word.
+func containsWord(text, address string) bool {
 	for at := 0; len(strings.TrimSpace(address)) > 0; {
 		i := strings.Index(text[at:], address)
 		if i < 0 {
@@ -124,7 +125,7 @@ func holds(text, address string) bool {
 		}
 		start := at + i
 		end := start + len(address)
-		if !inWord(text[:start], address) && !inWord(address, text[end:]) {
+		if !joinsIntoWord(text[:start], address) && !joinsIntoWord(address, text[end:]) {
 			return true
 		}
 		at = start + 1
@@ -132,14 +133,14 @@ func holds(text, address string) bool {
 	return false
 }
 
-// inWord reports letters on both sides of a border.
-func inWord(before, after string) bool {
+// joinsIntoWord reports whether before ends, and after begins, with a letter or digit.
+func joinsIntoWord(before, after string) bool {
 	if before == "" || after == "" {
 		return false
 	}
 	last, _ := utf8.DecodeLastRuneInString(before)
 	first, _ := utf8.DecodeRuneInString(after)
-	return wordRune(last) && wordRune(first)
+	return isWordRune(last) && isWordRune(first)
 }
 
-func wordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+func isWordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -1,21 +1,22 @@
 package flow
 
-// Taint says which sources a value follows. A source is one bit; yes and maybe
-// never share a bit. Forms and trail are kept by runs with a single source.
+// Taint records which sources (tracked inputs) a value depends on, certainly (yes) or possibly (maybe).
+// Each source is one bit, which is never set in both.
 type Taint struct {
 	yes, maybe uint64
-	// blurred are those of yes that were taken from any attribute of an object,
-	// although only some attributes follow them.
-	blurred uint64
-	forms   Form
-	trail   *trail
+	// partialYes holds the bits of yes that apply to only some attributes of an object whose attributes
+	// were merged.
+	partialYes uint64
+	// payloadForms and proof are kept only by runs with a single source.
+	payloadForms Form
+	proof        *proofChain
 }
 
-// None reports that no source is followed.
+// None reports whether the value depends on no source.
 func (t Taint) None() bool { return t.yes|t.maybe == 0 }
 
-// of returns the certainty for one source.
-func (t Taint) of(bit uint64) Certainty {
+// certainty returns how certainly the value depends on the source with this bit.
+func (t Taint) certainty(bit uint64) Certainty {
 	switch {
 	case t.yes&bit != 0:
 		return Yes
@@ -25,23 +26,23 @@ func (t Taint) of(bit uint64) Certainty {
 	return No
 }
 
-// join is the taint of a value that follows both.
+// join returns the taint of a value that changes when either a or b does.
 func join(a, b Taint) Taint {
-	out := Taint{yes: a.yes | b.yes, forms: a.forms | b.forms, trail: a.trail}
+	out := Taint{yes: a.yes | b.yes, payloadForms: a.payloadForms | b.payloadForms, proof: a.proof}
 	out.maybe = (a.maybe | b.maybe) &^ out.yes
-	out.blurred = out.yes &^ (a.yes &^ a.blurred) &^ (b.yes &^ b.blurred)
+	out.partialYes = out.yes &^ (a.yes &^ a.partialYes) &^ (b.yes &^ b.partialYes)
 
 	onlySecondIsCertain := a.yes == 0 && b.yes != 0
-	prefersSecond := a.trail == nil || onlySecondIsCertain
-	if prefersSecond && b.trail != nil {
-		out.trail = b.trail
+	prefersSecond := a.proof == nil || onlySecondIsCertain
+	if prefersSecond && b.proof != nil {
+		out.proof = b.proof
 	}
 	return out
 }
 
-// both is the taint of a value that changes only when both do.
-func both(a, b Taint) Taint {
-	out := Taint{yes: a.yes & b.yes, forms: b.forms, trail: b.trail}
+// intersect returns the taint of a value that changes only when both a and b do.
+func intersect(a, b Taint) Taint {
+	out := Taint{yes: a.yes & b.yes, payloadForms: b.payloadForms, proof: b.proof}
 	out.maybe = (a.yes | a.maybe) & (b.yes | b.maybe) &^ out.yes
 	if out.None() {
 		return Taint{}
@@ -49,8 +50,8 @@ func both(a, b Taint) Taint {
 	return out
 }
 
-// limit makes the taint at most as certain as c.
-func (t Taint) limit(c Certainty) Taint {
+// atMost lowers the taint to certainty c.
+func (t Taint) atMost(c Certainty) Taint {
 	switch c {
 	case No:
 		return Taint{}
@@ -60,24 +61,24 @@ func (t Taint) limit(c Certainty) Taint {
 	return t
 }
 
-// ofOneAttribute is what is left for one attribute of the taint of them all.
+// ofOneAttribute returns the taint of a single attribute, given that of all attributes merged.
 func (t Taint) ofOneAttribute() Taint {
-	t.maybe |= t.yes & t.blurred
-	t.yes &^= t.blurred
-	t.blurred = 0
+	t.maybe |= t.yes & t.partialYes
+	t.yes &^= t.partialYes
+	t.partialYes = 0
 	return t
 }
 
-// via adds a step to the proof; step is only called when one is kept.
-func (t Taint) via(step func() Step) Taint {
-	if t.trail != nil {
-		t.trail = t.trail.then(step())
+// withStep adds a step to the proof. It calls step only if the taint has a proof.
+func (t Taint) withStep(step func() Step) Taint {
+	if t.proof != nil {
+		t.proof = t.proof.withStep(step())
 	}
 	return t
 }
 
-// Form is how a value holds the payload, as a set: the branches of a
-// conditional may differ.
+// Form is the encoding in which a value holds the bootstrap payload (var.bootstrap_data). It is a bit
+// set, because the branches of a conditional may differ.
 type Form uint8
 
 // The forms.
@@ -88,7 +89,7 @@ const (
 	Text
 	// Twice is base64 of base64.
 	Twice
-	// Mixed is a larger text with the payload in it, MixedBase64 its base64.
+	// Mixed is a larger text that contains the payload. MixedBase64 is base64 of such a text.
 	Mixed
 	MixedBase64
 	// Hashed is a digest.
@@ -99,19 +100,19 @@ const (
 	Cut
 )
 
-// mapping turns forms into others, bit by bit; forms that are not listed stay.
-type mapping map[Form]Form
+// formTransition maps each form to the form after an operation. Forms that are not listed stay.
+type formTransition map[Form]Form
 
 var (
-	encoding = mapping{Text: AsGiven, AsGiven: Twice, Mixed: MixedBase64, MixedBase64: Twice}
-	decoding = mapping{AsGiven: Text, Twice: AsGiven, MixedBase64: Mixed}
-	hashing  = mapping{Text: Hashed, AsGiven: Hashed, Twice: Hashed, Mixed: Hashed, MixedBase64: Hashed, Edited: Hashed}
-	mixing   = mapping{Text: Mixed, AsGiven: Mixed, Twice: Mixed, MixedBase64: Mixed}
-	editing  = mapping{Cut: Edited, Text: Mixed | Edited, AsGiven: Mixed | Edited, Twice: Mixed | Edited, Mixed: Mixed | Edited, MixedBase64: Mixed | Edited}
-	cutting  = mapping{Text: Text | Cut, AsGiven: AsGiven | Cut, Twice: Twice | Cut, Mixed: Mixed | Cut, MixedBase64: MixedBase64 | Cut}
+	afterEncode = formTransition{Text: AsGiven, AsGiven: Twice, Mixed: MixedBase64, MixedBase64: Twice}
+	afterDecode = formTransition{AsGiven: Text, Twice: AsGiven, MixedBase64: Mixed}
+	afterHash   = formTransition{Text: Hashed, AsGiven: Hashed, Twice: Hashed, Mixed: Hashed, MixedBase64: Hashed, Edited: Hashed}
+	afterEmbed  = formTransition{Text: Mixed, AsGiven: Mixed, Twice: Mixed, MixedBase64: Mixed}
+	afterEdit   = formTransition{Cut: Edited, Text: Mixed | Edited, AsGiven: Mixed | Edited, Twice: Mixed | Edited, Mixed: Mixed | Edited, MixedBase64: Mixed | Edited}
+	afterCut    = formTransition{Text: Text | Cut, AsGiven: AsGiven | Cut, Twice: Twice | Cut, Mixed: Mixed | Cut, MixedBase64: MixedBase64 | Cut}
 )
 
-func (m mapping) apply(forms Form) Form {
+func (m formTransition) apply(forms Form) Form {
 	var out Form
 	for bit := AsGiven; bit != 0; bit <<= 1 {
 		if forms&bit == 0 {
@@ -126,15 +127,17 @@ func (m mapping) apply(forms Form) Form {
 	return out
 }
 
-// Certainty is a verdict in three values.
+// Certainty is No, Maybe or Yes.
 type Certainty int8
 
-// The certainties, in order: a chain is as certain as its weakest link.
+// The certainties are ordered, so min means "and" and max means "or".
 const (
 	No Certainty = iota
 	Maybe
 	Yes
 )
+
+func (c Certainty) negated() Certainty { return Yes - c }
 
 // String is for tests and debugging.
 func (c Certainty) String() string { return [...]string{"no", "maybe", "yes"}[c] }

@@ -15,32 +15,31 @@ type template struct {
 	expr hclsyntax.Expression
 }
 
-// templateFile follows a template into its file, so that an argument which the
-// file does not use has no effect.
-func (i *instance) templateFile(e *env, x *hclsyntax.FunctionCallExpr) *Value {
+// evalTemplateFile returns the taints of a templatefile call by analyzing the file, so that an unused
+// variable has no effect.
+func (i *moduleInstance) evalTemplateFile(e *env, x *hclsyntax.FunctionCallExpr) *Value {
 	vars := i.eval(e, x.Args[1])
-	name := e.evaluate(i.strict, x.Args[0])
+	name := e.evaluate(i.givenScope, x.Args[0])
 	t := i.run.readTemplate(i, name)
 	if t.expr == nil {
-		return i.embed(join(vars.total(), i.eval(e, x.Args[0]).total())).limit(Maybe)
+		return i.embeddedInText(join(vars.totalTaint(), i.eval(e, x.Args[0]).totalTaint())).atMost(Maybe)
 	}
-	known := perScope(func(s *module.Scope) cty.Value { return e.evaluate(s, x.Args[1]) })
+	varsIn := cachePerScope(func(s *module.Scope) cty.Value { return e.evaluate(s, x.Args[1]) })
 	inner := (*env)(nil)
 	for _, ref := range t.expr.Variables() {
 		if root := ref.RootName(); inner.lookup(root) == nil {
-			inner = inner.bind(root, vars.get(root))
-			inner.in = func(s *module.Scope) cty.Value { return child(known(s), root) }
+			inner = inner.bind(root, vars.child(root))
+			inner.concreteValue = func(s *module.Scope) cty.Value { return attributeValue(varsIn(s), root) }
 		}
 	}
 	return i.eval(inner, t.expr)
 }
 
-// unread reports the template of a call that cannot be read.
-func (i *instance) unread(x *hclsyntax.FunctionCallExpr) bool {
-	return coreName(x.Name) == "templatefile" && len(x.Args) == 2 && i.run.readTemplate(i, i.strict.Value(x.Args[0], nil)).expr == nil
+func (i *moduleInstance) hasUnreadableTemplate(x *hclsyntax.FunctionCallExpr) bool {
+	return trimCorePrefix(x.Name) == "templatefile" && len(x.Args) == 2 && i.run.readTemplate(i, i.givenScope.Value(x.Args[0], nil)).expr == nil
 }
 
-func (r *run) readTemplate(i *instance, name cty.Value) *template {
+func (r *analysisRun) readTemplate(i *moduleInstance, name cty.Value) *template {
 	if !name.IsKnown() || name.IsNull() || name.Type() != cty.String {
 		return &template{}
 	}

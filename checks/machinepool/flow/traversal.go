@@ -5,46 +5,47 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// traversal resolves a reference.
-func (i *instance) traversal(e *env, t hcl.Traversal) *Value {
+// evalReference returns the taints of a reference such as var.x.y: the tracked inputs that it depends
+// on.
+func (i *moduleInstance) evalReference(e *env, t hcl.Traversal) *Value {
 	root := t.RootName()
 	if v := e.lookup(root); v != nil {
-		return i.steps(v, t[1:])
+		return i.applySteps(v, t[1:])
 	}
 	name := stepName(t, 1)
 	switch root {
 	case "var":
-		return i.rest(i.variable(name), t, 2)
+		return i.applyStepsFrom(i.variable(name), t, 2)
 	case "local":
-		return i.rest(i.local(name), t, 2)
+		return i.applyStepsFrom(i.local(name), t, 2)
 	case "module":
-		return i.called(t)
+		return i.evalModuleReference(t)
 	case "path", "terraform", "self", "count", "each":
-		return clean
+		return untainted
 	case "data":
-		return i.rest(i.resourceValue(i.module.DataSource(name, stepName(t, 2))), t, 3)
+		return i.applyStepsFrom(i.resourceValue(i.module.DataSource(name, stepName(t, 2))), t, 3)
 	case "ephemeral":
-		return i.rest(i.resourceValue(i.module.EphemeralResource(name, stepName(t, 2))), t, 3)
+		return i.applyStepsFrom(i.resourceValue(i.module.EphemeralResource(name, stepName(t, 2))), t, 3)
 	}
-	return i.rest(i.resourceValue(i.module.Resource(root, name)), t, 2)
+	return i.applyStepsFrom(i.resourceValue(i.module.Resource(root, name)), t, 2)
 }
 
-func (i *instance) rest(v *Value, t hcl.Traversal, from int) *Value {
+func (i *moduleInstance) applyStepsFrom(v *Value, t hcl.Traversal, from int) *Value {
 	if from >= len(t) {
 		return v
 	}
-	return i.steps(v, t[from:])
+	return i.applySteps(v, t[from:])
 }
 
-func (i *instance) steps(v *Value, t hcl.Traversal) *Value {
+func (i *moduleInstance) applySteps(v *Value, t hcl.Traversal) *Value {
 	for n, s := range t {
 		switch step := s.(type) {
 		case hcl.TraverseAttr:
-			v = v.get(step.Name)
+			v = v.child(step.Name)
 		case hcl.TraverseIndex:
-			v = v.get(keyOf(step.Key))
+			v = v.child(keyOf(step.Key))
 		case hcl.TraverseSplat:
-			return i.steps(v.element(), t[n+1:])
+			return i.applySteps(v.element(), t[n+1:])
 		}
 	}
 	return v
@@ -63,7 +64,7 @@ func stepName(t hcl.Traversal, at int) string {
 	return ""
 }
 
-// keyOf is the text of a known key.
+// keyOf returns a known string or number as text, or else "".
 func keyOf(key cty.Value) string {
 	if !key.IsWhollyKnown() || key.IsNull() {
 		return ""
@@ -77,7 +78,7 @@ func keyOf(key cty.Value) string {
 	return ""
 }
 
-// traversalNames are the steps of an ignored path.
+// traversalNames returns the names of all steps of t.
 func traversalNames(t hcl.Traversal) []string {
 	out := []string{t.RootName()}
 	for n := 1; n < len(t); n++ {

@@ -10,43 +10,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// lookUp finds what the table knows, and how far that can be trusted here.
-func (n *Node) lookUp() {
+// lookUpType finds the facts about the resource's type. It sets n.factsCertainty to Yes only if they
+// are verified and cover the module's provider and version.
+func (n *Node) lookUpType() {
 	table := n.instance.run.table
 	var file *provider.File
 	switch n.resource.Mode {
 	case module.DataRead:
-		n.row, file = table.DataSource(n.resource.Type)
+		n.typeFacts, file = table.DataSource(n.resource.Type)
 	case module.Managed:
-		n.row, file = table.Resource(n.resource.Type)
+		n.typeFacts, file = table.Resource(n.resource.Type)
 	}
-	if n.row == nil {
+	if n.typeFacts == nil {
 		return
 	}
 	name, source, versions := n.requirements()
 	n.file, n.release = file, file.Release(strings.Join(versions, ", "))
 	if len(n.release.Majors) == 0 && constraint.Conflict(n.release.Constraint) {
-		// The module that declares the resource was written for its own constraint.
+		// The constraints contradict each other. Use that of the module which declares the resource.
 		n.release = file.Release(versions[0])
 	}
 	described := file.Provider == "terraform" || file.Describes(name, source)
-	if n.row.Unverified || len(n.release.Majors) == 0 || !described {
-		n.trust = Maybe
+	if n.typeFacts.Unverified || len(n.release.Majors) == 0 || !described {
+		n.factsCertainty = Maybe
 		return
 	}
-	n.trust = Yes
+	n.factsCertainty = Yes
 }
 
-// Requirement is what the module and those that call it say about the provider
-// of the resource: its local name, its source and the versions that they admit.
+// Requirement returns the local name, source address and combined version constraint of the resource's
+// provider, from its module and all callers.
 func (n *Node) Requirement() (name, source, constraint string) {
 	name, source, versions := n.requirements()
 	return name, source, strings.Join(versions, ", ")
 }
 
-// requirements has the constraints from the resource's own module outwards.
+// requirements is like Requirement, but lists the constraints, starting with the resource's own module.
 func (n *Node) requirements() (name, source string, versions []string) {
-	if name, _, _ = strings.Cut(n.resource.Provider, "."); name == "" {
+	name, _, _ = strings.Cut(n.resource.Provider, ".")
+	if name == "" {
 		name, _, _ = strings.Cut(n.resource.Type, "_")
 	}
 	for i := n.instance; i != nil; i = i.parent {
@@ -62,8 +64,8 @@ func (n *Node) requirements() (name, source string, versions []string) {
 	return name, source, versions
 }
 
-// File is the table's file about the resource, nil for an unknown type.
+// File returns the table's facts about the resource's provider, or nil for an unknown type.
 func (n *Node) File() *provider.File { return n.file }
 
-// Release is what the module says about the version of a known provider.
+// Release returns the provider versions that the module's constraint selects.
 func (n *Node) Release() provider.Release { return n.release }

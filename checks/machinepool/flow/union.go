@@ -5,56 +5,56 @@ import (
 	"strconv"
 )
 
-// sizeLimit bounds values that repeat others many times over. A larger one is
-// taken as a whole, and nothing about it is proved.
+// sizeLimit is the most parts of a Value that are tracked separately.
 const sizeLimit = 2000
 
-// bounded measures a value that was just made.
-func (v *Value) bounded() *Value {
+// withSizeLimit sets the size of a new value. It collapses a value above sizeLimit into a single taint
+// that is at most Maybe.
+func (v *Value) withSizeLimit() *Value {
 	v.size = 1
 	for _, f := range v.fields {
 		v.size += max(f.size, 1)
 	}
-	if v.elem != nil {
-		v.size += max(v.elem.size, 1)
+	if v.anyElement != nil {
+		v.size += max(v.anyElement.size, 1)
 	}
 	if v.size <= sizeLimit {
 		return v
 	}
-	return opaque(v.total().limit(Maybe))
+	return valueWithTaint(v.totalTaint().atMost(Maybe))
 }
 
-// union is a value that may be any of the list; nil is none.
+// union returns the taints of a value that may be any of list. It skips nil entries.
 func union(list ...*Value) *Value {
 	list = slices.DeleteFunc(list, func(v *Value) bool { return v == nil })
 	switch len(list) {
 	case 0:
-		return clean
+		return untainted
 	case 1:
 		return list[0]
 	}
-	out := &Value{hashed: true, closed: true}
+	out := &Value{isDigest: true, hasOnlyKnownFields: true}
 	for _, v := range list {
-		out.closed = out.closed && v.closed
+		out.hasOnlyKnownFields = out.hasOnlyKnownFields && v.hasOnlyKnownFields
 		out.taint = join(out.taint, v.taint)
-		out.list = out.list || v.list
-		out.partial = out.partial || v.partial
-		out.weak = out.weak || v.weak
-		out.hashed = out.hashed && v.hashed
-		out.nodes = appendNew(out.nodes, v.nodes...)
-		out.origins = appendNew(out.origins, v.origins...)
-		out.members = append(out.members, v.members...)
+		out.isList = out.isList || v.isList
+		out.mayLackFields = out.mayLackFields || v.mayLackFields
+		out.uncertain = out.uncertain || v.uncertain
+		out.isDigest = out.isDigest && v.isDigest
+		out.resources = appendNew(out.resources, v.resources...)
+		out.copiedFrom = appendNew(out.copiedFrom, v.copiedFrom...)
+		out.listOrigins = append(out.listOrigins, v.listOrigins...)
 		for k, f := range v.fields {
 			if out.fields == nil {
 				out.fields = map[string]*Value{}
 			}
 			out.fields[k] = union(out.fields[k], f)
 		}
-		if v.elem != nil {
-			out.elem = union(out.elem, v.elem)
+		if v.anyElement != nil {
+			out.anyElement = union(out.anyElement, v.anyElement)
 		}
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }
 
 func appendNew[T comparable](list []T, more ...T) []T {
@@ -68,15 +68,15 @@ func appendNew[T comparable](list []T, more ...T) []T {
 
 // listOf is a list whose elements are known one by one.
 func listOf(items []*Value) *Value {
-	out := &Value{list: true, fields: make(map[string]*Value, len(items))}
+	out := &Value{isList: true, fields: make(map[string]*Value, len(items))}
 	for i, v := range items {
 		out.fields[strconv.Itoa(i)] = v
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }
 
-// anyOrder is a list of the elements of another, whose positions are lost.
-func (v *Value) anyOrder() *Value {
-	out := &Value{taint: v.taint, elem: v.element(), list: true, members: v.members}
-	return out.bounded()
+// asUnorderedList returns a list of v's elements in which positions are no longer tracked.
+func (v *Value) asUnorderedList() *Value {
+	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, listOrigins: v.listOrigins}
+	return out.withSizeLimit()
 }

@@ -11,85 +11,85 @@ import (
 )
 
 const (
-	// attributeLimit bounds the attributes of an object that are told apart.
+	// attributeLimit is the most attributes of an object that are tracked separately.
 	attributeLimit = 100
-	// nestedTurnLimit bounds the turns of loops inside each other.
-	nestedTurnLimit = 8000
+	// nestedIterationLimit limits the total iterations of nested loops.
+	nestedIterationLimit = 8000
 )
 
-// unrolled is a for expression with its elements told apart: what they name as a key,
-// they name alone. It is nil unless the keys of the collection are constant.
-func (i *instance) unrolled(e *env, x *hclsyntax.ForExpr, c *Value) *Value {
-	list := e.evaluate(i.strict, x.CollExpr)
-	count, _ := lengthOf(list)
-	if count == 0 || count*e.nestedTurns() > nestedTurnLimit {
+// unrollFor analyzes a for expression one element at a time, so that each element of the result has
+// only its own taint. It returns nil unless the collection's keys are known.
+func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Value) *Value {
+	evaluated := e.evaluate(i.givenScope, x.CollExpr)
+	count, _ := lengthOf(evaluated)
+	if count == 0 || count*e.nestedIterations() > nestedIterationLimit {
 		return nil
 	}
-	if !canUnroll(x, c, list) {
+	if !canUnroll(x, collection, evaluated) {
 		return nil
 	}
 
-	elements := perScope(func(s *module.Scope) []cty.Value { return elementsOf(e.evaluate(s, x.CollExpr), count) })
-	out := &Value{list: x.KeyExpr == nil, fields: make(map[string]*Value, count)}
-	it := list.ElementIterator()
+	elements := cachePerScope(func(s *module.Scope) []cty.Value { return elementsOf(e.evaluate(s, x.CollExpr), count) })
+	out := &Value{isList: x.KeyExpr == nil, fields: make(map[string]*Value, count)}
+	it := evaluated.ElementIterator()
 	for k := 0; it.Next(); k++ {
-		turn := e
-		position, _ := it.Element()
+		iteration := e
+		key, _ := it.Element()
 		if x.KeyVar != "" {
-			turn = turn.bind(x.KeyVar, clean)
-			turn.in = func(*module.Scope) cty.Value { return position }
+			iteration = iteration.bind(x.KeyVar, untainted)
+			iteration.concreteValue = func(*module.Scope) cty.Value { return key }
 		}
-		turn = turn.bind(x.ValVar, c.get(keyOf(position)))
-		turn.in = func(s *module.Scope) cty.Value { return elements(s)[k] }
-		turn.turns = count
+		iteration = iteration.bind(x.ValVar, collection.child(keyOf(key)))
+		iteration.concreteValue = func(s *module.Scope) cty.Value { return elements(s)[k] }
+		iteration.iterations = count
 
-		if !i.addTurn(out, turn, x) {
+		if !i.addIteration(out, iteration, x) {
 			return nil
 		}
 	}
 
-	if out.list && x.CondExpr != nil {
-		return out.anyOrder()
+	if out.isList && x.CondExpr != nil {
+		return out.asUnorderedList()
 	}
-	return out.bounded()
+	return out.withSizeLimit()
 }
 
-// canUnroll accepts a loop over a constant, and one that makes an object of a
-// collection in which only the values vary, as in an object of settings.
-func canUnroll(x *hclsyntax.ForExpr, c *Value, list cty.Value) bool {
+// canUnroll accepts a loop over a constant, or one that builds an object from a collection with fixed
+// keys, such as an object of settings.
+func canUnroll(x *hclsyntax.ForExpr, collection *Value, evaluated cty.Value) bool {
 	makesObject := x.KeyExpr != nil
 	switch {
-	case x.Group, list.LengthInt() > pick(makesObject, attributeLimit, turnLimit):
+	case x.Group, evaluated.LengthInt() > ifElse(makesObject, attributeLimit, iterationLimit):
 		return false
-	case list.IsWhollyKnown() && c.total().None():
+	case evaluated.IsWhollyKnown() && collection.totalTaint().None():
 		return true
-	case list.Type().IsSetType(), len(c.members) > 0:
+	case evaluated.Type().IsSetType(), len(collection.listOrigins) > 0:
 		return false
 	}
-	return makesObject && c.taint.None()
+	return makesObject && collection.taint.None()
 }
 
-// addTurn adds what one turn of a loop yields. It fails if the key of that is unknown.
-func (i *instance) addTurn(out *Value, turn *env, x *hclsyntax.ForExpr) bool {
+// addIteration adds the result of one iteration to out. It returns false if its key is unknown.
+func (i *moduleInstance) addIteration(out *Value, iteration *env, x *hclsyntax.ForExpr) bool {
 	if x.CondExpr != nil {
-		holds, known := truth(turn.evaluate(i.strict, x.CondExpr))
+		holds, known := asBool(iteration.evaluate(i.givenScope, x.CondExpr))
 		if known && !holds {
 			return true
 		}
-		out.partial = out.partial || !known
-		out.taint = join(out.taint, withoutForms(i.eval(turn, x.CondExpr).total()))
+		out.mayLackFields = out.mayLackFields || !known
+		out.taint = join(out.taint, withoutPayloadForms(i.eval(iteration, x.CondExpr).totalTaint()))
 	}
 
 	key := strconv.Itoa(len(out.fields))
 	if x.KeyExpr != nil {
-		key = keyOf(turn.evaluate(i.strict, x.KeyExpr))
-		out.taint = join(out.taint, i.eval(turn, x.KeyExpr).total())
+		key = keyOf(iteration.evaluate(i.givenScope, x.KeyExpr))
+		out.taint = join(out.taint, i.eval(iteration, x.KeyExpr).totalTaint())
 	}
 	if key == "" {
 		return false
 	}
 
-	out.fields[key] = i.eval(turn, x.ValExpr)
+	out.fields[key] = i.eval(iteration, x.ValExpr)
 	return true
 }
 
@@ -101,8 +101,7 @@ func elementsOf(collection cty.Value, count int) []cty.Value {
 	return collection.AsValueSlice()
 }
 
-// perScope evaluates once for each scope that asks.
-func perScope[T any](evaluate func(*module.Scope) T) func(*module.Scope) T {
+func cachePerScope[T any](evaluate func(*module.Scope) T) func(*module.Scope) T {
 	values := map[*module.Scope]T{}
 	return func(s *module.Scope) T {
 		if _, ok := values[s]; !ok {
@@ -112,11 +111,11 @@ func perScope[T any](evaluate func(*module.Scope) T) func(*module.Scope) T {
 	}
 }
 
-// nestedTurns is how often the unrolled loops around an expression evaluate it.
-func (e *env) nestedTurns() int {
+// nestedIterations returns how often the enclosing unrolled loops evaluate an expression.
+func (e *env) nestedIterations() int {
 	turns := 1
-	for ; e != nil; e = e.next {
-		turns *= max(e.turns, 1)
+	for ; e != nil; e = e.outer {
+		turns *= max(e.iterations, 1)
 	}
 	return turns
 }

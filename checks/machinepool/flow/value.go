@@ -1,33 +1,31 @@
 package flow
 
-// Value is what is known about an expression: which sources it follows, field
-// by field where its structure is known. Values are immutable.
+// Value describes which sources (tracked inputs) an expression depends on, field by field where its
+// structure is known. Values are immutable.
 type Value struct {
-	// taint is that of the value as a whole, or, where structure is known, of
-	// its keys and length; it counts for everything inside.
+	// taint applies to the whole value and everything in it. For a collection, it is the taint of its
+	// keys and length.
 	taint Taint
-	// fields are the known attributes; of a list the known elements by index.
+	// fields are the known attributes, or the known elements of a list by index.
 	fields map[string]*Value
-	list   bool
-	// closed values have no attributes but those in fields: blocks, which hold what
-	// is written in them.
-	closed bool
-	// partial values may lack some of their fields.
-	partial bool
-	// elem stands for all elements or attributes that fields does not name.
-	elem *Value
-	// nodes are resources whose attributes are worked out on demand.
-	nodes []*Node
-	// weak makes everything that nodes yield a maybe.
-	weak bool
-	// origins are the resource attributes that the value is a copy of.
-	origins []Origin
-	// members says which data sources and filters decide what a list holds.
-	members []choice
-	// hashed is true for digests, whose every part follows the input.
-	hashed bool
-	// steady elements stay what they are when their number changes.
-	steady bool
+	isList bool
+	// hasOnlyKnownFields is true for blocks, which contain only what is written in them.
+	hasOnlyKnownFields bool
+	mayLackFields      bool
+	// anyElement stands for all elements or attributes that are not in fields.
+	anyElement *Value
+	// resources are those that the value may be. Their attributes are computed on demand.
+	resources []*Node
+	// uncertain lowers all taints of resources to Maybe.
+	uncertain bool
+	// copiedFrom are the resource attributes that the value is a copy of.
+	copiedFrom []Origin
+	// listOrigins records which data sources and filters decide what a list contains.
+	listOrigins []listOrigin
+	// isDigest is true for a hash, of which every part changes with the input.
+	isDigest bool
+	// stableElements is true if the elements stay the same when their number changes, as in range(n).
+	stableElements bool
 	// size counts the parts of the value; zero stands for one.
 	size int
 }
@@ -38,36 +36,36 @@ type Origin struct {
 	Attribute string
 }
 
-var clean = &Value{}
+var untainted = &Value{}
 
-func opaque(t Taint) *Value {
+func valueWithTaint(t Taint) *Value {
 	if t.None() {
-		return clean
+		return untainted
 	}
 	return &Value{taint: t}
 }
 
-// total is the taint of the value with everything in it.
-func (v *Value) total() Taint {
+// totalTaint returns the taint of v and of everything in it.
+func (v *Value) totalTaint() Taint {
 	t := v.taint
 	for _, f := range v.fields {
-		t = joinSorted(t, f.total())
+		t = joinDeterministically(t, f.totalTaint())
 	}
-	if v.elem != nil {
-		t = join(t, v.elem.total())
+	if v.anyElement != nil {
+		t = join(t, v.anyElement.totalTaint())
 	}
-	for _, n := range v.nodes {
-		c := n.changes()
-		if v.weak {
-			c = c.limit(Maybe)
+	for _, n := range v.resources {
+		c := n.anyChangeTaint()
+		if v.uncertain {
+			c = c.atMost(Maybe)
 		}
 		t = join(t, c)
 	}
 	return t
 }
 
-// under adds the taint of what the value depends on as a whole.
-func (v *Value) under(t Taint) *Value {
+// withTaint returns v with t added to its own taint.
+func (v *Value) withTaint(t Taint) *Value {
 	if t.None() {
 		return v
 	}

@@ -6,25 +6,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// View is one evaluation of the module.
+// View is the result of one taint analysis of a module: which of its resources' arguments depend on
+// which sources (tracked inputs).
 type View struct {
-	run   *run
+	run   *analysisRun
 	nodes []*Node
-	// made are those of the nodes that Nodes lists.
-	made []*Node
-	// byAddress is made by the first call of Node.
-	byAddress map[string]*Node
-	// refused remembers Refuses.
-	refused map[*Node]Certainty
+	// existingNodes caches the result of Nodes.
+	existingNodes []*Node
+	// byAddress is built by the first call of Node.
+	byAddress    map[string]*Node
+	refusesCache map[*Node]Certainty
 }
 
-// Nodes lists the resources and data sources of all modules, without those that are
-// certainly never made.
+// Nodes returns the resources and data sources of all modules, except those that certainly have no
+// instances.
 func (v *View) Nodes() []*Node {
-	if v.made == nil {
-		v.made = slices.DeleteFunc(slices.Clone(v.nodes), func(n *Node) bool { return n.Exists() == No })
+	if v.existingNodes == nil {
+		v.existingNodes = slices.DeleteFunc(slices.Clone(v.nodes), func(n *Node) bool { return n.Exists() == No })
 	}
-	return v.made
+	return v.existingNodes
 }
 
 // Node finds a resource by its address.
@@ -38,18 +38,18 @@ func (v *View) Node(address string) *Node {
 	return v.byAddress[address]
 }
 
-// Of returns how certain a taint follows a source of the view.
-func (v *View) Of(t Taint, source string) Certainty { return t.of(v.run.bits[source]) }
+// Of returns how certainly a value with taint t depends on a source of the view.
+func (v *View) Of(t Taint, source string) Certainty { return t.certainty(v.run.sourceBits[source]) }
 
-// Roll is one way in which a change of a source reaches the members of a group.
+// Roll is one way in which a change of a source rolls the members (instances) of a scaling group.
 type Roll struct {
 	Certainty
 	Cause Cause
-	// Effect is the row's entry; it is empty for replacement and count.
+	// Effect is the entry in the table of resource types. It is set only for the cause Rolled.
 	Effect provider.Effect
-	// Kept is how certain the members themselves stay, restarted or updated in place.
+	// Kept is how certain it is that members are only restarted or updated in place.
 	Kept Certainty
-	// Live is how certain they are updated without even a restart.
+	// Live is how certain it is that they are updated without a restart.
 	Live Certainty
 	// Path is the proof, from the source to the effect.
 	Path []Step
@@ -58,78 +58,78 @@ type Roll struct {
 // Rolls lists the ways in which the source rolls a group, the most certain
 // first.
 func (v *View) Rolls(n *Node, source string) []Roll {
-	bit := v.run.bits[source]
+	bit := v.run.sourceBits[source]
 	var out []Roll
-	for _, r := range n.rolls() {
-		if c := r.taint.of(bit); c != No {
-			out = append(out, Roll{Certainty: c, Cause: r.cause, Effect: r.effect, Kept: n.keeps(r.effect, bit), Live: n.updatesLive(r.effect, bit), Path: append(r.taint.trail.steps(), r.end)})
+	for _, r := range n.rollTriggers() {
+		if c := r.taint.certainty(bit); c != No {
+			out = append(out, Roll{Certainty: c, Cause: r.cause, Effect: r.effect, Kept: n.keepsMembers(r.effect, bit), Live: n.updatesLive(r.effect, bit), Path: append(r.taint.proof.steps(), r.lastStep)})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Roll) int { return int(b.Certainty) - int(a.Certainty) })
 	return out
 }
 
-// Delivery says whether new members of a group get the present value of a
-// source.
+// Delivery says whether new members of a group get the current value of a source.
 type Delivery struct {
 	Certainty
-	// Stuck tells where an old value stays; it is empty when the value is
-	// nowhere in what the group starts members with.
+	// Stuck explains why members keep getting an old value. It is empty if they do not get the value at
+	// all.
 	Stuck string
-	// At is the position of that place.
+	// At is the position of the cause of Stuck.
 	At Step
-	// Path leads from the source to it.
+	// Path is the proof, from the source to the user data.
 	Path []Step
 }
 
-// Delivers follows a source into what a group starts new members with.
+// Delivers reports whether the user data of a group's new members has the current value of a source.
 func (v *View) Delivers(n *Node, source string) Delivery {
-	d := n.delivers(v.run.bits[source])
-	return Delivery{Certainty: d.Certainty, Stuck: d.stuck, At: Step{Text: n.address, Range: d.at}, Path: d.trail.steps()}
+	d := n.deliveryToMembers(v.run.sourceBits[source])
+	return Delivery{Certainty: d.Certainty, Stuck: d.whyStale, At: Step{Text: n.address, Range: d.at}, Path: d.proof.steps()}
 }
 
-// Remote is what goes into modules that are not read, and which those are.
+// Remote returns the taint of the arguments of modules whose source is not available, and their
+// addresses.
 func (v *View) Remote() (Taint, []string) {
 	var t Taint
 	var names []string
 	for _, i := range v.run.instances() {
 		for _, c := range i.module.Calls {
 			if c.Module == nil {
-				names = append(names, i.prefix+"module."+c.Name)
-				t = join(t, i.remote(c).total())
+				names = append(names, i.addressPrefix+"module."+c.Name)
+				t = join(t, i.remoteOutputs(c).totalTaint())
 			}
 		}
 	}
 	return t, names
 }
 
-// Provisioned is what provisioners and provider configurations use.
+// Provisioned returns the taint of provisioners and provider configurations, at most Maybe.
 func (v *View) Provisioned() Taint {
 	var t Taint
 	for _, n := range v.nodes {
 		for _, p := range n.resource.Provisioners {
-			t = join(t, n.instance.body(n.bound(), p.Body, n.address+".provisioner", nil).total())
+			t = join(t, n.instance.evalBody(n.iteratorEnv(), p.Body, n.address+".provisioner", nil).totalTaint())
 		}
 	}
 	for _, i := range v.run.instances() {
 		for _, p := range i.module.Providers {
-			t = join(t, i.body(nil, p.Block.Body, i.prefix+"provider."+p.Address(), nil).total())
+			t = join(t, i.evalBody(nil, p.Block.Body, i.addressPrefix+"provider."+p.Address(), nil).totalTaint())
 		}
 	}
-	return t.limit(Maybe)
+	return t.atMost(Maybe)
 }
 
-// Launches are the launch resources that a group starts members with; complete
-// is false when it also names something else.
+// Launches returns the launch templates from which a group starts members. complete is false if it also
+// refers to something else, such as an existing template.
 func (n *Node) Launches() (list []*Node, complete bool) {
 	complete = true
-	if n.row == nil {
+	if n.typeFacts == nil {
 		return nil, false
 	}
-	for _, l := range n.row.Launches {
+	for _, l := range n.typeFacts.Launches {
 		for _, path := range l.Arguments {
-			for _, p := range n.set(path) {
-				targets := launchTargets(p.instance.eval(p.env, p.expr).at(p.rest...))
+			for _, p := range n.nonNullSites(path) {
+				targets := launchTargets(p.instance.eval(p.env, p.expr).atPath(p.subpath...))
 				complete = complete && len(targets) > 0
 				list = appendNew(list, targets...)
 			}
@@ -138,14 +138,14 @@ func (n *Node) Launches() (list []*Node, complete bool) {
 	return list, complete
 }
 
-// Targets reports whether a scaler certainly or perhaps acts on a group.
+// Targets returns how certain it is that the scaler n acts on a group.
 func (n *Node) Targets(group *Node) Certainty {
-	if n.row == nil || n.row.Target == "" {
+	if n.typeFacts == nil || n.typeFacts.Target == "" {
 		return No
 	}
 	out := No
-	for _, p := range n.set(n.row.Target) {
-		origins := p.instance.eval(p.env, p.expr).at(p.rest...).origins
+	for _, p := range n.nonNullSites(n.typeFacts.Target) {
+		origins := p.instance.eval(p.env, p.expr).atPath(p.subpath...).copiedFrom
 		if len(origins) == 0 {
 			out = max(out, Maybe)
 		}

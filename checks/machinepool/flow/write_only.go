@@ -9,19 +9,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// Write-only arguments are in no state: the runtimes cannot see that their value
-// changed, and send it only when the version beside it does. The table names
-// both; other providers name them alike: value_wo and value_wo_version.
+// Write-only arguments are not stored in the state, so Terraform cannot see that they changed. It sends
+// one only when its version argument changes. For pairs that the table of resource types lacks, the
+// convention is value_wo and value_wo_version.
 const (
 	writeOnlySuffix = "_wo"
 	versionSuffix   = "_version"
 )
 
-// versionOf is the argument whose change sends a write-only one, "" for any other
-// argument.
-func (n *Node) versionOf(name string) string {
-	if n.row != nil && n.row.WriteOnly[name] != "" {
-		return n.row.WriteOnly[name]
+// writeOnlyVersionArgument returns the version argument of a write-only argument, or "" for any other.
+func (n *Node) writeOnlyVersionArgument(name string) string {
+	if n.typeFacts != nil && n.typeFacts.WriteOnly[name] != "" {
+		return n.typeFacts.WriteOnly[name]
 	}
 	if strings.HasSuffix(name, writeOnlySuffix) {
 		return name + versionSuffix
@@ -29,24 +28,25 @@ func (n *Node) versionOf(name string) string {
 	return ""
 }
 
-// sent leaves of write-only arguments what goes out with a new version.
-func (n *Node) sent(v *Value) *Value {
-	if len(v.fields) == 0 || len(v.nodes) > 0 {
+// limitWriteOnlyTaints returns the arguments v, in which a write-only argument depends only on the
+// inputs that also change its version.
+func (n *Node) limitWriteOnlyTaints(v *Value) *Value {
+	if len(v.fields) == 0 || len(v.resources) > 0 {
 		return v
 	}
 	out := v
 	for _, name := range sortedKeys(v.fields) {
 		f := v.fields[name]
 		next := f
-		if argument := n.versionOf(name); argument != "" {
+		if argument := n.writeOnlyVersionArgument(name); argument != "" {
 			version := v.fields[argument]
 			if version == nil {
-				version = clean
+				version = untainted
 			}
-			changes := version.total()
-			next = f.each(func(t Taint) Taint { return both(changes, t) })
-		} else if f.list {
-			next = n.sent(f)
+			changes := version.totalTaint()
+			next = f.mapTaints(func(t Taint) Taint { return intersect(changes, t) })
+		} else if f.isList {
+			next = n.limitWriteOnlyTaints(f)
 		}
 		if next != f {
 			changed := *out
@@ -57,23 +57,22 @@ func (n *Node) sent(v *Value) *Value {
 	return out
 }
 
-// stuckArgument tells which argument of a resource keeps an old value.
-func (n *Node) stuckArgument(bit uint64) (why string, at hcl.Range) {
-	for _, name := range sortedKeys(n.written().fields) {
-		if n.written().fields[name].total().of(bit) == No {
+// whyArgumentIsStale explains why a change of the source with this bit does not update the resource.
+func (n *Node) whyArgumentIsStale(bit uint64) (why string, at hcl.Range) {
+	for _, name := range sortedKeys(n.writtenArguments().fields) {
+		if n.writtenArguments().fields[name].totalTaint().certainty(bit) == No {
 			continue
 		}
-		if version := n.versionOf(name); version != "" && !n.Ignores(name) {
+		if version := n.writeOnlyVersionArgument(name); version != "" && !n.Ignores(name) {
 			return n.address + "." + name + " is sent only when " + version + " changes, which does not depend on it", n.RangeOf(name)
 		}
-		return n.address + "." + name + " is under ignore_changes", n.ignoredRange()
+		return n.address + "." + name + " is under ignore_changes", n.ignoreChangesRange()
 	}
 	return "", hcl.Range{}
 }
 
-// ephemeral reports what is in no plan and no state: an input or a resource that
-// is declared so.
-func (s *Sources) ephemeral(root *module.Module) bool {
+// hasEphemeral reports whether s includes an ephemeral variable or resource.
+func (s *Sources) hasEphemeral(root *module.Module) bool {
 	for _, name := range s.Inputs {
 		if v := root.Variable(name); v != nil && v.Ephemeral != nil {
 			if value, diags := v.Ephemeral.Expr.Value(nil); !diags.HasErrors() && textOf(value) == "true" {
@@ -84,5 +83,5 @@ func (s *Sources) ephemeral(root *module.Module) bool {
 	return slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.resource.Mode == module.Ephemeral })
 }
 
-// WriteOnly reports an argument that no state keeps.
-func (n *Node) WriteOnly(argument string) bool { return n.versionOf(argument) != "" }
+// WriteOnly reports whether an argument is write-only.
+func (n *Node) WriteOnly(argument string) bool { return n.writeOnlyVersionArgument(argument) != "" }

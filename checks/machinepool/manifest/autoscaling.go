@@ -19,41 +19,41 @@ const (
 type autoscaling struct {
 	enabled  bool
 	min, max int
-	// problem says why annotations that are there do not switch it on, at
-	// points at the one to blame.
+	// problem explains why the annotations are invalid. It is empty if they are valid or absent.
 	problem string
-	at      model.Value
+	// location is where a finding about the annotations points.
+	location model.Value
 }
 
 func (p *pool) autoscaling() autoscaling {
-	low, high := p.annotation(minSizeAnnotation), p.annotation(maxSizeAnnotation)
+	minAnnotation, maxAnnotation := p.annotation(minSizeAnnotation), p.annotation(maxSizeAnnotation)
 	switch {
-	case !low.Present() && !high.Present():
+	case !minAnnotation.Present() && !maxAnnotation.Present():
 		return autoscaling{}
-	case !high.Present():
-		return autoscaling{problem: "only " + minSizeAnnotation + " is set", at: p.at(minSizeAnnotation)}
-	case !low.Present():
-		return autoscaling{problem: "only " + maxSizeAnnotation + " is set", at: p.at(maxSizeAnnotation)}
+	case !maxAnnotation.Present():
+		return autoscaling{problem: "only " + minSizeAnnotation + " is set", location: p.annotationLocation(minSizeAnnotation)}
+	case !minAnnotation.Present():
+		return autoscaling{problem: "only " + maxSizeAnnotation + " is set", location: p.annotationLocation(maxSizeAnnotation)}
 	}
-	minSize, err := size32(low)
+	minSize, err := parseSize(minAnnotation)
 	if err != nil {
-		return autoscaling{problem: err.Error(), at: p.at(minSizeAnnotation)}
+		return autoscaling{problem: err.Error(), location: p.annotationLocation(minSizeAnnotation)}
 	}
-	maxSize, err := size32(high)
+	maxSize, err := parseSize(maxAnnotation)
 	if err != nil {
-		return autoscaling{problem: err.Error(), at: p.at(maxSizeAnnotation)}
+		return autoscaling{problem: err.Error(), location: p.annotationLocation(maxSizeAnnotation)}
 	}
 	switch {
 	case minSize < 0:
-		return autoscaling{problem: fmt.Sprintf("the minimum %d is below 0", minSize), at: p.at(minSizeAnnotation)}
+		return autoscaling{problem: fmt.Sprintf("the minimum %d is below 0", minSize), location: p.annotationLocation(minSizeAnnotation)}
 	case minSize > maxSize:
-		return autoscaling{problem: fmt.Sprintf("the minimum %d is above the maximum %d", minSize, maxSize), at: p.at(maxSizeAnnotation)}
+		return autoscaling{problem: fmt.Sprintf("the minimum %d is above the maximum %d", minSize, maxSize), location: p.annotationLocation(maxSizeAnnotation)}
 	}
-	return autoscaling{enabled: true, min: minSize, max: maxSize, at: p.at(maxSizeAnnotation)}
+	return autoscaling{enabled: true, min: minSize, max: maxSize, location: p.annotationLocation(maxSizeAnnotation)}
 }
 
-// size32 reads an annotation the way Cluster API does: a decimal of 32 bits.
-func size32(v model.Value) (int, error) {
+// parseSize parses a size annotation as Cluster API does: as a decimal int32.
+func parseSize(v model.Value) (int, error) {
 	n, err := strconv.ParseInt(v.Text(), 10, 32)
 	if err != nil {
 		return 0, fmt.Errorf("%q is not an integer", v.Text())

@@ -13,9 +13,9 @@ func autoscalingAnnotations() model.Rule[*Input] {
 				"maximum.",
 			Fix:    "Set both annotations to integers with 0 <= min <= max, or remove both.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			CEL:    celNoRange,
-			Fails:  created("pool.yaml", autoscalingAnnotationsExample),
-			Passes: created("pool.yaml", autoscalingAnnotationsExample, `"6"`, `"0"`),
+			CEL:    celInvalidSizeRange,
+			Fails:  createExample("pool.yaml", autoscalingAnnotationsExample),
+			Passes: createExample("pool.yaml", autoscalingAnnotationsExample, `"6"`, `"0"`),
 		},
 		Check: eachPool(checkAutoscalingAnnotations),
 	}
@@ -26,10 +26,11 @@ func checkAutoscalingAnnotations(p *pool, out *model.Sink) {
 	if scaling.problem == "" {
 		return
 	}
-	if p.place == inTopology && !p.own(minSizeAnnotation).Present() && !p.own(maxSizeAnnotation).Present() {
-		return // the class declares both and has the finding
+	inheritsBothSizes := p.declaredIn == inTopology && !p.ownAnnotation(minSizeAnnotation).Present() && !p.ownAnnotation(maxSizeAnnotation).Present()
+	if inheritsBothSizes {
+		return // The finding is reported on the ClusterClass.
 	}
-	f := p.finding(scaling.at, "autoscaling stays off: %s; the controller falls back to enabled=false with AutoscalingActive=False/AutoscalingAnnotationsInvalid, "+
+	f := p.newFinding(scaling.location, "autoscaling stays off: %s; the controller falls back to enabled=false with AutoscalingActive=False/AutoscalingAnnotationsInvalid, "+
 		"and the Cluster API webhook does not catch it in general: it rejects only an unreadable value, with replicas not set and both annotations there", scaling.problem)
 	f.Fix = &model.Fix{Description: "set " + minSizeAnnotation + " and " + maxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
 	out.Report(f)

@@ -10,8 +10,8 @@ func bootstrapEmpty() model.Rule[*Input] {
 			Why:    "An empty dataSecretName counts as unset, so the pool waits indefinitely for bootstrap data.",
 			Fix:    "Set the name of the secret, or remove the key and use configRef.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails:  created("pool.yaml", bootstrapEmptyExample),
-			Passes: created("pool.yaml", bootstrapEmptyExample, `""`, "workers-bootstrap"),
+			Fails:  createExample("pool.yaml", bootstrapEmptyExample),
+			Passes: createExample("pool.yaml", bootstrapEmptyExample, `""`, "workers-bootstrap"),
 		},
 		Check: eachPool(checkBootstrapEmpty),
 	}
@@ -19,10 +19,11 @@ func bootstrapEmpty() model.Rule[*Input] {
 
 func checkBootstrapEmpty(p *pool, out *model.Sink) {
 	name := p.template.Get("bootstrap", "dataSecretName")
-	if !name.Exists() || name.Text() != "" || p.foreign() { // managed pools are written so
+	// An empty name is usual for the managed pools of other providers.
+	if !name.Exists() || name.Text() != "" || p.usesOtherProvider() {
 		return
 	}
-	f := p.finding(name, "dataSecretName is empty, which counts as not set: the pool stays in WaitingForBootstrapData")
+	f := p.newFinding(name, "dataSecretName is empty, which counts as not set: the pool stays in WaitingForBootstrapData")
 	f.Fix = &model.Fix{Description: "set the name of the secret, or remove the key and use configRef"}
 	out.Report(f)
 }

@@ -6,24 +6,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// MostPools is how many machine pools of one Cluster the API server can judge within its
-// cost budget, with room to spare.
+// MostPools is the largest number of machine pools in one Cluster that the CEL rules check. It stays
+// well within the API server's cost budget for admission policies.
 const MostPools = 1000
 
-// CELChanges is true when a write changes what the rules about machine pools look at.
+// CELChanges returns a CEL condition that is true when a write changes a field that the machine pool
+// rules read.
 func CELChanges() string {
 	return "oldObject == null || " + celPools("object") + " != " + celPools("oldObject")
 }
 
-// CELVariables are what the CEL expressions of the rules about machine pools read. Each
-// pool that the write adds or changes is a record of
+// CELVariables returns the admission policy variables that the CEL rules read.
+// The variable pools has one record for each pool that the write adds or changes:
 //
 //	id          "MachinePool/workers"
 //	entry       whether it is an entry of a topology, which may inherit from a class
 //	low, high   the size annotations, a list of one or none
 //	sized       whether replicas is set
-//	taints      how many there are
-//	bounds      low and high as numbers, or "" for what is none
+//	taints      the number of taints
+//	bounds      low and high as numbers, or "" for a value that is not a number
 func CELVariables() []model.Variable {
 	return []model.Variable{
 		{Name: "after", CEL: celPools("object")},
@@ -34,10 +35,10 @@ func CELVariables() []model.Variable {
 	}
 }
 
-// celSize reads v as size32 does.
+// celSize is a CEL expression that parses the annotation value v as parseSize does.
 const celSize = "[string(v)].map(t, t.matches('^[+-]?0*[0-9]{1,10}$') && int(t) >= -2147483648 && int(t) <= 2147483647 ? dyn(int(t)) : dyn(''))[0]"
 
-// celPools lists the pools of a MachinePool or of the topology of a Cluster.
+// celPools returns a CEL expression that lists the pools of a MachinePool or of a Cluster's topology.
 func celPools(object string) string {
 	record := func(id, entry, annotations, replicas, taints string) string {
 		size := func(key string) string {
@@ -51,9 +52,9 @@ func celPools(object string) string {
 		object + ".?spec.?topology.?workers.?machinePools.orValue([]).map(p, " + record("p.name", "true", "p.?metadata.?annotations", "p.replicas", "p.?taints") + "))"
 }
 
-// celNoRange finds the pools whose size annotations form no range. What a class may add to
-// an entry of a topology is left open.
-const celNoRange = "variables.pools.filter(p, size(p.bounds) == 2 || (size(p.bounds) == 1 && !p.entry)).map(p, [p.id, dyn(" +
+// celInvalidSizeRange reports the pools whose size annotations are not a valid range. A topology entry
+// with only one annotation passes, as its class may set the other.
+const celInvalidSizeRange = "variables.pools.filter(p, size(p.bounds) == 2 || (size(p.bounds) == 1 && !p.entry)).map(p, [p.id, dyn(" +
 	"size(p.high) == 0 ? 'only " + minSizeAnnotation + " is set' : " +
 	"size(p.low) == 0 ? 'only " + maxSizeAnnotation + " is set' : " +
 	"p.bounds.exists(b, b == '') ? 'a bound is no whole number' : " +
@@ -61,7 +62,7 @@ const celNoRange = "variables.pools.filter(p, size(p.bounds) == 2 || (size(p.bou
 	"p.bounds[0] > p.bounds[1] ? 'the minimum is above the maximum' : '')" +
 	"]).filter(p, p[1] != '').map(p, string(p[0]) + ': autoscaling stays off: ' + string(p[1]))"
 
-const celFights = "variables.pools.filter(p, p.entry && p.sized && size(p.bounds) == 2 && p.bounds.all(b, b != '' && b >= 0) && p.bounds[0] <= p.bounds[1])" +
+const celReplicasWithAutoscaling = "variables.pools.filter(p, p.entry && p.sized && size(p.bounds) == 2 && p.bounds.all(b, b != '' && b >= 0) && p.bounds[0] <= p.bounds[1])" +
 	".map(p, string(p.id) + ': replicas is set, and its size annotations leave that to the group')"
 
 const celTainted = "variables.pools.filter(p, p.taints > 0).map(p, string(p.id) + ': taints are not accepted on machine pools')"

@@ -14,8 +14,8 @@ func clusterAutoscaler() model.Rule[*Input] {
 				"writes would be overwritten.",
 			Fix:    "Exclude the pool from the cluster autoscaler.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			Fails:  created("pool.yaml", clusterAutoscalerExample),
-			Passes: created("pool.yaml", clusterAutoscalerExample, "TerraformMachinePool", "DockerMachinePool"),
+			Fails:  createExample("pool.yaml", clusterAutoscalerExample),
+			Passes: createExample("pool.yaml", clusterAutoscalerExample, "TerraformMachinePool", "DockerMachinePool"),
 		},
 		Check: eachPool(checkClusterAutoscaler),
 	}
@@ -24,10 +24,10 @@ func clusterAutoscaler() model.Rule[*Input] {
 // checkClusterAutoscaler is silent about a topology entry whose class is not in
 // the input: its infrastructure is not known.
 func checkClusterAutoscaler(p *pool, out *model.Sink) {
-	if p.place == inClass || p.infraKind == "" || p.foreign() || !p.autoscaling().enabled {
+	if p.declaredIn == inClass || p.infraKind == "" || p.usesOtherProvider() || !p.autoscaling().enabled {
 		return
 	}
-	out.Report(p.finding(p.at(minSizeAnnotation), "the autoscaling annotations switch native scaling of the group on; the clusterapi provider of the cluster autoscaler must not drive the same pool"))
+	out.Report(p.newFinding(p.annotationLocation(minSizeAnnotation), "the autoscaling annotations switch native scaling of the group on; the clusterapi provider of the cluster autoscaler must not drive the same pool"))
 }
 
 const clusterAutoscalerExample = autoscaledExample + `spec:

@@ -1,7 +1,9 @@
-// Package manifest holds the rules about the Kubernetes side of the MachinePool
-// contract: Cluster topologies and ClusterClasses with machine pools,
-// MachinePool, TerraformMachinePool with its template, and MachineHealthCheck,
-// in the v1beta1 and v1beta2 shapes of Cluster API.
+// Package manifest holds the rules about the Kubernetes side of the MachinePool contract: Cluster
+// topologies and ClusterClasses with machine pools, MachinePool, TerraformMachinePool with its
+// template, and MachineHealthCheck, in the v1beta1 and v1beta2 shapes of Cluster API.
+//
+// The provider is CAPTF, the Cluster API provider for Terraform. A scaling group is the cloud's group
+// of instances that a TerraformMachinePool manages.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package manifest
@@ -15,12 +17,11 @@ import (
 
 // Input is what the rules look at. It must not be copied after its first use.
 type Input struct {
-	// New holds the manifests to judge.
+	// New holds the manifests to check.
 	New *model.Snapshot
-	// Base holds what is persisted; nil when nothing is, or when there is
-	// nothing to compare with.
+	// Base holds the objects before the change. It is nil if there is nothing to compare with.
 	Base *model.Snapshot
-	// Clock is the time that ages are counted to, when ClockKnown.
+	// Clock is the current time. It is valid only if ClockKnown is true.
 	Clock      time.Time
 	ClockKnown bool
 
@@ -38,28 +39,28 @@ func Rules() []model.Rule[*Input] {
 	}
 }
 
-// Evaluate runs all rules and sorts what they found. Text that YAML reads as
-// something else is reported beside them.
+// Evaluate runs all rules and returns their sorted findings. It also reports string fields whose
+// unquoted value YAML reads as another type.
 func Evaluate(in *Input) model.Result {
 	result := model.Run(Rules(), in)
-	result.Merge(in.ambiguous())
+	result.Merge(in.ambiguousScalars())
 	result.Sort()
 	return result
 }
 
-// eachPool makes a rule body from one about a single pool.
+// eachPool returns a rule's Check function that calls check for every pool.
 func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
-		for _, p := range in.read().pools {
+		for _, p := range in.indexed().pools {
 			check(p, out)
 		}
 	}
 }
 
-// eachGroup makes a rule body from one about a single scaling group.
-func eachGroup(check func(g *group, out *model.Sink)) func(*Input, *model.Sink) {
+// eachGroup returns a rule's Check function that calls check for every scaling group.
+func eachGroup(check func(g *scalingGroup, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
-		for _, g := range in.read().groups {
+		for _, g := range in.indexed().groups {
 			check(g, out)
 		}
 	}

@@ -15,50 +15,50 @@ func driftInterval() model.Rule[*Input] {
 				"counts as unset, so the controller's default of 30 minutes applies.",
 			Fix:    "Set at least 1, or leave it unset. Use a long interval to check for drift less often.",
 			Source: "CAPTF MachinePool role, Membership refresh",
-			Fails:  created("pool.yaml", driftIntervalExample),
-			Passes: created("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
+			Fails:  createExample("pool.yaml", driftIntervalExample),
+			Passes: createExample("pool.yaml", driftIntervalExample, "intervalSeconds: 0", "intervalSeconds: 3600"),
 		},
 		Check: checkDriftInterval,
 	}
 }
 
 func checkDriftInterval(in *Input, out *model.Sink) {
-	zero := in.zeroDrifts()
-	for _, g := range in.read().groups {
-		if own := g.spec.Get("drift", "intervalSeconds"); own.Exists() {
-			checkOwnDrift(g, own, out)
+	clustersWithZeroInterval := in.clustersWithZeroDriftInterval()
+	for _, g := range in.indexed().groups {
+		if interval := g.spec.Get("drift", "intervalSeconds"); interval.Exists() {
+			checkOwnDriftInterval(g, interval, out)
 			continue
 		}
 		name, _ := g.object.Label(clusterNameLabel)
-		if cluster := zero[nameKey{g.object.Namespace, name}]; cluster != nil && g.object.Kind == terraformPool {
+		if cluster := clustersWithZeroInterval[nameKey{g.object.Namespace, name}]; cluster != nil && g.object.Kind == terraformPool {
 			reportInheritedDrift(g, cluster, out)
 		}
 	}
 }
 
-func reportInheritedDrift(g *group, cluster *model.Object, out *model.Sink) {
-	f := g.finding(g.spec.Get("drift"), "the pool inherits drift.intervalSeconds 0 from TerraformCluster %s, which does not switch drift detection off for a pool: the controller's default of 30 minutes applies", cluster.Name)
+func reportInheritedDrift(g *scalingGroup, cluster *model.Object, out *model.Sink) {
+	f := g.newFinding(g.spec.Get("drift"), "the pool inherits drift.intervalSeconds 0 from TerraformCluster %s, which does not switch drift detection off for a pool: the controller's default of 30 minutes applies", cluster.Name)
 	f.Severity = model.Info
-	f.Related = []model.Related{{Subject: "TerraformCluster/" + cluster.Name, Position: cluster.At(defaultDrift(cluster))}}
+	f.Related = []model.Related{{Subject: "TerraformCluster/" + cluster.Name, Position: cluster.At(defaultDriftInterval(cluster))}}
 	out.Report(f)
 }
 
-func checkOwnDrift(g *group, own model.Value, out *model.Sink) {
-	if !outside(own, 1, math.MaxInt) {
+func checkOwnDriftInterval(g *scalingGroup, interval model.Value, out *model.Sink) {
+	if !isOutOfRange(interval, 1, math.MaxInt) {
 		return
 	}
-	f := g.finding(own, "drift.intervalSeconds is %s, at least 1 is required: 0 switches drift detection off for machines and clusters only", written(own))
+	f := g.newFinding(interval, "drift.intervalSeconds is %s, at least 1 is required: 0 switches drift detection off for machines and clusters only", formatNumberField(interval))
 	f.Fix = &model.Fix{Description: "set at least 1, or leave it unset for the controller's default"}
 	out.Report(f)
 }
 
-// zeroDrifts finds the defaults that hold a drift interval of 0, by the name of
-// the cluster: a TerraformCluster has the cluster's name or its label. The new
-// manifest wins over the base.
-func (in *Input) zeroDrifts() map[nameKey]*model.Object {
+// clustersWithZeroDriftInterval returns the TerraformClusters whose default drift interval is 0. The
+// key is the Cluster's name, from the cluster-name label or else the object's name. A new manifest
+// takes precedence over the base (the state before the change).
+func (in *Input) clustersWithZeroDriftInterval() map[nameKey]*model.Object {
 	found, seen := map[nameKey]*model.Object{}, map[nameKey]bool{}
 	for _, side := range []*model.Snapshot{in.New, in.Base} {
-		for _, o := range usable(side, infraGroup, "TerraformCluster") {
+		for _, o := range listUnambiguous(side, infraGroup, "TerraformCluster") {
 			key := nameKey{o.Namespace, o.Name}
 			if label, ok := o.Label(clusterNameLabel); ok {
 				key.name = label
@@ -67,7 +67,7 @@ func (in *Input) zeroDrifts() map[nameKey]*model.Object {
 				continue
 			}
 			seen[key] = true
-			if n, ok := defaultDrift(o).Int(); ok && n == 0 {
+			if n, ok := defaultDriftInterval(o).Int(); ok && n == 0 {
 				found[key] = o
 			}
 		}
@@ -75,7 +75,7 @@ func (in *Input) zeroDrifts() map[nameKey]*model.Object {
 	return found
 }
 
-func defaultDrift(cluster *model.Object) model.Value {
+func defaultDriftInterval(cluster *model.Object) model.Value {
 	return cluster.Get("spec", "defaults", "drift", "intervalSeconds")
 }
 

@@ -6,8 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Manifests that examples start with. What differs between the failing and the passing
-// one is a replacement, as pairs of old and new text.
+// These manifests are the common beginnings of the rules' examples.
 const (
 	poolExample = `apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool
@@ -28,12 +27,13 @@ spec:
 `
 )
 
-// created is the example of a file with objects that are new.
-func created(file, manifest string, replace ...string) model.Example {
+// createExample returns an example that checks a file of new objects. replace holds pairs of old and
+// new text to apply to the manifest.
+func createExample(file, manifest string, replace ...string) model.Example {
 	return model.Example{Args: "check -f " + file + " --base none", Files: "-- " + file + " --\n" + strings.NewReplacer(replace...).Replace(manifest)}
 }
 
-// changed is the example of an object that is there already, where the replacement is the change.
-func changed(manifest string, replace ...string) model.Example {
-	return model.Example{Args: "check -f pool.yaml --base base.yaml", Files: created("pool.yaml", manifest, replace...).Files + "-- base.yaml --\n" + manifest}
+// updateExample returns an example in which the replacements change an existing object.
+func updateExample(manifest string, replace ...string) model.Example {
+	return model.Example{Args: "check -f pool.yaml --base base.yaml", Files: createExample("pool.yaml", manifest, replace...).Files + "-- base.yaml --\n" + manifest}
 }

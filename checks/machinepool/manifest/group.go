@@ -8,37 +8,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// group is the scaling group behind a pool: a TerraformMachinePool, or the
-// template that a ClusterClass makes one from.
-type group struct {
+// scalingGroup is the infrastructure object of a pool: a TerraformMachinePool, or the template from
+// which a ClusterClass creates one.
+type scalingGroup struct {
 	object *model.Object
 	spec   model.Value
 }
 
-func groups(s *model.Snapshot) []*group {
-	var out []*group
-	for _, o := range usable(s, infraGroup, terraformPool) {
-		out = append(out, &group{object: o, spec: o.Get("spec")})
+func scalingGroups(s *model.Snapshot) []*scalingGroup {
+	var out []*scalingGroup
+	for _, o := range listUnambiguous(s, infraGroup, terraformPool) {
+		out = append(out, &scalingGroup{object: o, spec: o.Get("spec")})
 	}
-	for _, o := range usable(s, infraGroup, terraformTemplate) {
-		out = append(out, &group{object: o, spec: o.Get("spec", "template", "spec")})
+	for _, o := range listUnambiguous(s, infraGroup, terraformTemplate) {
+		out = append(out, &scalingGroup{object: o, spec: o.Get("spec", "template", "spec")})
 	}
 	return out
 }
 
-// observed reports whether a controller has written a status.
-func (g *group) observed() bool { return g.object.Get("status").Exists() }
+func (g *scalingGroup) hasStatus() bool { return g.object.Get("status").Exists() }
 
-// owner is the MachinePool of the group, nil when it is not in the input.
-func (g *group) owner(in *Input) *pool {
-	return in.read().owners[nameKey{g.object.Namespace, g.object.Name}]
+// owner returns the MachinePool that refers to the group, or nil if it is not in the input.
+func (g *scalingGroup) owner(in *Input) *pool {
+	return in.indexed().owners[nameKey{g.object.Namespace, g.object.Name}]
 }
 
-func (g *group) conditions() []model.Value { return g.object.Get("status", "conditions").Items() }
+func (g *scalingGroup) conditions() []model.Value {
+	return g.object.Get("status", "conditions").Items()
+}
 
-// lastTransition is the newest change of a condition; ok is false when no
-// condition has a readable time.
-func (g *group) lastTransition() (newest time.Time, ok bool) {
+// lastTransition returns the latest lastTransitionTime of the group's conditions. ok is false if no
+// condition has a valid time.
+func (g *scalingGroup) lastTransition() (newest time.Time, ok bool) {
 	for _, c := range g.conditions() {
 		t, err := time.Parse(time.RFC3339, c.Get("lastTransitionTime").Text())
 		if err == nil && (!ok || t.After(newest)) {
@@ -48,15 +49,15 @@ func (g *group) lastTransition() (newest time.Time, ok bool) {
 	return newest, ok
 }
 
-func (g *group) finding(at model.Value, format string, args ...any) model.Finding {
+func (g *scalingGroup) newFinding(at model.Value, format string, args ...any) model.Finding {
 	return model.Finding{
 		Message: fmt.Sprintf(format, args...),
 		Object:  g.object.Ref(), Field: at.Path(), Position: g.object.At(at),
 	}
 }
 
-// outside reports whether a value is there and is no whole number in [low, high].
-func outside(v model.Value, low, high int) bool {
+// isOutOfRange reports whether a value is set and is not an integer in [low, high].
+func isOutOfRange(v model.Value, low, high int) bool {
 	if !v.Exists() {
 		return false
 	}
@@ -64,9 +65,9 @@ func outside(v model.Value, low, high int) bool {
 	return !ok || n < low || n > high
 }
 
-// written shows a value in a message; text is quoted to tell it from a number,
-// a list or mapping is only named.
-func written(v model.Value) string {
+// formatNumberField formats the value of a numeric field for a message. A string is quoted, so that it
+// is not mistaken for a number.
+func formatNumberField(v model.Value) string {
 	if !v.IsScalar() {
 		return "not a number"
 	}

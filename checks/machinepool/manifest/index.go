@@ -26,58 +26,59 @@ func Reads(gk model.GroupKind) bool {
 	return false
 }
 
-// index is the input sorted by what the rules speak of.
+// index holds the pools and scaling groups of the input.
 type index struct {
 	pools  []*pool
-	groups []*group
-	// owners finds the MachinePool that refers to a TerraformMachinePool.
+	groups []*scalingGroup
+	// owners maps each TerraformMachinePool to the MachinePool that refers to it.
 	owners map[nameKey]*pool
 }
 
 type nameKey struct{ namespace, name string }
 
-// read sorts the input once; rules may run side by side.
-func (in *Input) read() *index {
+// indexed returns the index, which it builds on first use. Rules may call it concurrently.
+func (in *Input) indexed() *index {
 	in.once.Do(func() {
-		m := &in.index
-		m.owners = map[nameKey]*pool{}
-		for _, o := range usable(in.New, coreGroup, "MachinePool") {
-			m.add(machinePool(o))
+		idx := &in.index
+		idx.owners = map[nameKey]*pool{}
+		for _, o := range listUnambiguous(in.New, coreGroup, "MachinePool") {
+			idx.addMachinePool(newMachinePool(o))
 		}
-		for _, o := range usable(in.Base, coreGroup, "MachinePool") {
-			m.own(machinePool(o))
+		for _, o := range listUnambiguous(in.Base, coreGroup, "MachinePool") {
+			idx.recordOwner(newMachinePool(o))
 		}
-		for _, o := range usable(in.New, coreGroup, "ClusterClass") {
-			m.pools = append(m.pools, classPools(o)...)
+		for _, o := range listUnambiguous(in.New, coreGroup, "ClusterClass") {
+			idx.pools = append(idx.pools, classPools(o)...)
 		}
-		for _, o := range usable(in.New, coreGroup, "Cluster") {
-			m.pools = append(m.pools, topologyPools(o, in)...)
+		for _, o := range listUnambiguous(in.New, coreGroup, "Cluster") {
+			idx.pools = append(idx.pools, topologyPools(o, in)...)
 		}
-		m.groups = groups(in.New)
+		idx.groups = scalingGroups(in.New)
 	})
 	return &in.index
 }
 
-func (m *index) add(p *pool) {
-	m.pools = append(m.pools, p)
-	m.own(p)
+func (idx *index) addMachinePool(p *pool) {
+	idx.pools = append(idx.pools, p)
+	idx.recordOwner(p)
 }
 
-// own remembers who uses a scaling group; the new manifest wins over the base.
-func (m *index) own(p *pool) {
+// recordOwner records the pool as the owner of its TerraformMachinePool. The first owner stays, so a
+// new manifest takes precedence over the base (the state before the change).
+func (idx *index) recordOwner(p *pool) {
 	ref := p.template.Get("infrastructureRef")
 	if ref.Get("kind").Text() != terraformPool {
 		return
 	}
 	key := nameKey{p.object.Namespace, ref.Get("name").Text()}
-	if _, known := m.owners[key]; !known {
-		m.owners[key] = p
+	if _, known := idx.owners[key]; !known {
+		idx.owners[key] = p
 	}
 }
 
-// usable lists the objects of a kind that rules may judge: one with a key
-// written twice has no certain meaning and is left alone.
-func usable(s *model.Snapshot, apiGroup, kind string) []*model.Object {
+// listUnambiguous returns the objects of a kind, except those with a duplicate YAML key, whose meaning
+// is uncertain.
+func listUnambiguous(s *model.Snapshot, apiGroup, kind string) []*model.Object {
 	if s == nil {
 		return nil
 	}
@@ -90,8 +91,8 @@ func usable(s *model.Snapshot, apiGroup, kind string) []*model.Object {
 	return out
 }
 
-// before finds the persisted state of an object; nil when there is none.
-func (in *Input) before(o *model.Object) *model.Object {
+// baseObject returns an object as it was before the change, or nil if it is new or ambiguous there.
+func (in *Input) baseObject(o *model.Object) *model.Object {
 	if in.Base == nil {
 		return nil
 	}

@@ -11,19 +11,19 @@ func membershipRefresh() model.Rule[*Input] {
 				"therefore lies between 15 and 86400 seconds, and 0 does not switch the refresh off for a pool.",
 			Fix:    "Set a value from 15 to 86400, or leave it unset for 60 seconds.",
 			Source: "CAPTF MachinePool role, Membership refresh",
-			Fails:  created("pool.yaml", membershipRefreshExample),
-			Passes: created("pool.yaml", membershipRefreshExample, "IntervalSeconds: 0", "IntervalSeconds: 15"),
+			Fails:  createExample("pool.yaml", membershipRefreshExample),
+			Passes: createExample("pool.yaml", membershipRefreshExample, "IntervalSeconds: 0", "IntervalSeconds: 15"),
 		},
 		Check: eachGroup(checkMembershipRefresh),
 	}
 }
 
-func checkMembershipRefresh(g *group, out *model.Sink) {
+func checkMembershipRefresh(g *scalingGroup, out *model.Sink) {
 	interval := g.spec.Get("membershipRefreshIntervalSeconds")
-	if !outside(interval, 15, 86400) {
+	if !isOutOfRange(interval, 15, 86400) {
 		return
 	}
-	f := g.finding(interval, "membershipRefreshIntervalSeconds is %s, but must be 15 to 86400: 0 does not disable it for a pool, because a Node stays unschedulable until a refresh lists it", written(interval))
+	f := g.newFinding(interval, "membershipRefreshIntervalSeconds is %s, but must be 15 to 86400: 0 does not disable it for a pool, because a Node stays unschedulable until a refresh lists it", formatNumberField(interval))
 	f.Fix = &model.Fix{Description: "set a value from 15 to 86400, or leave it unset for 60"}
 	out.Report(f)
 }

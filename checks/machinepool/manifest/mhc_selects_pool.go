@@ -13,8 +13,8 @@ func mhcSelectsPool() model.Rule[*Input] {
 				"so no instance is monitored or remediated.",
 			Fix:    "Remove the MachineHealthCheck and let the scaling group replace unhealthy instances.",
 			Source: "CAPTF MachinePool role, Health",
-			Fails:  created("mhc.yaml", healthCheckSelectsPoolExample),
-			Passes: created("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
+			Fails:  createExample("mhc.yaml", healthCheckSelectsPoolExample),
+			Passes: createExample("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
 		},
 		Check: checkHealthCheckSelectsPool,
 	}
@@ -24,8 +24,8 @@ func mhcSelectsPool() model.Rule[*Input] {
 const poolNameLabel = "topology.cluster.x-k8s.io/pool-name"
 
 func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
-	for _, o := range usable(in.New, coreGroup, "MachineHealthCheck") {
-		at := poolSelector(o.Get("spec", "selector"))
+	for _, o := range listUnambiguous(in.New, coreGroup, "MachineHealthCheck") {
+		at := poolLabelRequirement(o.Get("spec", "selector"))
 		if !at.Present() {
 			continue
 		}
@@ -37,8 +37,8 @@ func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
 	}
 }
 
-// poolSelector finds the part of a label selector that demands the pool label.
-func poolSelector(selector model.Value) model.Value {
+// poolLabelRequirement returns the part of a label selector that requires poolNameLabel.
+func poolLabelRequirement(selector model.Value) model.Value {
 	if v := selector.Get("matchLabels", poolNameLabel); v.Present() {
 		return v
 	}

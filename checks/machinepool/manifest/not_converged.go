@@ -15,65 +15,65 @@ func notConverged() model.Rule[*Input] {
 				"refreshed every 30 seconds without end, and with a rotating bootstrap token applied about every 7.5 minutes on top.",
 			Fix:    "Check the cloud group for instances that cannot start, and the module's provider_id_list for instances that it omits.",
 			Source: "CAPTF MachinePool role, Membership refresh",
-			Fails:  later(created("pool.yaml", notConvergedExample)),
-			Passes: later(created("pool.yaml", notConvergedExample, "replicas: 3", "replicas: 1")),
+			Fails:  withLaterClock(createExample("pool.yaml", notConvergedExample)),
+			Passes: withLaterClock(createExample("pool.yaml", notConvergedExample, "replicas: 3", "replicas: 1")),
 		},
 		Check: checkNotConverged,
 	}
 }
 
-// settleTime is how long a scaling may take before a difference is a problem.
-const settleTime = 10 * time.Minute
+// scalingGracePeriod is how long the desired and the actual size may differ before that is reported.
+const scalingGracePeriod = 10 * time.Minute
 
 func checkNotConverged(in *Input, out *model.Sink) {
-	for _, g := range in.read().groups {
-		if !g.observed() {
+	for _, g := range in.indexed().groups {
+		if !g.hasStatus() {
 			continue
 		}
-		if !in.checkMembers(g, out) {
+		if !in.reportSizeMismatch(g, out) {
 			checkTruncated(g, out)
 		}
 	}
 }
 
-func checkTruncated(g *group, out *model.Sink) {
+func checkTruncated(g *scalingGroup, out *model.Sink) {
 	for _, c := range g.conditions() {
 		if reason := c.Get("reason"); reason.Text() == "InstancesTruncated" {
-			out.Report(g.finding(reason, "the pool has more than the 1000 entries that status.instances can list (InstancesTruncated), so per-instance data is incomplete"))
+			out.Report(g.newFinding(reason, "the pool has more than the 1000 entries that status.instances can list (InstancesTruncated), so per-instance data is incomplete"))
 			return
 		}
 	}
 }
 
-// checkMembers compares the desired capacity with the listed members and says
-// whether it reported a difference.
-func (in *Input) checkMembers(g *group, out *model.Sink) bool {
+// reportSizeMismatch reports a finding if status.replicas differs from the number of provider IDs for
+// longer than scalingGracePeriod, or for an unknown time. It returns true if it did.
+func (in *Input) reportSizeMismatch(g *scalingGroup, out *model.Sink) bool {
 	replicas := g.object.Get("status", "replicas")
 	desired, ok := replicas.Int()
 	members := len(g.spec.Get("providerIDList").Items())
 	if !ok || desired == members {
 		return false
 	}
-	since, known := g.lastTransition()
-	if in.ClockKnown && known && in.Clock.Sub(since) <= settleTime {
+	since, transitionKnown := g.lastTransition()
+	if in.ClockKnown && transitionKnown && in.Clock.Sub(since) <= scalingGracePeriod {
 		return false
 	}
-	f := g.finding(replicas, "status.replicas is %d but %d provider IDs are listed, and no scaling %s: the pool is refreshed every 30 s, and with a rotating bootstrap token applied about every 7.5 minutes",
-		desired, members, in.underWay(since, known))
-	f.Assumed = !in.ClockKnown || !known
+	f := g.newFinding(replicas, "status.replicas is %d but %d provider IDs are listed, and no scaling %s: the pool is refreshed every 30 s, and with a rotating bootstrap token applied about every 7.5 minutes",
+		desired, members, in.describeScalingAge(since, transitionKnown))
+	f.Assumed = !in.ClockKnown || !transitionKnown
 	out.Report(f)
 	return true
 }
 
-func (in *Input) underWay(since time.Time, known bool) string {
-	if in.ClockKnown && known {
+func (in *Input) describeScalingAge(since time.Time, transitionKnown bool) string {
+	if in.ClockKnown && transitionKnown {
 		return "has been under way since " + since.UTC().Format(time.RFC3339)
 	}
 	return "is assumed to be under way, because the age of this state is unknown"
 }
 
-// later looks at an example hours after its last transition.
-func later(e model.Example) model.Example {
+// withLaterClock sets the example's clock to four hours after its last transition.
+func withLaterClock(e model.Example) model.Example {
 	e.Args += " --now 2026-07-01T12:00:00Z"
 	return e
 }

@@ -16,42 +16,42 @@ func notProvisioned() model.Rule[*Input] {
 				"this from status.ready.",
 			Fix:    "Check the object's conditions and the log of its last apply.",
 			Source: "CAPTF MachinePool role, Provisioned rule",
-			Fails:  created("pool.yaml", notProvisionedExample),
-			Passes: created("pool.yaml", notProvisionedExample, "false", "true"),
+			Fails:  createExample("pool.yaml", notProvisionedExample),
+			Passes: createExample("pool.yaml", notProvisionedExample, "false", "true"),
 		},
 		Check: eachGroup(checkNotProvisioned),
 	}
 }
 
-func checkNotProvisioned(g *group, out *model.Sink) {
+func checkNotProvisioned(g *scalingGroup, out *model.Sink) {
 	provisioned := g.object.Get("status", "initialization", "provisioned")
-	if poolspec.IsTrue(provisioned) || !g.observed() {
+	if poolspec.IsTrue(provisioned) || !g.hasStatus() {
 		return
 	}
 	at := provisioned
 	if !at.Present() {
 		at = g.object.Get("status")
 	}
-	out.Report(g.finding(at, "the pool is not provisioned: %s; Cluster API v1.14 reads this from status.ready", g.unprovisionedBecause()))
+	out.Report(g.newFinding(at, "the pool is not provisioned: %s; Cluster API v1.14 reads this from status.ready", g.whyNotProvisioned()))
 }
 
-// unprovisionedBecause takes the reason from the conditions: either the health
-// is still pending, or the state has no successful apply of the inputs.
-func (g *group) unprovisionedBecause() string {
+// whyNotProvisioned derives the reason from the conditions: either the health is still pending, or no
+// apply of the inputs has succeeded.
+func (g *scalingGroup) whyNotProvisioned() string {
 	for _, c := range g.conditions() {
 		if strings.Contains(strings.ToLower(c.Get("reason").Text()), "pending") {
-			return "the group's health is pending (" + condition(c) + ")"
+			return "the group's health is pending (" + formatCondition(c) + ")"
 		}
 	}
 	for _, c := range g.conditions() {
 		if c.Get("status").Text() == "False" {
-			return "there is no successful apply of its inputs (" + condition(c) + ")"
+			return "there is no successful apply of its inputs (" + formatCondition(c) + ")"
 		}
 	}
 	return "there is no successful apply of its inputs (no inputs hash in its state), or its health is pending"
 }
 
-func condition(c model.Value) string {
+func formatCondition(c model.Value) string {
 	text := c.Get("type").Text() + "=" + c.Get("status").Text()
 	if reason := c.Get("reason").Text(); reason != "" {
 		text += "/" + reason

@@ -13,11 +13,12 @@ type pool struct {
 	object *model.Object
 	// subject names the part of the object, "" for a MachinePool.
 	subject string
-	order   int
-	place   place
-	// entry is the declaration, where a finding about something inherited points.
+	// order is the pool's index among the object's workers, for sorting findings.
+	order      int
+	declaredIn declarationKind
+	// entry is the pool's declaration. Findings about inherited values point to it.
 	entry model.Value
-	// annotations and labels that reach the pool, the nearest declaration first.
+	// annotations and labels each hold the pool's own map first, then any inherited from its class.
 	annotations, labels []model.Value
 	replicas            model.Value
 	failureDomains      model.Value
@@ -28,19 +29,18 @@ type pool struct {
 	infraKind string
 }
 
-// place says where a pool is declared.
-type place int
+type declarationKind int
 
 const (
-	inMachinePool place = iota
+	inMachinePool declarationKind = iota
 	inTopology
 	inClass
 )
 
-func machinePool(o *model.Object) *pool {
+func newMachinePool(o *model.Object) *pool {
 	template := o.Get("spec", "template")
 	return &pool{
-		object: o, place: inMachinePool, entry: o.Value,
+		object: o, declaredIn: inMachinePool, entry: o.Value,
 		annotations:    []model.Value{o.Get("metadata", "annotations")},
 		labels:         []model.Value{template.Get("metadata", "labels")},
 		replicas:       poolspec.SizeOf(o).Replicas,
@@ -51,8 +51,8 @@ func machinePool(o *model.Object) *pool {
 	}
 }
 
-// topologyPools reads the machine pools of a Cluster topology. Metadata of the
-// class reaches the pool too, below that of the entry.
+// topologyPools returns the machine pools of a Cluster's topology. Each inherits the annotations of its
+// class, which its own annotations override.
 func topologyPools(cluster *model.Object, in *Input) []*pool {
 	workers := cluster.Get("spec", "topology", "workers")
 	offset := len(workers.Get("machineDeployments").Items())
@@ -65,7 +65,7 @@ func topologyPools(cluster *model.Object, in *Input) []*pool {
 	var out []*pool
 	for i, entry := range workers.Get("machinePools").Items() {
 		p := &pool{
-			object: cluster, place: inTopology, order: offset + i, entry: entry,
+			object: cluster, declaredIn: inTopology, order: offset + i, entry: entry,
 			subject:        "MachinePool/" + entry.Get("name").Text(),
 			annotations:    []model.Value{entry.Get("metadata", "annotations")},
 			labels:         []model.Value{entry.Get("metadata", "labels")},
@@ -82,7 +82,8 @@ func topologyPools(cluster *model.Object, in *Input) []*pool {
 	return out
 }
 
-// classOf finds the ClusterClass of a Cluster in either side of the input.
+// classOf returns the ClusterClass of a Cluster from the new manifests, or else from the base (the
+// state before the change).
 func classOf(cluster *model.Object, in *Input) *model.Object {
 	topology := cluster.Get("spec", "topology")
 	name, namespace := topology.Get("classRef", "name").Text(), topology.Get("classRef", "namespace").Text()
@@ -113,7 +114,7 @@ func classPools(class *model.Object) []*pool {
 			metadata, ref = entry.Get("template", "metadata"), entry.Get("template", "infrastructure", "ref")
 		}
 		out = append(out, &pool{
-			object: class, place: inClass, order: offset + i, subject: classSubject(entry), entry: entry,
+			object: class, declaredIn: inClass, order: offset + i, subject: classSubject(entry), entry: entry,
 			annotations:    []model.Value{metadata.Get("annotations")},
 			labels:         []model.Value{metadata.Get("labels")},
 			failureDomains: entry.Get("failureDomains"),
@@ -126,7 +127,7 @@ func classPools(class *model.Object) []*pool {
 
 func classSubject(entry model.Value) string { return "MachinePoolClass/" + entry.Get("class").Text() }
 
-// annotation looks a key up, the nearest declaration first.
+// annotation returns the pool's own annotation, or else the inherited one.
 func (p *pool) annotation(key string) model.Value {
 	for _, a := range p.annotations {
 		if v := a.Get(key); v.Present() {
@@ -136,26 +137,23 @@ func (p *pool) annotation(key string) model.Value {
 	return model.Value{}
 }
 
-// own is an annotation that stands in the pool's own declaration.
-func (p *pool) own(key string) model.Value { return p.annotations[0].Get(key) }
+func (p *pool) ownAnnotation(key string) model.Value { return p.annotations[0].Get(key) }
 
-// at is where to point for an annotation: at the annotation, or at the pool's
-// declaration when the class brings the annotation from another object.
-func (p *pool) at(key string) model.Value {
-	if v := p.own(key); v.Present() {
+// annotationLocation returns where a finding about an annotation points: to the annotation, or to the
+// pool's declaration if the annotation is inherited.
+func (p *pool) annotationLocation(key string) model.Value {
+	if v := p.ownAnnotation(key); v.Present() {
 		return v
 	}
 	return p.entry
 }
 
-// foreign reports whether another provider than Terraform is known to run the
-// pool, so that this provider's promises do not hold.
-func (p *pool) foreign() bool {
+// usesOtherProvider reports whether the pool's infrastructure is known not to be Terraform.
+func (p *pool) usesOtherProvider() bool {
 	return p.infraKind != "" && p.infraKind != terraformPool && p.infraKind != terraformTemplate
 }
 
-// finding speaks about a value inside the pool's object.
-func (p *pool) finding(at model.Value, format string, args ...any) model.Finding {
+func (p *pool) newFinding(at model.Value, format string, args ...any) model.Finding {
 	return model.Finding{
 		Message: fmt.Sprintf(format, args...),
 		Object:  p.object.Ref(), Subject: p.subject, Order: p.order,

@@ -15,8 +15,8 @@ func providerIDRule() model.Rule[*Input] {
 				"instances would never reach Cluster API.",
 			Fix:    "Correct the module's outputs; leave providerID out when there is no group.",
 			Source: "CAPTF MachinePool role, provider_id and provider_id_list (output)",
-			Fails:  created("pool.yaml", providerIDExample),
-			Passes: created("pool.yaml", providerIDExample, `providerID: ""`, `providerIDList:
+			Fails:  createExample("pool.yaml", providerIDExample),
+			Passes: createExample("pool.yaml", providerIDExample, `providerID: ""`, `providerIDList:
   - aws:///zone-a/i-1`),
 		},
 		Check: eachGroup(checkProviderID),
@@ -28,10 +28,10 @@ const (
 	maxProviderIDLength = 512
 )
 
-func checkProviderID(g *group, out *model.Sink) {
+func checkProviderID(g *scalingGroup, out *model.Sink) {
 	list := g.spec.Get("providerIDList")
 	if n := len(list.Items()); n > maxProviderIDs {
-		out.Report(g.finding(list, "providerIDList has %d entries, at most %d are accepted", n, maxProviderIDs))
+		out.Report(g.newFinding(list, "providerIDList has %d entries, at most %d are accepted", n, maxProviderIDs))
 		return
 	}
 	for _, id := range append([]model.Value{g.spec.Get("providerID")}, list.Items()...) {
@@ -39,7 +39,7 @@ func checkProviderID(g *group, out *model.Sink) {
 			continue
 		}
 		if n := utf8.RuneCountInString(id.Text()); n < 1 || n > maxProviderIDLength {
-			out.Report(g.finding(id, "%s has %d characters, but must have 1 to %d", id.Path(), n, maxProviderIDLength))
+			out.Report(g.newFinding(id, "%s has %d characters, but must have 1 to %d", id.Path(), n, maxProviderIDLength))
 			return
 		}
 	}

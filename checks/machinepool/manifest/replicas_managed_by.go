@@ -11,8 +11,8 @@ func replicasManagedBy() model.Rule[*Input] {
 				"counts as a claim of another controller, the empty string too: the provider then leaves the annotation and the claim alone.",
 			Fix:    "Remove the annotation; the provider sets it itself.",
 			Source: "CAPTF MachinePool role, Write-back",
-			Fails:  created("pool.yaml", replicasManagedByExample),
-			Passes: created("pool.yaml", replicasManagedByExample, "keda", "captf"),
+			Fails:  createExample("pool.yaml", replicasManagedByExample),
+			Passes: createExample("pool.yaml", replicasManagedByExample, "keda", "captf"),
 		},
 		Check: eachPool(checkReplicasManagedBy),
 	}
@@ -20,13 +20,13 @@ func replicasManagedBy() model.Rule[*Input] {
 
 func checkReplicasManagedBy(p *pool, out *model.Sink) {
 	claim := p.annotation(managedByAnnotation)
-	if p.place == inClass || p.foreign() || !claim.Present() || !p.autoscaling().enabled {
+	if p.declaredIn == inClass || p.usesOtherProvider() || !claim.Present() || !p.autoscaling().enabled {
 		return
 	}
 	if claim.Text() == "false" || claim.Text() == "captf" {
 		return
 	}
-	f := p.finding(p.at(managedByAnnotation), "%s is %q: another controller owns the count of this autoscaled pool and the provider leaves it alone; any value but the literal false counts, the empty string too",
+	f := p.newFinding(p.annotationLocation(managedByAnnotation), "%s is %q: another controller owns the count of this autoscaled pool and the provider leaves it alone; any value but the literal false counts, the empty string too",
 		managedByAnnotation, claim.Text())
 	f.Fix = &model.Fix{Description: "remove the annotation; the provider sets it to captf itself"}
 	out.Report(f)

@@ -11,8 +11,8 @@ func replicasOutOfRange() model.Rule[*Input] {
 				"only when replicas is not set. Later the value is overwritten by what the group reports.",
 			Fix:    "Leave replicas unset, or set a value within the bounds.",
 			Source: "CAPTF MachinePool role, replicas (input)",
-			Fails:  created("pool.yaml", replicasOutOfRangeExample),
-			Passes: created("pool.yaml", replicasOutOfRangeExample, "replicas: 1", "replicas: 2"),
+			Fails:  createExample("pool.yaml", replicasOutOfRangeExample),
+			Passes: createExample("pool.yaml", replicasOutOfRangeExample, "replicas: 1", "replicas: 2"),
 		},
 		Check: eachPool(checkReplicasOutOfRange),
 	}
@@ -20,14 +20,14 @@ func replicasOutOfRange() model.Rule[*Input] {
 
 func checkReplicasOutOfRange(p *pool, out *model.Sink) {
 	replicas, ok := p.replicas.Int()
-	if p.place != inMachinePool || !ok {
+	if p.declaredIn != inMachinePool || !ok {
 		return
 	}
 	scaling := p.autoscaling()
 	if !scaling.enabled || (replicas >= scaling.min && replicas <= scaling.max) {
 		return
 	}
-	f := p.finding(p.replicas, "replicas %d is outside the autoscaling bounds %d to %d: only the first apply clamps it, and the Cluster API webhook clamps only when replicas is not set",
+	f := p.newFinding(p.replicas, "replicas %d is outside the autoscaling bounds %d to %d: only the first apply clamps it, and the Cluster API webhook clamps only when replicas is not set",
 		replicas, scaling.min, scaling.max)
 	f.Fix = &model.Fix{Description: "leave replicas unset, or set a value within the bounds"}
 	out.Report(f)

@@ -14,19 +14,19 @@ func replicasUserEdit() model.Rule[*Input] {
 				"spec.replicas, so an edit does not last and scales nothing.",
 			Fix:    "Change the bounds in the annotations instead, or scale the group in the cloud.",
 			Source: "CAPTF MachinePool role, Write-back",
-			Fails:  changed(replicasUserEditExample, "replicas: 3", "replicas: 4"),
-			Passes: changed(replicasUserEditExample, `"5"`, `"7"`),
+			Fails:  updateExample(replicasUserEditExample, "replicas: 3", "replicas: 4"),
+			Passes: updateExample(replicasUserEditExample, `"5"`, `"7"`),
 		},
 		Check: checkReplicasUserEdit,
 	}
 }
 
 func checkReplicasUserEdit(in *Input, out *model.Sink) {
-	for _, p := range in.read().pools {
-		if p.place != inMachinePool || p.foreign() || !p.replicas.Exists() || !p.autoscaling().enabled {
+	for _, p := range in.indexed().pools {
+		if p.declaredIn != inMachinePool || p.usesOtherProvider() || !p.replicas.Exists() || !p.autoscaling().enabled {
 			continue
 		}
-		old := in.before(p.object)
+		old := in.baseObject(p.object)
 		if old == nil {
 			continue
 		}
@@ -34,7 +34,7 @@ func checkReplicasUserEdit(in *Input, out *model.Sink) {
 		if before == p.replicas.Text() {
 			continue
 		}
-		out.Report(p.finding(p.replicas, "replicas changes from %s to %s while autoscaling is on: the provider writes the observed count back over it", orUnset(before), p.replicas.Text()))
+		out.Report(p.newFinding(p.replicas, "replicas changes from %s to %s while autoscaling is on: the provider writes the observed count back over it", orUnset(before), p.replicas.Text()))
 	}
 }
 

@@ -11,19 +11,19 @@ func replicasWithAutoscaling() model.Rule[*Input] {
 				"count of an autoscaled pool to the same field, so the two undo each other without end.",
 			Fix:    "Remove replicas from the topology entry, or remove the autoscaling annotations.",
 			Source: "CAPTF MachinePool role, Write-back",
-			CEL:    celFights,
-			Fails:  created("cluster.yaml", replicasWithAutoscalingExample),
-			Passes: created("cluster.yaml", replicasWithAutoscalingExample, "        replicas: 3\n", ""),
+			CEL:    celReplicasWithAutoscaling,
+			Fails:  createExample("cluster.yaml", replicasWithAutoscalingExample),
+			Passes: createExample("cluster.yaml", replicasWithAutoscalingExample, "        replicas: 3\n", ""),
 		},
 		Check: eachPool(checkReplicasWithAutoscaling),
 	}
 }
 
 func checkReplicasWithAutoscaling(p *pool, out *model.Sink) {
-	if p.place != inTopology || !p.replicas.Exists() || !p.autoscaling().enabled {
+	if p.declaredIn != inTopology || !p.replicas.Exists() || !p.autoscaling().enabled {
 		return
 	}
-	f := p.finding(p.replicas, "replicas is set on an autoscaled pool: the topology controller re-asserts it on each reconcile and fights the count that the provider writes back; leave it unset")
+	f := p.newFinding(p.replicas, "replicas is set on an autoscaled pool: the topology controller re-asserts it on each reconcile and fights the count that the provider writes back; leave it unset")
 	f.Fix = &model.Fix{Description: "remove replicas from the topology entry"}
 	out.Report(f)
 }

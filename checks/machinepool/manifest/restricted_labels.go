@@ -16,8 +16,8 @@ func restrictedLabels() model.Rule[*Input] {
 				"registration of the Node otherwise, unless the module filters them.",
 			Fix:    "Use labels in your own domain, or set these labels on the Nodes with another tool.",
 			Source: "CAPTF MachinePool role, node_labels (input); NodeRestriction admission",
-			Fails:  created("pool.yaml", restrictedLabelsExample),
-			Passes: created("pool.yaml", restrictedLabelsExample, `node-role.kubernetes.io/worker: ""`, `node.kubernetes.io/pool: a
+			Fails:  createExample("pool.yaml", restrictedLabelsExample),
+			Passes: createExample("pool.yaml", restrictedLabelsExample, `node-role.kubernetes.io/worker: ""`, `node.kubernetes.io/pool: a
         example.com/team: a`),
 		},
 		Check: eachPool(checkRestrictedLabels),
@@ -25,28 +25,26 @@ func restrictedLabels() model.Rule[*Input] {
 }
 
 func checkRestrictedLabels(p *pool, out *model.Sink) {
-	if p.foreign() {
+	if p.usesOtherProvider() {
 		return
 	}
-	var bad []string
-	var at model.Value
+	var restrictedKeys []string
+	var firstRestricted model.Value
 	for key, v := range p.labels[0].Fields() {
 		if !kubeletMaySet(key) {
-			if len(bad) == 0 {
-				at = v
+			if len(restrictedKeys) == 0 {
+				firstRestricted = v
 			}
-			bad = append(bad, key)
+			restrictedKeys = append(restrictedKeys, key)
 		}
 	}
-	if len(bad) == 0 {
+	if len(restrictedKeys) == 0 {
 		return
 	}
-	out.Report(p.finding(at, "a kubelet is not allowed to set %s: pool instances have no Machine, so labels are set at kubelet registration, where NodeRestriction rejects these", strings.Join(bad, ", ")))
+	out.Report(p.newFinding(firstRestricted, "a kubelet is not allowed to set %s: pool instances have no Machine, so labels are set at kubelet registration, where NodeRestriction rejects these", strings.Join(restrictedKeys, ", ")))
 }
 
-// kubeletMaySet says whether NodeRestriction lets a kubelet set the label on its
-// own Node: every label outside kubernetes.io and k8s.io, two namespaces inside,
-// and a fixed list.
+// kubeletMaySet reports whether NodeRestriction lets a kubelet set the label on its own Node.
 func kubeletMaySet(key string) bool {
 	namespace, _, ok := strings.Cut(key, "/")
 	if !ok || (!inDomain(namespace, "kubernetes.io") && !inDomain(namespace, "k8s.io")) {
@@ -65,7 +63,6 @@ func kubeletMaySet(key string) bool {
 	return false
 }
 
-// inDomain reports whether a DNS name is the domain or lies below it.
 func inDomain(name, domain string) bool {
 	return name == domain || strings.HasSuffix(name, "."+domain)
 }

@@ -11,8 +11,8 @@ func sizeRule() model.Rule[*Input] {
 				"practical size is 2000 instances; status.instances keeps only 1000 entries.",
 			Fix:    "Split the pool.",
 			Source: "CAPTF MachinePool role, instances (output)",
-			Fails:  created("pool.yaml", sizeExample),
-			Passes: created("pool.yaml", sizeExample, "2001", "2000"),
+			Fails:  createExample("pool.yaml", sizeExample),
+			Passes: createExample("pool.yaml", sizeExample, "2001", "2000"),
 		},
 		Check: eachPool(checkSize),
 	}
@@ -24,22 +24,22 @@ const (
 )
 
 func checkSize(p *pool, out *model.Sink) {
-	count, at, what := 0, model.Value{}, "replicas"
+	count, at, sizeName := 0, model.Value{}, "replicas"
 	if n, ok := p.replicas.Int(); ok {
 		count, at = n, p.replicas
 	}
 	if v := p.annotation(maxSizeAnnotation); v.Present() {
-		if n, err := size32(v); err == nil && n > count {
-			count, at, what = n, p.at(maxSizeAnnotation), "the autoscaling maximum"
+		if n, err := parseSize(v); err == nil && n > count {
+			count, at, sizeName = n, p.annotationLocation(maxSizeAnnotation), "the autoscaling maximum"
 		}
 	}
 	switch {
 	case count > largestSize:
-		f := p.finding(at, "%s is %d, but providerIDList is limited to %d instances", what, count, largestSize)
+		f := p.newFinding(at, "%s is %d, but providerIDList is limited to %d instances", sizeName, count, largestSize)
 		f.Severity = model.Error
 		out.Report(f)
 	case count > practicalSize:
-		out.Report(p.finding(at, "%s is %d, above the documented practical size of %d instances; status.instances keeps 1000 entries", what, count, practicalSize))
+		out.Report(p.newFinding(at, "%s is %d, above the documented practical size of %d instances; status.instances keeps 1000 entries", sizeName, count, practicalSize))
 	}
 }
 

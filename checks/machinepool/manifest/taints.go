@@ -12,8 +12,8 @@ func taints() model.Rule[*Input] {
 			Fix:    "Remove the taints, and pass them to the kubelet in the module's bootstrap data instead.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
 			CEL:    celTainted,
-			Fails:  created("pool.yaml", taintsExample),
-			Passes: created("pool.yaml", taintsExample, taintExample, " []"),
+			Fails:  createExample("pool.yaml", taintsExample),
+			Passes: createExample("pool.yaml", taintsExample, taintExample, " []"),
 		},
 		Check: eachPool(checkTaints),
 	}
@@ -23,7 +23,7 @@ func checkTaints(p *pool, out *model.Sink) {
 	if len(p.taints.Items()) == 0 {
 		return
 	}
-	f := p.finding(p.taints, "taints are not accepted on machine pools: the webhook of Cluster API v1.14 rejects them, and MachineTaintPropagation is off by default")
+	f := p.newFinding(p.taints, "taints are not accepted on machine pools: the webhook of Cluster API v1.14 rejects them, and MachineTaintPropagation is off by default")
 	f.Fix = &model.Fix{Description: "remove the taints and set them where the kubelet registers, in the bootstrap data"}
 	out.Report(f)
 }

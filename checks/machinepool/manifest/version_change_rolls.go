@@ -15,32 +15,33 @@ func versionChangeRolls() model.Rule[*Input] {
 				"Nodes first.",
 			Fix:    "Use lifecycle hooks or termination handlers of the cloud where workloads need a drain.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails:  changed(versionChangeRollsExample, "v1.33.2", "v1.34.1"),
-			Passes: changed(versionChangeRollsExample),
+			Fails:  updateExample(versionChangeRollsExample, "v1.33.2", "v1.34.1"),
+			Passes: updateExample(versionChangeRollsExample),
 		},
 		Check: checkVersionChangeRolls,
 	}
 }
 
 func checkVersionChangeRolls(in *Input, out *model.Sink) {
-	for _, p := range in.read().pools {
+	for _, p := range in.indexed().pools {
 		version := p.template.Get("version")
-		if p.place != inMachinePool || !version.Exists() {
+		if p.declaredIn != inMachinePool || !version.Exists() {
 			continue
 		}
-		old := in.before(p.object)
+		old := in.baseObject(p.object)
 		if old == nil {
 			continue
 		}
 		before := old.Get("spec", "template", "spec", "version").Text()
-		if before == "" || strings.TrimPrefix(before, "v") == strings.TrimPrefix(version.Text(), "v") { // defaulting adds it
+		// The defaulting webhook adds a missing "v", so that prefix is not a change.
+		if before == "" || strings.TrimPrefix(before, "v") == strings.TrimPrefix(version.Text(), "v") {
 			continue
 		}
-		what := "the instances are replaced, without drain"
-		if p.foreign() {
-			what = "whether their Nodes are drained first depends on " + p.infraKind
+		effect := "the instances are replaced, without drain"
+		if p.usesOtherProvider() {
+			effect = "whether their Nodes are drained first depends on " + p.infraKind
 		}
-		out.Report(p.finding(version, "the version changes from %s to %s: %s", before, version.Text(), what))
+		out.Report(p.newFinding(version, "the version changes from %s to %s: %s", before, version.Text(), effect))
 	}
 }
 

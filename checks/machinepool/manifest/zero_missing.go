@@ -11,23 +11,23 @@ func zeroMissing() model.Rule[*Input] {
 				"never completes.",
 			Fix:    "Correct the module's replicas output so that it is 0, not null.",
 			Source: "CAPTF MachinePool role, replicas (output)",
-			Fails:  created("pool.yaml", zeroMissingExample),
-			Passes: created("pool.yaml", zeroMissingExample, "provisioned: true", "provisioned: true\n  replicas: 0"),
+			Fails:  createExample("pool.yaml", zeroMissingExample),
+			Passes: createExample("pool.yaml", zeroMissingExample, "provisioned: true", "provisioned: true\n  replicas: 0"),
 		},
 		Check: checkZeroMissing,
 	}
 }
 
 func checkZeroMissing(in *Input, out *model.Sink) {
-	for _, g := range in.read().groups {
+	for _, g := range in.indexed().groups {
 		owner := g.owner(in)
-		if owner == nil || !g.observed() || g.object.Get("status", "replicas").Exists() {
+		if owner == nil || !g.hasStatus() || g.object.Get("status", "replicas").Exists() {
 			continue
 		}
 		if desired, ok := owner.replicas.Int(); !ok || desired != 0 {
 			continue
 		}
-		f := g.finding(g.object.Get("status"), "MachinePool %s wants 0 replicas but status.replicas is absent: Cluster API keeps the old count and the scaling to zero never ends; 0 must be explicit", owner.object.Name)
+		f := g.newFinding(g.object.Get("status"), "MachinePool %s wants 0 replicas but status.replicas is absent: Cluster API keeps the old count and the scaling to zero never ends; 0 must be explicit", owner.object.Name)
 		f.Related = []model.Related{{Subject: "MachinePool/" + owner.object.Name, Position: owner.object.At(owner.replicas)}}
 		out.Report(f)
 	}

@@ -10,14 +10,15 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// decode sorts merged blocks into the module.
+// decode fills the module's fields from its top-level blocks, after override files were merged.
 func (m *Module) decode(blocks []*hclsyntax.Block) {
 	m.variables, m.locals = map[string]*Variable{}, map[string]*Local{}
 	for _, b := range blocks {
 		switch b.Type {
 		case "variable":
 			v := decodeVariable(b)
-			m.Variables, m.variables[v.Name] = append(m.Variables, v), v
+			m.Variables = append(m.Variables, v)
+			m.variables[v.Name] = v
 		case "output":
 			m.Outputs = append(m.Outputs, decodeOutput(b))
 		case "locals":
@@ -31,9 +32,9 @@ func (m *Module) decode(blocks []*hclsyntax.Block) {
 		case "module":
 			m.Calls = append(m.Calls, decodeCall(b))
 		case "provider":
-			m.Providers = append(m.Providers, &Provider{Name: b.Labels[0], Alias: literalString(b.Body.Attributes["alias"]), Block: b})
+			m.Providers = append(m.Providers, &Provider{Name: b.Labels[0], Alias: attributeString(b.Body.Attributes["alias"]), Block: b})
 		case "terraform":
-			m.Settings.add(b)
+			m.Settings.addTerraformBlock(b)
 		case "import":
 			m.Imports = append(m.Imports, b)
 		}
@@ -41,20 +42,20 @@ func (m *Module) decode(blocks []*hclsyntax.Block) {
 }
 
 func decodeVariable(b *hclsyntax.Block) *Variable {
-	a := b.Body.Attributes
+	attrs := b.Body.Attributes
 	return &Variable{
 		Name: b.Labels[0], Block: b,
-		Type: a["type"], Default: a["default"], Sensitive: a["sensitive"],
-		Nullable: a["nullable"], Ephemeral: a["ephemeral"],
-		Validations: conditions(b.Body, "validation"),
-		constraint:  sync.OnceValues(func() (cty.Type, *typeexpr.Defaults) { return constraint(a["type"]) }),
+		Type: attrs["type"], Default: attrs["default"], Sensitive: attrs["sensitive"],
+		Nullable: attrs["nullable"], Ephemeral: attrs["ephemeral"],
+		Validations: conditionExprs(b.Body, "validation"),
+		constraint:  sync.OnceValues(func() (cty.Type, *typeexpr.Defaults) { return parseTypeConstraint(attrs["type"]) }),
 	}
 }
 
 func decodeOutput(b *hclsyntax.Block) *Output {
 	return &Output{
 		Name: b.Labels[0], Block: b,
-		Value: b.Body.Attributes["value"], Preconditions: conditions(b.Body, "precondition"),
+		Value: b.Body.Attributes["value"], Preconditions: conditionExprs(b.Body, "precondition"),
 	}
 }
 
@@ -65,47 +66,48 @@ func (m *Module) decodeLocals(b *hclsyntax.Block) {
 			continue
 		}
 		l := &Local{Name: a.Name, Attribute: a}
-		m.Locals, m.locals[l.Name] = append(m.Locals, l), l
+		m.Locals = append(m.Locals, l)
+		m.locals[l.Name] = l
 	}
 }
 
 func decodeResource(mode Mode, b *hclsyntax.Block) *Resource {
-	a := b.Body.Attributes
+	attrs := b.Body.Attributes
 	r := &Resource{
 		Mode: mode, Type: b.Labels[0], Name: b.Labels[1], Block: b,
 		Repetition: decodeRepetition(b),
-		Provider:   reference(a["provider"]), DependsOn: elements(a["depends_on"]),
+		Provider:   attributeReference(attrs["provider"]), DependsOn: listElements(attrs["depends_on"]),
 	}
-	for _, n := range b.Body.Blocks {
-		switch n.Type {
+	for _, nested := range b.Body.Blocks {
+		switch nested.Type {
 		case "lifecycle":
-			r.Lifecycle = decodeLifecycle(n)
+			r.Lifecycle = decodeLifecycle(nested)
 		case "provisioner":
-			r.Provisioners = append(r.Provisioners, n)
+			r.Provisioners = append(r.Provisioners, nested)
 		}
 	}
 	return r
 }
 
 func decodeRepetition(b *hclsyntax.Block) Repetition {
-	r := Repetition{Count: expression(b.Body.Attributes["count"]), ForEach: expression(b.Body.Attributes["for_each"])}
-	for _, n := range b.Body.Blocks {
-		if n.Type == "lifecycle" {
-			r.Enabled = expression(n.Body.Attributes["enabled"])
+	r := Repetition{Count: exprOrNil(b.Body.Attributes["count"]), ForEach: exprOrNil(b.Body.Attributes["for_each"])}
+	for _, nested := range b.Body.Blocks {
+		if nested.Type == "lifecycle" {
+			r.Enabled = exprOrNil(nested.Body.Attributes["enabled"])
 		}
 	}
 	return r
 }
 
 func decodeLifecycle(b *hclsyntax.Block) Lifecycle {
-	a := b.Body.Attributes
+	attrs := b.Body.Attributes
 	l := Lifecycle{
-		Block: b, IgnoreAttribute: a["ignore_changes"], IgnoreAll: ignoresAll(a["ignore_changes"]),
-		ReplaceTriggeredBy:  elements(a["replace_triggered_by"]),
-		CreateBeforeDestroy: expression(a["create_before_destroy"]),
-		Preconditions:       conditions(b.Body, "precondition"), Postconditions: conditions(b.Body, "postcondition"),
+		Block: b, IgnoreAttribute: attrs["ignore_changes"], IgnoreAll: ignoresAll(attrs["ignore_changes"]),
+		ReplaceTriggeredBy:  listElements(attrs["replace_triggered_by"]),
+		CreateBeforeDestroy: exprOrNil(attrs["create_before_destroy"]),
+		Preconditions:       conditionExprs(b.Body, "precondition"), Postconditions: conditionExprs(b.Body, "postcondition"),
 	}
-	for _, e := range elements(a["ignore_changes"]) {
+	for _, e := range listElements(attrs["ignore_changes"]) {
 		if t := ignoredTraversal(e); t != nil {
 			l.Ignore = append(l.Ignore, IgnoredPath{Traversal: t, Text: TraversalText(t), Range: e.Range()})
 		}
@@ -114,22 +116,22 @@ func decodeLifecycle(b *hclsyntax.Block) Lifecycle {
 }
 
 func decodeCall(b *hclsyntax.Block) *Call {
-	a := b.Body.Attributes
+	attrs := b.Body.Attributes
 	c := &Call{
-		Name: b.Labels[0], Block: b, Source: literalString(a["source"]),
-		Repetition: decodeRepetition(b), DependsOn: elements(a["depends_on"]),
+		Name: b.Labels[0], Block: b, Source: attributeString(attrs["source"]),
+		Repetition: decodeRepetition(b), DependsOn: listElements(attrs["depends_on"]),
 		SourceRange: b.DefRange(), Arguments: map[string]*hclsyntax.Attribute{},
 	}
-	if s := a["source"]; s != nil {
+	if s := attrs["source"]; s != nil {
 		c.SourceRange = s.Expr.Range()
 	}
-	if p := a["providers"]; p != nil {
+	if p := attrs["providers"]; p != nil {
 		c.Providers = map[string]string{}
 		for _, item := range objectItems(p.Expr) {
 			c.Providers[KeyText(item.KeyExpr)] = referenceText(item.ValueExpr)
 		}
 	}
-	for name, attr := range a {
+	for name, attr := range attrs {
 		if !slices.Contains([]string{"source", "version", "count", "for_each", "depends_on", "providers"}, name) {
 			c.Arguments[name] = attr
 		}
@@ -137,19 +139,19 @@ func decodeCall(b *hclsyntax.Block) *Call {
 	return c
 }
 
-func (s *Settings) add(b *hclsyntax.Block) {
+func (s *Settings) addTerraformBlock(b *hclsyntax.Block) {
 	s.Blocks = append(s.Blocks, b)
 	if a := b.Body.Attributes["required_version"]; a != nil {
 		s.RequiredVersion = append(s.RequiredVersion, a)
 	}
-	for _, n := range b.Body.Blocks {
-		switch n.Type {
+	for _, nested := range b.Body.Blocks {
+		switch nested.Type {
 		case "backend":
-			s.Backends = append(s.Backends, n)
+			s.Backends = append(s.Backends, nested)
 		case "cloud":
-			s.Clouds = append(s.Clouds, n)
+			s.Clouds = append(s.Clouds, nested)
 		case "required_providers":
-			for _, a := range SortedAttributes(n.Body) {
+			for _, a := range SortedAttributes(nested.Body) {
 				s.RequiredProviders = append(s.RequiredProviders, decodeRequirement(a))
 			}
 		}
@@ -158,13 +160,13 @@ func (s *Settings) add(b *hclsyntax.Block) {
 
 func decodeRequirement(a *hclsyntax.Attribute) *RequiredProvider {
 	p := &RequiredProvider{Name: a.Name, Range: a.NameRange, AliasesRange: a.NameRange}
-	p.Version = literalText(a.Expr)
+	p.Version = constantString(a.Expr)
 	for _, item := range objectItems(a.Expr) {
 		switch KeyText(item.KeyExpr) {
 		case "source":
-			p.Source = literalText(item.ValueExpr)
+			p.Source = constantString(item.ValueExpr)
 		case "version":
-			p.Version = literalText(item.ValueExpr)
+			p.Version = constantString(item.ValueExpr)
 		case "configuration_aliases":
 			p.AliasesRange = item.KeyExpr.Range()
 			if list, ok := item.ValueExpr.(*hclsyntax.TupleConsExpr); ok {
@@ -175,11 +177,12 @@ func decodeRequirement(a *hclsyntax.Attribute) *RequiredProvider {
 	return p
 }
 
-func conditions(body *hclsyntax.Body, blockType string) []hclsyntax.Expression {
+// conditionExprs returns the condition argument of each nested block of the given type.
+func conditionExprs(body *hclsyntax.Body, blockType string) []hclsyntax.Expression {
 	var out []hclsyntax.Expression
 	for _, b := range body.Blocks {
 		if b.Type == blockType {
-			out = append(out, expression(b.Body.Attributes["condition"]))
+			out = append(out, exprOrNil(b.Body.Attributes["condition"]))
 		}
 	}
 	return out
@@ -203,15 +206,15 @@ func SortedAttributes(body *hclsyntax.Body) []*hclsyntax.Attribute {
 	return out
 }
 
-func expression(a *hclsyntax.Attribute) hclsyntax.Expression {
+func exprOrNil(a *hclsyntax.Attribute) hclsyntax.Expression {
 	if a == nil {
 		return nil
 	}
 	return a.Expr
 }
 
-// elements returns the members of a list argument, nil for anything else.
-func elements(a *hclsyntax.Attribute) []hclsyntax.Expression {
+// listElements returns the elements of an argument that is a list literal, or else nil.
+func listElements(a *hclsyntax.Attribute) []hclsyntax.Expression {
 	if a == nil {
 		return nil
 	}
@@ -229,20 +232,20 @@ func objectItems(expr hclsyntax.Expression) []hclsyntax.ObjectConsItem {
 	return nil
 }
 
-// ignoresAll reports `ignore_changes = all`, also quoted as JSON demands.
+// ignoresAll reports whether the argument is `ignore_changes = all`. JSON syntax quotes the keyword.
 func ignoresAll(a *hclsyntax.Attribute) bool {
-	return a != nil && (referenceText(a.Expr) == "all" || literalText(a.Expr) == "all")
+	return a != nil && (referenceText(a.Expr) == "all" || constantString(a.Expr) == "all")
 }
 
-func literalString(a *hclsyntax.Attribute) string {
+func attributeString(a *hclsyntax.Attribute) string {
 	if a == nil {
 		return ""
 	}
-	return literalText(a.Expr)
+	return constantString(a.Expr)
 }
 
-// literalText returns a constant string, "" for anything else.
-func literalText(expr hclsyntax.Expression) string {
+// constantString returns the value of a constant string expression, or "" for any other expression.
+func constantString(expr hclsyntax.Expression) string {
 	v, diags := expr.Value(nil)
 	if diags.HasErrors() || v.IsNull() || !v.IsKnown() || v.Type() != cty.String {
 		return ""

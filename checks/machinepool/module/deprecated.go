@@ -30,4 +30,4 @@ func Roots(t *Tree, runtime Runtime) ([]string, error) {
 // VariableType reads a type constraint; an absent or unreadable one is "any".
 //
 // Deprecated: Use [typeexpr.TypeConstraintWithDefaults] on Variable.Type.
-func VariableType(v *Variable) (cty.Type, *typeexpr.Defaults) { return constraint(v.Type) }
+func VariableType(v *Variable) (cty.Type, *typeexpr.Defaults) { return parseTypeConstraint(v.Type) }

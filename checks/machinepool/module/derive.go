@@ -8,44 +8,44 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// Derive returns a scope in which some inputs have other values. What does not
-// follow them is worked out once for both.
+// Derive returns a scope in which the given inputs have other values. Expressions that do not depend on
+// those inputs are evaluated by s, so both scopes share the cached results.
 func (s *Scope) Derive(inputs map[string]cty.Value) *Scope {
 	out := NewScope(s.Module, inputs)
 	out.base = s
 	return out
 }
 
-// follows reports a name whose value a scope does not have in common with the one
-// that it is derived from.
-func (s *Scope) follows(root, attribute string) bool {
-	behind := s.Module.inputsBehind(name{root, attribute})
+// dependsOnChangedInputs reports whether a symbol such as local.x depends on an input that was passed
+// to Derive.
+func (s *Scope) dependsOnChangedInputs(root, attribute string) bool {
+	dependencies := s.Module.inputDependencies(symbol{root, attribute})
 	for input := range s.inputs {
-		if behind[input] {
+		if dependencies[input] {
 			return true
 		}
 	}
 	return false
 }
 
-// shares reports an expression that follows none of the other inputs.
-func (s *Scope) shares(x hclsyntax.Expression) bool {
-	return s.base != nil && !slices.ContainsFunc(s.Module.usesOf(x).references, func(t hcl.Traversal) bool {
-		return s.follows(t.RootName(), attributeName(t, 1))
+// canUseBaseValue reports whether s is derived and x has the same value as in the original scope.
+func (s *Scope) canUseBaseValue(x hclsyntax.Expression) bool {
+	return s.base != nil && !slices.ContainsFunc(s.Module.dependenciesOf(x).references, func(t hcl.Traversal) bool {
+		return s.dependsOnChangedInputs(t.RootName(), attributeName(t, 1))
 	})
 }
 
-// Decides reports an expression that follows the inputs with which the scope was
-// derived.
-func (s *Scope) Decides(x hclsyntax.Expression) bool { return s.base != nil && !s.shares(x) }
+// Decides reports whether x depends on the inputs that were passed to Derive. It is false in a scope
+// that is not derived.
+func (s *Scope) Decides(x hclsyntax.Expression) bool { return s.base != nil && !s.canUseBaseValue(x) }
 
-// derived is the scope of a called module. Only arguments that follow other
-// inputs are evaluated anew.
-func (s *Scope) derived(c *Call) *Scope {
+// deriveChild returns the scope of a module that the derived scope s calls. Only the arguments that
+// depend on changed inputs are evaluated again.
+func (s *Scope) deriveChild(c *Call) *Scope {
 	changed := map[string]cty.Value{}
 	for name, a := range c.Arguments {
-		if !s.shares(a.Expr) {
-			changed[name] = s.argument(a.Expr)
+		if !s.canUseBaseValue(a.Expr) {
+			changed[name] = s.callArgument(a.Expr)
 		}
 	}
 	if len(changed) == 0 {
@@ -54,18 +54,18 @@ func (s *Scope) derived(c *Call) *Scope {
 	return s.base.Child(c).Derive(changed)
 }
 
-// name is the beginning of a reference: var.x, local.x, module.x.
-type name struct{ root, name string }
+// symbol is the first two steps of a reference, such as var.x, local.x or module.x.
+type symbol struct{ root, name string }
 
-// inputsBehind are the inputs that a name follows, in any way.
-func (m *Module) inputsBehind(n name) map[string]bool {
-	if known, ok := m.uses.Load(n); ok {
-		return known.(map[string]bool)
+// inputDependencies returns the input variables on which a symbol depends, directly or indirectly.
+func (m *Module) inputDependencies(n symbol) map[string]bool {
+	if cached, ok := m.dependencyCache.Load(n); ok {
+		return cached.(map[string]bool)
 	}
-	inputs, seen := map[string]bool{}, map[name]bool{}
-	for open := []name{n}; len(open) > 0; {
-		n := open[len(open)-1]
-		open = open[:len(open)-1]
+	inputs, seen := map[string]bool{}, map[symbol]bool{}
+	for pending := []symbol{n}; len(pending) > 0; {
+		n := pending[len(pending)-1]
+		pending = pending[:len(pending)-1]
 		if seen[n] {
 			continue
 		}
@@ -73,18 +73,18 @@ func (m *Module) inputsBehind(n name) map[string]bool {
 		if n.root == "var" {
 			inputs[n.name] = true
 		}
-		for _, x := range m.behind(n) {
-			for _, t := range m.usesOf(x).references {
-				open = append(open, name{t.RootName(), attributeName(t, 1)})
+		for _, x := range m.definingExprs(n) {
+			for _, t := range m.dependenciesOf(x).references {
+				pending = append(pending, symbol{t.RootName(), attributeName(t, 1)})
 			}
 		}
 	}
-	m.uses.Store(n, inputs)
+	m.dependencyCache.Store(n, inputs)
 	return inputs
 }
 
-// behind lists the expressions that a name stands for.
-func (m *Module) behind(n name) []hclsyntax.Expression {
+// definingExprs returns the expression of a local value, or the arguments of a module call.
+func (m *Module) definingExprs(n symbol) []hclsyntax.Expression {
 	var out []hclsyntax.Expression
 	if l := m.Local(n.name); n.root == "local" && l != nil {
 		out = append(out, l.Expr)

@@ -9,10 +9,9 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// jsonBlocks says which names are nested blocks inside a block of the JSON
-// syntax, with their labels. Below resources only the language's own blocks are
-// known; provider blocks stay arguments.
-var jsonBlocks = map[string][]hcl.BlockHeaderSchema{
+// nestedBlockSchemas lists, for each block type ("" for the file), the JSON properties that are nested
+// blocks rather than arguments. Blocks that a provider defines are unknown here, and stay arguments.
+var nestedBlockSchemas = map[string][]hcl.BlockHeaderSchema{
 	"": {
 		{Type: "variable", LabelNames: []string{"name"}},
 		{Type: "output", LabelNames: []string{"name"}},
@@ -52,7 +51,6 @@ var resourceBlocks = []hcl.BlockHeaderSchema{
 	{Type: "dynamic", LabelNames: []string{"type"}},
 }
 
-// parseJSON fills Blocks from the JSON syntax.
 func (f *File) parseJSON() error {
 	file, diags := hcljson.Parse(f.Source, f.Name)
 	if err := parseError(f.Name, diags); err != nil {
@@ -67,14 +65,14 @@ func (f *File) parseJSON() error {
 	return parseError(f.Name, c.diags)
 }
 
-// jsonConverter turns JSON bodies into the trees of the native syntax.
+// jsonConverter converts JSON bodies to the syntax trees of native HCL.
 type jsonConverter struct {
 	file  string
 	diags hcl.Diagnostics
 }
 
 func (c *jsonConverter) body(blockType string, body hcl.Body) *hclsyntax.Body {
-	content, rest, diags := body.PartialContent(&hcl.BodySchema{Blocks: jsonBlocks[blockType]})
+	content, rest, diags := body.PartialContent(&hcl.BodySchema{Blocks: nestedBlockSchemas[blockType]})
 	c.diags = append(c.diags, diags...)
 	attributes, diags := rest.JustAttributes()
 	c.diags = append(c.diags, diags...)
@@ -99,8 +97,8 @@ func (c *jsonConverter) block(b *hcl.Block) *hclsyntax.Block {
 	}
 }
 
-// argument converts one value. Some arguments of the language hold references
-// or plain text instead of templates.
+// argument converts the value of an argument. Strings are templates, except in the arguments of the
+// Terraform language that hold references or plain text.
 func (c *jsonConverter) argument(blockType, name string, expr hcl.Expression) hclsyntax.Expression {
 	switch blockType + "." + name {
 	case "variable.type", "resource.provider", "data.provider", "moved.from", "moved.to", "import.to":
@@ -116,28 +114,28 @@ func (c *jsonConverter) argument(blockType, name string, expr hcl.Expression) hc
 	return c.expression(expr, c.template)
 }
 
-// expression converts a value; leaf converts its strings.
-func (c *jsonConverter) expression(expr hcl.Expression, leaf func(hcl.Expression) hclsyntax.Expression) hclsyntax.Expression {
+// expression converts objects and lists recursively, and calls convertScalar for all other values.
+func (c *jsonConverter) expression(expr hcl.Expression, convertScalar func(hcl.Expression) hclsyntax.Expression) hclsyntax.Expression {
 	if pairs, diags := hcl.ExprMap(expr); !diags.HasErrors() {
 		out := &hclsyntax.ObjectConsExpr{SrcRange: expr.Range(), OpenRange: expr.StartRange()}
 		for _, kv := range pairs {
 			key := &hclsyntax.ObjectConsKeyExpr{Wrapped: c.template(kv.Key), ForceNonLiteral: true}
-			out.Items = append(out.Items, hclsyntax.ObjectConsItem{KeyExpr: key, ValueExpr: c.expression(kv.Value, leaf)})
+			out.Items = append(out.Items, hclsyntax.ObjectConsItem{KeyExpr: key, ValueExpr: c.expression(kv.Value, convertScalar)})
 		}
 		return out
 	}
 	if list, diags := hcl.ExprList(expr); !diags.HasErrors() {
 		out := &hclsyntax.TupleConsExpr{SrcRange: expr.Range(), OpenRange: expr.StartRange()}
 		for _, e := range list {
-			out.Exprs = append(out.Exprs, c.expression(e, leaf))
+			out.Exprs = append(out.Exprs, c.expression(e, convertScalar))
 		}
 		return out
 	}
-	return leaf(expr)
+	return convertScalar(expr)
 }
 
-// text returns the string of a JSON string as it is written.
-func text(expr hcl.Expression) (string, bool) {
+// rawString returns the content of a JSON string, without evaluating it as a template.
+func rawString(expr hcl.Expression) (string, bool) {
 	v, diags := expr.Value(nil)
 	if diags.HasErrors() || v.IsNull() || v.Type() != cty.String || !v.IsKnown() {
 		return "", false
@@ -153,7 +151,7 @@ func (c *jsonConverter) literal(expr hcl.Expression) hclsyntax.Expression {
 
 // template parses a string as the runtimes do; other scalars are literals.
 func (c *jsonConverter) template(expr hcl.Expression) hclsyntax.Expression {
-	s, ok := text(expr)
+	s, ok := rawString(expr)
 	if !ok {
 		return c.literal(expr)
 	}
@@ -167,7 +165,7 @@ func (c *jsonConverter) template(expr hcl.Expression) hclsyntax.Expression {
 }
 
 func (c *jsonConverter) reference(expr hcl.Expression) hclsyntax.Expression {
-	s, ok := text(expr)
+	s, ok := rawString(expr)
 	if !ok {
 		return c.literal(expr)
 	}

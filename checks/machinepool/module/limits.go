@@ -3,9 +3,9 @@ package module
 // nestingLimit bounds brackets in brackets; the parsers recurse on them.
 const nestingLimit = 2000
 
-// TooDeep reports text with more nested brackets, or operators in a row, than a
-// parser can take. Brackets in strings and comments count, which only matters
-// where they do not close.
+// TooDeep reports whether source has so many nested brackets, or operators on one line, that parsing it
+// could overflow the stack. Brackets in strings and comments count too, which matters only if they are
+// not closed.
 func TooDeep(source []byte) bool {
 	depth, operators := 0, 0
 	for _, c := range source {

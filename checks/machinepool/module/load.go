@@ -12,7 +12,7 @@ import (
 // fails with a *ParseError when a file does not parse, and with ErrNoFiles when
 // the runtime finds nothing in dir.
 func Load(t *Tree, dir string, runtime Runtime) (*Module, error) {
-	l := &loader{tree: t, root: path.Clean(dir), runtime: runtime, done: map[string]*Module{}, active: map[string]bool{}}
+	l := &loader{tree: t, root: path.Clean(dir), runtime: runtime, loaded: map[string]*Module{}, inProgress: map[string]bool{}}
 	if !t.HasModule(l.root, runtime) {
 		return nil, fmt.Errorf("%s: %w for %s", t.DisplayPath(l.root), ErrNoFiles, runtime)
 	}
@@ -20,19 +20,19 @@ func Load(t *Tree, dir string, runtime Runtime) (*Module, error) {
 }
 
 type loader struct {
-	tree    *Tree
-	root    string
-	runtime Runtime
-	done    map[string]*Module
-	active  map[string]bool
+	tree       *Tree
+	root       string
+	runtime    Runtime
+	loaded     map[string]*Module
+	inProgress map[string]bool
 }
 
 func (l *loader) load(dir string) (*Module, error) {
-	if m := l.done[dir]; m != nil {
+	if m := l.loaded[dir]; m != nil {
 		return m, nil
 	}
-	l.active[dir] = true
-	defer delete(l.active, dir)
+	l.inProgress[dir] = true
+	defer delete(l.inProgress, dir)
 	m, err := readDirectory(l.tree, dir, l.runtime)
 	if err != nil {
 		return nil, err
@@ -42,11 +42,11 @@ func (l *loader) load(dir string) (*Module, error) {
 			return nil, err
 		}
 	}
-	l.done[dir] = m
+	l.loaded[dir] = m
 	return m, nil
 }
 
-// resolve follows a local call.
+// resolve loads the module that c calls, or records in c why it cannot be loaded.
 func (l *loader) resolve(m *Module, c *Call) (err error) {
 	if !isLocal(c.Source) {
 		c.Remote = true
@@ -54,11 +54,11 @@ func (l *loader) resolve(m *Module, c *Call) (err error) {
 	}
 	target := path.Join(m.Dir, c.Source)
 	switch {
-	case !inside(target, l.root):
+	case !isWithinDir(target, l.root):
 		c.Problem = "the source leaves the module directory"
-	case l.refused(target) != "":
-		c.Problem = l.refused(target)
-	case l.active[target]:
+	case l.whyNotRead(target) != "":
+		c.Problem = l.whyNotRead(target)
+	case l.inProgress[target]:
 		c.Problem = "the module calls itself"
 	case !l.tree.HasModule(target, l.runtime):
 		c.Problem = "the source contains no module files"
@@ -68,8 +68,8 @@ func (l *loader) resolve(m *Module, c *Call) (err error) {
 	return err
 }
 
-// refused returns why a directory, or one above it, was not read.
-func (l *loader) refused(dir string) string {
+// whyNotRead returns the reason why dir or one of its parents was not read, or "".
+func (l *loader) whyNotRead(dir string) string {
 	for p := dir; p != "." && p != "/"; p = path.Dir(p) {
 		if why := l.tree.Refused[p]; why != "" {
 			return why
@@ -78,20 +78,18 @@ func (l *loader) refused(dir string) string {
 	return ""
 }
 
-// isLocal reports sources that the runtimes read from the caller's own files.
 func isLocal(source string) bool {
 	return source == "." || source == ".." || strings.HasPrefix(source, "./") || strings.HasPrefix(source, "../")
 }
 
-// inside reports whether a clean path is dir or lies below it.
-func inside(p, dir string) bool {
+// isWithinDir reports whether a clean path is dir or lies below it.
+func isWithinDir(p, dir string) bool {
 	if p == ".." || strings.HasPrefix(p, "../") {
 		return false
 	}
 	return dir == "." || p == dir || strings.HasPrefix(p, dir+"/")
 }
 
-// readDirectory parses and merges the files of one directory.
 func readDirectory(t *Tree, dir string, runtime Runtime) (*Module, error) {
 	set := t.selectFiles(dir, runtime)
 	m := &Module{Tree: t, Dir: dir, Runtime: runtime, Hidden: set.hidden}
@@ -115,8 +113,7 @@ func readDirectory(t *Tree, dir string, runtime Runtime) (*Module, error) {
 	return m, nil
 }
 
-// RuntimeOf returns the wanted runtime when it reads the directory, else
-// OpenTofu when only that does, else the wanted one.
+// RuntimeOf returns want, unless only OpenTofu can read the directory.
 func RuntimeOf(t *Tree, dir string, want Runtime) Runtime {
 	if !t.HasModule(dir, want) && t.HasModule(dir, OpenTofu) {
 		return OpenTofu

@@ -127,7 +127,7 @@ terraform {
 	assert.Equal(t, "6.0", m.RequiredProvider("aws").Version)
 	assert.NotNil(t, m.RequiredProvider("google"))
 	require.Len(t, m.Settings.RequiredVersion, 1)
-	assert.Equal(t, ">= 2", literalString(m.Settings.RequiredVersion[0]))
+	assert.Equal(t, ">= 2", attributeString(m.Settings.RequiredVersion[0]))
 }
 
 func TestOverrideOfNothingIsAnError(t *testing.T) {

@@ -8,16 +8,15 @@ import (
 // Nested is one nested block of a body.
 type Nested struct {
 	Body *hclsyntax.Body
-	// Range of the block's header.
+	// Range is the range of the block's header.
 	Range hcl.Range
-	// Dynamic is the dynamic block that makes it, nil for a written one. Its
-	// body is the content block then.
+	// Dynamic is the dynamic block that generates this block, or nil. If it is set, Body is the body of
+	// its content block.
 	Dynamic *hclsyntax.Block
 }
 
-// Blocks returns the nested blocks of a type: written ones, those of dynamic
-// blocks, and the objects that JSON (or an attribute with objects) has in their
-// place. The order is that of the file.
+// Blocks returns the nested blocks of a type in file order. It includes dynamic blocks, and the objects
+// of an argument of that name, which is how JSON syntax writes blocks.
 func Blocks(body *hclsyntax.Body, name string) []Nested {
 	var out []Nested
 	for _, b := range body.Blocks {
@@ -40,7 +39,7 @@ func Blocks(body *hclsyntax.Body, name string) []Nested {
 	return out
 }
 
-// objects returns the object expressions of a value: itself or its elements.
+// objects returns expr if it is an object literal, or the object literals in it if it is a list.
 func objects(expr hclsyntax.Expression) []*hclsyntax.ObjectConsExpr {
 	switch e := expr.(type) {
 	case *hclsyntax.ObjectConsExpr:

@@ -14,20 +14,21 @@ type declarations struct {
 	blocks     []*hclsyntax.Block
 	index      map[string]int
 	duplicates []Duplicate
-	// required is the one block required_providers that a module may have.
-	required *hclsyntax.Block
+	// requiredProviders is the first required_providers block. A module may have only one.
+	requiredProviders *hclsyntax.Block
 }
 
-// mergeable are the block types that override files change in place.
-var mergeable = map[string]string{
+// addressPrefixes maps the block types that an override file merges into to the prefix of their
+// address.
+var addressPrefixes = map[string]string{
 	"variable": "var.", "output": "output.", "module": "module.", "resource": "", "data": "data.", "ephemeral": "ephemeral.",
 	"provider": "provider.",
 }
 
-// blockAddress names a block in the way of findings; "" when several blocks of
-// the type may stand side by side.
+// blockAddress returns a block's address, such as var.x. It returns "" for block types that may be
+// repeated, such as locals.
 func blockAddress(b *hclsyntax.Block) string {
-	prefix, ok := mergeable[b.Type]
+	prefix, ok := addressPrefixes[b.Type]
 	if !ok {
 		return ""
 	}
@@ -36,14 +37,15 @@ func blockAddress(b *hclsyntax.Block) string {
 		address += "." + l
 	}
 	if b.Type == "provider" {
-		if alias := literalString(b.Body.Attributes["alias"]); alias != "" {
+		if alias := attributeString(b.Body.Attributes["alias"]); alias != "" {
 			address += "." + alias
 		}
 	}
 	return address
 }
 
-// add takes a block of a primary file. Of two declarations the first counts.
+// add records a block of a regular (non-override) file. If an address is declared twice, the first
+// block is used.
 func (d *declarations) add(b *hclsyntax.Block) {
 	address := blockAddress(b)
 	if address != "" {
@@ -54,24 +56,24 @@ func (d *declarations) add(b *hclsyntax.Block) {
 		d.index[address] = len(d.blocks)
 	}
 	if b.Type == "terraform" {
-		d.addRequired(b)
+		d.recordRequiredProviders(b)
 	}
 	d.blocks = append(d.blocks, b)
 }
 
-func (d *declarations) addRequired(settings *hclsyntax.Block) {
+func (d *declarations) recordRequiredProviders(settings *hclsyntax.Block) {
 	for _, b := range settings.Body.Blocks {
 		switch {
 		case b.Type != "required_providers":
-		case d.required == nil:
-			d.required = b
+		case d.requiredProviders == nil:
+			d.requiredProviders = b
 		default:
-			d.duplicates = append(d.duplicates, Duplicate{Address: "terraform." + b.Type, First: d.required.DefRange(), Second: b.DefRange()})
+			d.duplicates = append(d.duplicates, Duplicate{Address: "terraform." + b.Type, First: d.requiredProviders.DefRange(), Second: b.DefRange()})
 		}
 	}
 }
 
-// override takes a block of an override file.
+// override merges a block of an override file into the declaration with the same address.
 func (d *declarations) override(b *hclsyntax.Block) error {
 	switch b.Type {
 	case "locals":
@@ -95,7 +97,6 @@ func (d *declarations) override(b *hclsyntax.Block) error {
 	return nil
 }
 
-// overrideLocals replaces named values one by one.
 func (d *declarations) overrideLocals(b *hclsyntax.Block) error {
 	for _, a := range SortedAttributes(b.Body) {
 		i := slices.IndexFunc(d.blocks, func(o *hclsyntax.Block) bool {
@@ -104,14 +105,14 @@ func (d *declarations) overrideLocals(b *hclsyntax.Block) error {
 		if i < 0 {
 			return &ParseError{Position: Position(a.NameRange), Summary: fmt.Sprintf("nothing to override: local.%s is not declared in another file", a.Name)}
 		}
-		d.blocks[i] = copied(d.blocks[i])
+		d.blocks[i] = cloneBlock(d.blocks[i])
 		d.blocks[i].Body.Attributes[a.Name] = a
 	}
 	return nil
 }
 
-// overrideSettings replaces what the terraform block of an override file says:
-// the version, backend and cloud as a whole, requirements one by one.
+// overrideSettings applies the terraform block of an override file. It replaces the version, backend
+// and cloud as a whole, and the required providers one by one.
 func (d *declarations) overrideSettings(b *hclsyntax.Block) {
 	replaced := map[string]bool{}
 	for name := range b.Body.Attributes {
@@ -136,7 +137,7 @@ func (d *declarations) overrideSettings(b *hclsyntax.Block) {
 }
 
 func withoutSettings(b *hclsyntax.Block, replaced map[string]bool) *hclsyntax.Block {
-	out := copied(b)
+	out := cloneBlock(b)
 	maps.DeleteFunc(out.Body.Attributes, func(name string, _ *hclsyntax.Attribute) bool { return replaced[name] })
 	out.Body.Blocks = nil
 	for _, n := range b.Body.Blocks {
@@ -144,7 +145,7 @@ func withoutSettings(b *hclsyntax.Block, replaced map[string]bool) *hclsyntax.Bl
 			continue
 		}
 		if n.Type == "required_providers" {
-			n = copied(n)
+			n = cloneBlock(n)
 			maps.DeleteFunc(n.Body.Attributes, func(name string, _ *hclsyntax.Attribute) bool { return replaced["required_providers."+name] })
 		}
 		out.Body.Blocks = append(out.Body.Blocks, n)
@@ -152,21 +153,21 @@ func withoutSettings(b *hclsyntax.Block, replaced map[string]bool) *hclsyntax.Bl
 	return out
 }
 
-// copied is a block whose arguments can be changed without changing the original.
-func copied(b *hclsyntax.Block) *hclsyntax.Block {
+// cloneBlock returns a copy of b whose arguments can be changed without changing b.
+func cloneBlock(b *hclsyntax.Block) *hclsyntax.Block {
 	out, body := *b, *b.Body
 	body.Attributes = maps.Clone(b.Body.Attributes)
 	out.Body = &body
 	return &out
 }
 
-// mergeBlock merges an override into a declaration: arguments one by one,
-// nested blocks of a type as a whole, lifecycle argument by argument. The
-// runtimes do not take conditions and replace_triggered_by from an override.
-func mergeBlock(base, over *hclsyntax.Block) *hclsyntax.Block {
-	out := copied(base)
+// mergeBlock merges an override into a declaration, as Terraform does. Arguments are replaced one by
+// one, also inside lifecycle. Nested blocks replace all blocks of their type. Conditions and
+// replace_triggered_by cannot be overridden.
+func mergeBlock(base, override *hclsyntax.Block) *hclsyntax.Block {
+	out := cloneBlock(base)
 	body, replaced := out.Body, map[string]bool{}
-	for name, a := range over.Body.Attributes {
+	for name, a := range override.Body.Attributes {
 		body.Attributes[name] = a
 		replaced[name] = true
 	}
@@ -175,54 +176,57 @@ func mergeBlock(base, over *hclsyntax.Block) *hclsyntax.Block {
 	} else if replaced["for_each"] {
 		delete(body.Attributes, "count")
 	}
-	for _, b := range over.Body.Blocks {
-		if !keptFromBase(b.Type) {
-			replaced[replacedName(b)] = true
-			delete(body.Attributes, replacedName(b))
+
+	for _, b := range override.Body.Blocks {
+		if !survivesOverride(b.Type) {
+			replaced[effectiveBlockType(b)] = true
+			delete(body.Attributes, effectiveBlockType(b))
 		}
 	}
+
 	body.Blocks = nil
 	for _, b := range base.Body.Blocks {
-		if !replaced[replacedName(b)] {
+		if !replaced[effectiveBlockType(b)] {
 			body.Blocks = append(body.Blocks, b)
 		}
 	}
-	for _, b := range over.Body.Blocks {
+	for _, b := range override.Body.Blocks {
 		switch {
 		case b.Type == "lifecycle":
 			body.Blocks = mergeLifecycle(body.Blocks, b)
-		case !keptFromBase(b.Type):
+		case !survivesOverride(b.Type):
 			body.Blocks = append(body.Blocks, b)
 		}
 	}
 	return out
 }
 
-// keptFromBase reports nested blocks that an override does not replace.
-func keptFromBase(blockType string) bool {
+// survivesOverride reports whether an override leaves nested blocks of this type in place.
+func survivesOverride(blockType string) bool {
 	return blockType == "lifecycle" || blockType == "validation" || blockType == "precondition" || blockType == "postcondition"
 }
 
-// replacedName is the block type that a block stands for: a dynamic block
-// counts as the blocks it makes.
-func replacedName(b *hclsyntax.Block) string {
+// effectiveBlockType returns the type of b or, for a dynamic block, the type that it generates.
+func effectiveBlockType(b *hclsyntax.Block) string {
 	if b.Type == "dynamic" && len(b.Labels) > 0 {
 		return b.Labels[0]
 	}
 	return b.Type
 }
 
-func mergeLifecycle(blocks []*hclsyntax.Block, over *hclsyntax.Block) []*hclsyntax.Block {
-	taken := copied(over)
-	taken.Body.Blocks = nil
-	delete(taken.Body.Attributes, "replace_triggered_by")
+func mergeLifecycle(blocks []*hclsyntax.Block, override *hclsyntax.Block) []*hclsyntax.Block {
+	allowed := cloneBlock(override)
+	allowed.Body.Blocks = nil
+	delete(allowed.Body.Attributes, "replace_triggered_by")
 	i := slices.IndexFunc(blocks, func(b *hclsyntax.Block) bool { return b.Type == "lifecycle" })
 	if i < 0 {
-		return append(blocks, taken)
+		return append(blocks, allowed)
 	}
-	merged := copied(blocks[i])
-	for name, a := range taken.Body.Attributes {
-		if name != "ignore_changes" || !emptyList(a) && !ignoresAll(merged.Body.Attributes[name]) {
+	merged := cloneBlock(blocks[i])
+	for name, a := range allowed.Body.Attributes {
+		// An empty ignore_changes overrides nothing, and `ignore_changes = all` cannot be overridden.
+		keepBase := name == "ignore_changes" && (isEmptyList(a) || ignoresAll(merged.Body.Attributes[name]))
+		if !keepBase {
 			merged.Body.Attributes[name] = a
 		}
 	}
@@ -231,7 +235,7 @@ func mergeLifecycle(blocks []*hclsyntax.Block, over *hclsyntax.Block) []*hclsynt
 	return blocks
 }
 
-func emptyList(a *hclsyntax.Attribute) bool {
+func isEmptyList(a *hclsyntax.Attribute) bool {
 	list, ok := a.Expr.(*hclsyntax.TupleConsExpr)
 	return ok && len(list.Exprs) == 0
 }

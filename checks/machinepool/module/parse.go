@@ -43,7 +43,6 @@ func parseError(file string, diags hcl.Diagnostics) error {
 	return nil
 }
 
-// lowerFirst makes a sentence fit behind "file:line: ".
 func lowerFirst(s string) string {
 	if s == "" {
 		return s
@@ -51,16 +50,15 @@ func lowerFirst(s string) string {
 	return strings.ToLower(s[:1]) + s[1:]
 }
 
-// parseFile reads the top-level blocks of one file of either syntax, once for
-// each tree.
+// parseFile parses a file in native or JSON syntax. The result is cached in the tree.
 func parseFile(t *Tree, p string) (*File, error) {
-	once, _ := t.parsed.LoadOrStore(p, sync.OnceValues(func() (*File, error) { return parse(t, p) }))
+	once, _ := t.parsed.LoadOrStore(p, sync.OnceValues(func() (*File, error) { return parseUncached(t, p) }))
 	return once.(func() (*File, error))()
 }
 
-func parse(t *Tree, p string) (*File, error) {
+func parseUncached(t *Tree, p string) (*File, error) {
 	base, _ := splitSuffix(path.Base(p))
-	f := &File{Path: p, Name: t.DisplayPath(p), JSON: strings.HasSuffix(p, ".json"), Override: overrides(base), Source: t.Files[p]}
+	f := &File{Path: p, Name: t.DisplayPath(p), JSON: strings.HasSuffix(p, ".json"), Override: isOverrideName(base), Source: t.Files[p]}
 	if TooDeep(f.Source) {
 		return nil, &ParseError{Position: model.Position{File: f.Name, Line: 1, Column: 1}, Summary: "nested too deeply"}
 	}
@@ -84,7 +82,7 @@ func parse(t *Tree, p string) (*File, error) {
 	return f, nil
 }
 
-// labelCounts are the labels that the runtimes demand of top-level blocks.
+// labelCounts is the number of labels that each top-level block type requires.
 var labelCounts = map[string]int{
 	"variable": 1, "output": 1, "module": 1, "provider": 1, "resource": 2, "data": 2, "ephemeral": 2,
 	"locals": 0, "terraform": 0,

@@ -15,32 +15,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 )
 
-// Scope evaluates expressions of one module. What is not known before an apply
-// (inputs without a given value, resources, data, remote modules, unknown
-// functions) is an unknown value; what cannot be evaluated is unknown too, so
-// that a known result is always right. A Scope is not safe for concurrent use.
+// Scope evaluates the expressions of one module. Anything that is not known before an apply (inputs
+// without a given value, resources, data sources, remote modules, unknown functions) is an unknown
+// value. So is an expression that fails to evaluate, so that a known result is always right. A Scope is
+// not safe for concurrent use.
 type Scope struct {
 	Module *Module
 
-	// base has the same values where they do not follow the inputs; nil without one.
-	base     *Scope
-	inputs   map[string]cty.Value
-	locals   map[string]cty.Value
-	active   map[string]bool
-	children map[string]*Scope
-	// values are results without further names.
-	values map[hclsyntax.Expression]cty.Value
+	// base is the scope from which Derive created this one, or nil.
+	base   *Scope
+	inputs map[string]cty.Value
+	// symbolCache holds the values of locals and module calls. evaluating holds those in progress, to
+	// detect cycles.
+	symbolCache map[string]cty.Value
+	evaluating  map[string]bool
+	children    map[string]*Scope
+	// exprCache holds the values of expressions that use no iterator.
+	exprCache map[hclsyntax.Expression]cty.Value
 }
 
 // NewScope returns a scope in which the given inputs are known.
 func NewScope(m *Module, inputs map[string]cty.Value) *Scope {
 	return &Scope{
-		Module: m, inputs: inputs, locals: map[string]cty.Value{}, active: map[string]bool{},
-		children: map[string]*Scope{}, values: map[hclsyntax.Expression]cty.Value{},
+		Module: m, inputs: inputs, symbolCache: map[string]cty.Value{}, evaluating: map[string]bool{},
+		children: map[string]*Scope{}, exprCache: map[hclsyntax.Expression]cty.Value{},
 	}
 }
 
-// Value evaluates an expression; extra holds names such as each or an iterator.
+// Value evaluates an expression. extra defines additional names, such as each or an iterator.
 func (s *Scope) Value(expr hclsyntax.Expression, extra map[string]cty.Value) cty.Value {
 	if expr == nil {
 		return cty.DynamicVal
@@ -48,24 +50,25 @@ func (s *Scope) Value(expr hclsyntax.Expression, extra map[string]cty.Value) cty
 	if literal, ok := expr.(*hclsyntax.LiteralValueExpr); ok {
 		return literal.Val
 	}
-	if s.shares(expr) {
+	if s.canUseBaseValue(expr) {
 		return s.base.Value(expr, extra)
 	}
-	if len(s.active) > 0 || s.Module.usesOf(expr).any(extra) {
+	// Do not cache a result that depends on extra, or that a cycle may have cut short.
+	if len(s.evaluating) > 0 || s.Module.dependenciesOf(expr).refersToAny(extra) {
 		return s.evaluate(expr, extra)
 	}
-	v, ok := s.values[expr]
+	v, ok := s.exprCache[expr]
 	if !ok {
 		v = s.evaluate(expr, nil)
-		s.values[expr] = v
+		s.exprCache[expr] = v
 	}
 	return v
 }
 
 func (s *Scope) evaluate(expr hclsyntax.Expression, extra map[string]cty.Value) cty.Value {
-	uses := s.Module.usesOf(expr)
+	uses := s.Module.dependenciesOf(expr)
 	ctx := languageContext.NewChild()
-	ctx.Variables, ctx.Functions = s.variables(uses.references, extra), uses.unknown
+	ctx.Variables, ctx.Functions = s.variables(uses.references, extra), uses.unknownFunctions
 	v, diags := expr.Value(ctx)
 	if diags.HasErrors() || language.Oversized(v) {
 		return cty.DynamicVal
@@ -74,73 +77,73 @@ func (s *Scope) evaluate(expr hclsyntax.Expression, extra map[string]cty.Value) 
 	return v
 }
 
-// uses is what an expression needs to be evaluated.
-type uses struct {
-	references []hcl.Traversal
-	unknown    map[string]function.Function
+// exprDependencies holds the references and unknown functions that an expression uses.
+type exprDependencies struct {
+	references       []hcl.Traversal
+	unknownFunctions map[string]function.Function
 }
 
-// any reports whether an expression refers to one of the names.
-func (u uses) any(names map[string]cty.Value) bool {
+func (u exprDependencies) refersToAny(names map[string]cty.Value) bool {
 	return len(names) > 0 && slices.ContainsFunc(u.references, func(t hcl.Traversal) bool {
 		_, ok := names[t.RootName()]
 		return ok
 	})
 }
 
-// Forget drops what evaluations remember of the module and of those that it calls.
+// Forget clears the evaluation caches of the module and of the modules that it calls.
 func (m *Module) Forget() {
-	m.Walk(func(m *Module) { m.uses.Clear() })
+	m.Walk(func(m *Module) { m.dependencyCache.Clear() })
 }
 
-// usesOf looks at an expression once for all scopes.
-func (m *Module) usesOf(expr hclsyntax.Expression) uses {
-	if known, ok := m.uses.Load(expr); ok {
-		return known.(uses)
+// dependenciesOf returns what an expression uses. The result is cached for all scopes.
+func (m *Module) dependenciesOf(expr hclsyntax.Expression) exprDependencies {
+	if known, ok := m.dependencyCache.Load(expr); ok {
+		return known.(exprDependencies)
 	}
-	u := uses{expr.Variables(), unknownFunctions(expr)}
-	m.uses.Store(expr, u)
+	u := exprDependencies{expr.Variables(), unknownFunctions(expr)}
+	m.dependencyCache.Store(expr, u)
 	return u
 }
 
-// variables gathers what is referred to, and nothing else.
+// variables returns the variables of an hcl.EvalContext for the given references. It evaluates only
+// what they refer to.
 func (s *Scope) variables(references []hcl.Traversal, extra map[string]cty.Value) map[string]cty.Value {
 	out := map[string]cty.Value{}
-	groups := map[string]map[string]cty.Value{}
+	membersByRoot := map[string]map[string]cty.Value{}
 	for _, t := range references {
 		root := t.RootName()
 		if _, ok := extra[root]; ok {
 			continue
 		}
 		name := attributeName(t, 1)
-		value, grouped := s.reference(root, name)
-		if !grouped || name == "" {
+		value, supported := s.reference(root, name)
+		if !supported || name == "" {
 			out[root] = cty.DynamicVal
 			continue
 		}
-		if groups[root] == nil {
-			groups[root] = map[string]cty.Value{}
+		if membersByRoot[root] == nil {
+			membersByRoot[root] = map[string]cty.Value{}
 		}
-		groups[root][name] = value
+		membersByRoot[root][name] = value
 	}
-	for root, group := range groups {
-		if _, whole := out[root]; !whole {
-			out[root] = cty.ObjectVal(group)
+	for root, members := range membersByRoot {
+		if _, isUnknown := out[root]; !isUnknown {
+			out[root] = cty.ObjectVal(members)
 		}
 	}
 	maps.Copy(out, extra)
 	return out
 }
 
-// reference evaluates var.x, local.x, module.x and path.x.
-func (s *Scope) reference(root, name string) (value cty.Value, grouped bool) {
+// reference evaluates var.x, local.x, module.x or path.x. supported is false for any other root.
+func (s *Scope) reference(root, name string) (value cty.Value, supported bool) {
 	switch root {
 	case "var":
 		return s.Input(name), true
 	case "local":
 		return s.local(name), true
 	case "module":
-		return s.child(name), true
+		return s.moduleOutputs(name), true
 	case "path":
 		if name == "module" {
 			return cty.StringVal(s.Module.Dir), true
@@ -150,7 +153,7 @@ func (s *Scope) reference(root, name string) (value cty.Value, grouped bool) {
 	return cty.DynamicVal, false
 }
 
-// attributeName is the name of the step at an index of a traversal.
+// attributeName returns the attribute name or string key at step i of a traversal, or "".
 func attributeName(t hcl.Traversal, i int) string {
 	if i >= len(t) {
 		return ""
@@ -166,7 +169,7 @@ func attributeName(t hcl.Traversal, i int) string {
 	return ""
 }
 
-// Input is the value of an input variable: the given one, else unknown.
+// Input returns the given value of an input variable, converted to its type, or else an unknown value.
 func (s *Scope) Input(name string) cty.Value {
 	v := s.Module.Variable(name)
 	if v == nil {
@@ -180,22 +183,21 @@ func (s *Scope) Input(name string) cty.Value {
 	case !given:
 		return cty.UnknownVal(typ.WithoutOptionalAttributesDeep())
 	case value.IsNull() && v.Nullable != nil:
-		value = v.instead()
+		value = v.valueForNull()
 	}
 	if defaults != nil && !value.IsNull() && value.IsKnown() {
 		value = defaults.Apply(value)
 	}
 	converted, err := convert.Convert(value, typ)
 	if err != nil {
-		// No plan gets this far; the value tells more than nothing does.
+		// Terraform would reject this value. It is still more useful than an unknown value.
 		return value
 	}
 	return converted
 }
 
-// constraint reads the type of an input, to which values are converted; an absent
-// or unreadable one is "any".
-func constraint(a *hclsyntax.Attribute) (cty.Type, *typeexpr.Defaults) {
+// parseTypeConstraint parses the type argument of a variable. An absent or invalid type is "any".
+func parseTypeConstraint(a *hclsyntax.Attribute) (cty.Type, *typeexpr.Defaults) {
 	if a == nil {
 		return cty.DynamicPseudoType, nil
 	}
@@ -206,40 +208,40 @@ func constraint(a *hclsyntax.Attribute) (cty.Type, *typeexpr.Defaults) {
 	return typ, defaults
 }
 
-// local evaluates a named value once; a cycle yields an unknown value.
+// local evaluates a local value and caches it. A cycle yields an unknown value.
 func (s *Scope) local(name string) cty.Value {
-	if s.base != nil && !s.follows("local", name) {
+	if s.base != nil && !s.dependsOnChangedInputs("local", name) {
 		return s.base.local(name)
 	}
-	if v, ok := s.locals[name]; ok {
+	if v, ok := s.symbolCache[name]; ok {
 		return v
 	}
 	l := s.Module.Local(name)
-	if l == nil || s.active[name] {
+	if l == nil || s.evaluating[name] {
 		return cty.DynamicVal
 	}
-	s.active[name] = true
+	s.evaluating[name] = true
 	v := s.Value(l.Expr, nil)
-	delete(s.active, name)
-	s.locals[name] = v
+	delete(s.evaluating, name)
+	s.symbolCache[name] = v
 	return v
 }
 
-// child evaluates a module call to the object of its outputs.
-func (s *Scope) child(name string) cty.Value {
-	if s.base != nil && !s.follows("module", name) {
-		return s.base.child(name)
+// moduleOutputs evaluates a module call and returns its outputs as an object.
+func (s *Scope) moduleOutputs(name string) cty.Value {
+	if s.base != nil && !s.dependsOnChangedInputs("module", name) {
+		return s.base.moduleOutputs(name)
 	}
 	c := s.Module.Call(name)
 	key := "module." + name
-	if c == nil || c.Module == nil || c.Repeated() || s.active[key] {
+	if c == nil || c.Module == nil || c.Repeated() || s.evaluating[key] {
 		return cty.DynamicVal
 	}
-	if v, ok := s.locals[key]; ok {
+	if v, ok := s.symbolCache[key]; ok {
 		return v
 	}
-	s.active[key] = true
-	defer delete(s.active, key)
+	s.evaluating[key] = true
+	defer delete(s.evaluating, key)
 	inner := s.Child(c)
 	outputs := map[string]cty.Value{}
 	for _, o := range c.Module.Outputs {
@@ -247,8 +249,8 @@ func (s *Scope) child(name string) cty.Value {
 			outputs[o.Name] = inner.Value(o.Value.Expr, nil)
 		}
 	}
-	s.locals[key] = cty.ObjectVal(outputs)
-	return s.locals[key]
+	s.symbolCache[key] = cty.ObjectVal(outputs)
+	return s.symbolCache[key]
 }
 
 // Child returns the scope of a called module, with the arguments of the call as
@@ -258,26 +260,28 @@ func (s *Scope) Child(c *Call) *Scope {
 		return inner
 	}
 	if s.base != nil {
-		s.children[c.Name] = s.derived(c)
+		s.children[c.Name] = s.deriveChild(c)
 		return s.children[c.Name]
 	}
 	inputs := Defaults(c.Module)
 	for name, a := range c.Arguments {
-		inputs[name] = s.argument(a.Expr)
+		inputs[name] = s.callArgument(a.Expr)
 	}
 	s.children[c.Name] = NewScope(c.Module, inputs)
 	return s.children[c.Name]
 }
 
-// argument is what a call passes, whichever of its instances is meant.
-func (s *Scope) argument(x hclsyntax.Expression) cty.Value {
+// callArgument evaluates an argument of a module call, with each and count unknown.
+func (s *Scope) callArgument(x hclsyntax.Expression) cty.Value {
 	return s.Value(x, map[string]cty.Value{"each": cty.DynamicVal, "count": cty.DynamicVal})
 }
 
-// instead is what null stands for where an input refuses it: the default.
-func (v *Variable) instead() cty.Value {
+// valueForNull returns the value of a variable that is passed null: its default if it has `nullable =
+// false`, or else null.
+func (v *Variable) valueForNull() cty.Value {
 	null := cty.NullVal(cty.DynamicPseudoType)
-	if accepted, diags := v.Nullable.Expr.Value(nil); diags.HasErrors() || accepted.Type() != cty.Bool || accepted.True() || v.Default == nil {
+	nullable, diags := v.Nullable.Expr.Value(nil)
+	if diags.HasErrors() || nullable.Type() != cty.Bool || nullable.True() || v.Default == nil {
 		return null
 	}
 	if value, diags := v.Default.Expr.Value(nil); !diags.HasErrors() {
@@ -303,8 +307,8 @@ func Defaults(m *Module) map[string]cty.Value {
 // languageContext holds the functions of the language. It is never changed.
 var languageContext = &hcl.EvalContext{Functions: language.Functions}
 
-// unknownFunctions are those that the table lacks, among them the functions of
-// providers, so that calling one is no error but an unknown value.
+// unknownFunctions returns a stub for each function in expr that is not implemented here, such as a
+// provider's. The stub returns an unknown value instead of failing.
 func unknownFunctions(expr hclsyntax.Expression) map[string]function.Function {
 	w := &functionWalker{}
 	_ = hclsyntax.Walk(expr, w)
@@ -313,7 +317,7 @@ func unknownFunctions(expr hclsyntax.Expression) map[string]function.Function {
 
 type functionWalker struct{ unknown map[string]function.Function }
 
-// Enter looks at one node.
+// Enter implements hclsyntax.Walker.
 func (w *functionWalker) Enter(n hclsyntax.Node) hcl.Diagnostics {
 	call, ok := n.(*hclsyntax.FunctionCallExpr)
 	if !ok {
@@ -328,7 +332,7 @@ func (w *functionWalker) Enter(n hclsyntax.Node) hcl.Diagnostics {
 	return nil
 }
 
-// Exit leaves a node.
+// Exit implements hclsyntax.Walker.
 func (w *functionWalker) Exit(hclsyntax.Node) hcl.Diagnostics { return nil }
 
 // KnownFunction reports whether the language has a function of this name;

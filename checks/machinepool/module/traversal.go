@@ -42,9 +42,9 @@ func keyLiteral(key cty.Value) string {
 	return "?"
 }
 
-// ignoredTraversal reads one entry of ignore_changes; old modules quote them.
+// ignoredTraversal parses an entry of ignore_changes, which old modules put in quotes.
 func ignoredTraversal(e hclsyntax.Expression) hcl.Traversal {
-	if s := literalText(e); s != "" {
+	if s := constantString(e); s != "" {
 		parsed, diags := hclsyntax.ParseExpression([]byte(s), e.Range().Filename, e.Range().Start)
 		if diags.HasErrors() {
 			return nil
@@ -58,12 +58,12 @@ func ignoredTraversal(e hclsyntax.Expression) hcl.Traversal {
 	return t
 }
 
-// reference returns the text of a reference such as aws.alias, "" without one.
-func reference(a *hclsyntax.Attribute) string {
+// attributeReference returns the reference in an argument, such as aws.alias, or "".
+func attributeReference(a *hclsyntax.Attribute) string {
 	if a == nil {
 		return ""
 	}
-	if s := literalText(a.Expr); s != "" {
+	if s := constantString(a.Expr); s != "" {
 		return s
 	}
 	return referenceText(a.Expr)
@@ -87,5 +87,5 @@ func KeyText(key hclsyntax.Expression) string {
 			return TraversalText(t)
 		}
 	}
-	return literalText(key)
+	return constantString(key)
 }

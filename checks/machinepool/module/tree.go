@@ -28,16 +28,15 @@ type Tree struct {
 	Name string
 	// Files maps slash-separated paths relative to the directory to contents.
 	Files map[string][]byte
-	// Refused maps paths that were not read to the reason: links that leave the
-	// directory or lead nowhere.
+	// Refused maps the paths that were not read to the reason, such as a symbolic link that is broken
+	// or leaves the directory.
 	Refused map[string]string
 
-	// parsed remembers files, so that modules which share local modules parse
-	// each file once.
+	// parsed caches parsed files, as several modules may call the same local module.
 	parsed sync.Map
-	// names lists the files of each directory, sorted, once list has run.
-	names map[string][]string
-	list  sync.Once
+	// filesByDir holds the sorted names of the module files in each directory.
+	filesByDir map[string][]string
+	indexOnce  sync.Once
 }
 
 // DisplayPath is a path of the tree as users see it.
@@ -56,8 +55,7 @@ func Position(r hcl.Range) model.Position {
 	return model.Position{File: r.Filename, Line: r.Start.Line, Column: r.Start.Column}
 }
 
-// suffixes of module files, the OpenTofu ones first: each hides the Terraform
-// file of the same base name.
+// suffixes lists the suffixes of module files. For OpenTofu, main.tofu hides main.tf.
 var suffixes = []struct{ suffix, hides string }{
 	{".tofu", ".tf"},
 	{".tofu.json", ".tf.json"},
@@ -65,7 +63,7 @@ var suffixes = []struct{ suffix, hides string }{
 	{".tf.json", ""},
 }
 
-// fileSet is what a runtime reads in one directory.
+// fileSet holds the regular, override and hidden module files of one directory.
 type fileSet struct {
 	primary, override, hidden []string
 }
@@ -74,14 +72,15 @@ type fileSet struct {
 // are sorted, as the runtimes read them.
 func (t *Tree) selectFiles(dir string, runtime Runtime) fileSet {
 	var set fileSet
-	for _, name := range t.in(dir) {
+	for _, name := range t.moduleFilesIn(dir) {
 		base, suffix := splitSuffix(name)
 		p := path.Join(dir, name)
 		switch {
 		case runtime == Terraform && strings.HasPrefix(suffix, ".tofu"):
+			// Terraform ignores the files of OpenTofu.
 		case runtime == OpenTofu && t.hiddenByTofu(dir, base, suffix):
 			set.hidden = append(set.hidden, p)
-		case overrides(base):
+		case isOverrideName(base):
 			set.override = append(set.override, p)
 		default:
 			set.primary = append(set.primary, p)
@@ -90,20 +89,19 @@ func (t *Tree) selectFiles(dir string, runtime Runtime) fileSet {
 	return set
 }
 
-// in lists the names of module files in a directory.
-func (t *Tree) in(dir string) []string {
-	t.list.Do(func() {
-		t.names = map[string][]string{}
+func (t *Tree) moduleFilesIn(dir string) []string {
+	t.indexOnce.Do(func() {
+		t.filesByDir = map[string][]string{}
 		for p := range t.Files {
 			if IsModuleFile(p) {
-				t.names[path.Dir(p)] = append(t.names[path.Dir(p)], path.Base(p))
+				t.filesByDir[path.Dir(p)] = append(t.filesByDir[path.Dir(p)], path.Base(p))
 			}
 		}
-		for _, names := range t.names {
+		for _, names := range t.filesByDir {
 			slices.Sort(names)
 		}
 	})
-	return t.names[dir]
+	return t.filesByDir[dir]
 }
 
 func (t *Tree) hiddenByTofu(dir, base, suffix string) bool {
@@ -127,12 +125,12 @@ func splitSuffix(name string) (base, suffix string) {
 	return name, ""
 }
 
-// overrides reports base names of override files.
-func overrides(base string) bool { return base == "override" || strings.HasSuffix(base, "_override") }
+func isOverrideName(base string) bool {
+	return base == "override" || strings.HasSuffix(base, "_override")
+}
 
-// ignoredName reports names that the runtimes skip: hidden files and what
-// editors leave behind.
-func ignoredName(name string) bool {
+// isIgnoredName reports whether the runtimes skip a file: a dotfile or an editor's backup.
+func isIgnoredName(name string) bool {
 	return strings.HasPrefix(name, ".") || strings.HasSuffix(name, "~") ||
 		(strings.HasPrefix(name, "#") && strings.HasSuffix(name, "#"))
 }
@@ -147,12 +145,12 @@ func (t *Tree) HasModule(dir string, runtime Runtime) bool {
 // IsModuleFile reports whether a runtime reads files of this name.
 func IsModuleFile(name string) bool {
 	_, suffix := splitSuffix(path.Base(name))
-	return suffix != "" && !ignoredName(path.Base(name))
+	return suffix != "" && !isIgnoredName(path.Base(name))
 }
 
 // Directories lists the directories of the tree that hold module files of
 // either runtime, sorted.
 func (t *Tree) Directories() []string {
-	t.in(".")
-	return slices.Sorted(maps.Keys(t.names))
+	t.moduleFilesIn(".") // Fills t.filesByDir.
+	return slices.Sorted(maps.Keys(t.filesByDir))
 }

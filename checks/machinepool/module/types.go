@@ -17,7 +17,7 @@ type Module struct {
 	// Tree and Dir say where it came from; Dir is relative to the tree.
 	Tree *Tree
 	Dir  string
-	// Runtime whose file rules were applied.
+	// Runtime is the runtime whose rules selected the files.
 	Runtime Runtime
 	// Files that were read, sorted by path; Hidden lists Terraform files that
 	// an OpenTofu file replaces.
@@ -27,7 +27,8 @@ type Module struct {
 	Variables []*Variable
 	Locals    []*Local
 	Outputs   []*Output
-	// Resources are managed, Data are data sources, Ephemerals the rest.
+	// Resources holds the managed resources, Data the data sources, and Ephemerals the ephemeral
+	// resources.
 	Resources  []*Resource
 	Data       []*Resource
 	Ephemerals []*Resource
@@ -36,19 +37,19 @@ type Module struct {
 	Settings   Settings
 	// Imports are import blocks.
 	Imports []*hclsyntax.Block
-	// Duplicates are declarations that stand twice; the first one counts.
+	// Duplicates are the addresses that are declared twice. The first declaration is used.
 	Duplicates []Duplicate
 
-	// variables and locals find what most references are about.
+	// variables and locals index Variables and Locals by name.
 	variables map[string]*Variable
 	locals    map[string]*Local
-	// uses remembers what expressions refer to.
-	uses sync.Map
+	// dependencyCache holds the results of dependenciesOf and inputDependencies.
+	dependencyCache sync.Map
 }
 
 // File is one file of a module.
 type File struct {
-	// Path is relative to the tree, Name is what positions say.
+	// Path is relative to the tree. Name is the path that users see.
 	Path, Name string
 	JSON       bool
 	Override   bool
@@ -70,20 +71,20 @@ type Variable struct {
 	// Type, Default, Sensitive, Nullable and Ephemeral are nil when they are not
 	// written.
 	Type, Default, Sensitive, Nullable, Ephemeral *hclsyntax.Attribute
-	// Validations are conditions.
+	// Validations are the conditions of the validation blocks.
 	Validations []hclsyntax.Expression
 
-	// constraint reads the type once.
+	// constraint returns the parsed Type, which it caches.
 	constraint func() (cty.Type, *typeexpr.Defaults)
 }
 
-// Local is one named value.
+// Local is one local value.
 type Local struct {
 	Name string
 	*hclsyntax.Attribute
 }
 
-// Output is a result of the module.
+// Output is an output block.
 type Output struct {
 	Name          string
 	Block         *hclsyntax.Block
@@ -106,7 +107,7 @@ type Resource struct {
 	Provisioners []*hclsyntax.Block
 }
 
-// Mode tells kinds of resources apart.
+// Mode distinguishes managed resources, data sources and ephemeral resources.
 type Mode string
 
 // The modes; the value is how references begin, "" for managed resources.
@@ -147,15 +148,15 @@ type IgnoredPath struct {
 	Range hcl.Range
 }
 
-// Repetition says which instances of a resource or module there are. Expressions are
-// nil when not written.
+// Repetition holds the arguments that decide how many instances a resource or module has. An absent
+// argument is nil.
 type Repetition struct {
 	Count, ForEach hclsyntax.Expression
 	// Enabled is the argument of OpenTofu's lifecycle.
 	Enabled hclsyntax.Expression
 }
 
-// Repeated reports a resource or module with a key for each instance.
+// Repeated reports whether count or for_each is set.
 func (r Repetition) Repeated() bool { return r.Count != nil || r.ForEach != nil }
 
 // Call is a call of another module.
@@ -196,12 +197,12 @@ func (p *Provider) Address() string {
 	return p.Name + "." + p.Alias
 }
 
-// Settings is what the terraform blocks say together.
+// Settings is the combined content of the terraform blocks.
 type Settings struct {
 	Blocks            []*hclsyntax.Block
 	RequiredVersion   []*hclsyntax.Attribute
 	RequiredProviders []*RequiredProvider
-	// Backends and Clouds are the forbidden blocks.
+	// Backends and Clouds are the backend and cloud blocks, which a pool module must not have.
 	Backends, Clouds []*hclsyntax.Block
 }
 
@@ -218,13 +219,13 @@ type RequiredProvider struct {
 	AliasesRange hcl.Range
 }
 
-// Variable finds an input.
+// Variable returns the input variable with this name, or nil.
 func (m *Module) Variable(name string) *Variable { return m.variables[name] }
 
-// Local finds a named value.
+// Local returns the local value with this name, or nil.
 func (m *Module) Local(name string) *Local { return m.locals[name] }
 
-// Output finds a result.
+// Output returns the output with this name, or nil.
 func (m *Module) Output(name string) *Output {
 	return find(m.Outputs, func(o *Output) bool { return o.Name == name })
 }

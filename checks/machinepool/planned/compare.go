@@ -10,19 +10,25 @@ import (
 	tfjson "github.com/hashicorp/terraform-json"
 )
 
-// value is a planned value with its marks.
-type value struct{ known, unknown, sensitive any }
+// plannedValue is a value in a JSON plan. unknown and sensitive mirror the structure of known, and hold
+// true where a part is unknown until apply, or sensitive.
+type plannedValue struct{ known, unknown, sensitive any }
 
-func after(c *tfjson.Change) value { return value{c.After, c.AfterUnknown, c.AfterSensitive} }
-
-func before(c *tfjson.Change) value { return value{c.Before, nil, c.BeforeSensitive} }
-
-func (v value) at(step any) value {
-	return value{part(v.known, step), part(v.unknown, step), part(v.sensitive, step)}
+func valueAfter(c *tfjson.Change) plannedValue {
+	return plannedValue{c.After, c.AfterUnknown, c.AfterSensitive}
 }
 
-// part is an attribute or element; a mark of the whole holds for its parts.
-func part(v, step any) any {
+func valueBefore(c *tfjson.Change) plannedValue {
+	return plannedValue{c.Before, nil, c.BeforeSensitive}
+}
+
+func (v plannedValue) child(step any) plannedValue {
+	return plannedValue{jsonChild(v.known, step), jsonChild(v.unknown, step), jsonChild(v.sensitive, step)}
+}
+
+// jsonChild returns the attribute (for a string step) or element (for an int step) of v. A bool is
+// returned as it is, because an unknown or sensitive flag applies to all children.
+func jsonChild(v, step any) any {
 	switch v := v.(type) {
 	case bool:
 		return v
@@ -38,35 +44,38 @@ func part(v, step any) any {
 	return nil
 }
 
-// differences lists where two values differ, and where neither is known before
-// the apply: attribute names without indexes, "launch_template.version". A value
-// that is known differs from one that is not. What is sensitive counts as a whole.
-func differences(a, b value) (differing, open []string) {
-	found := map[string]bool{}
-	differ(nil, a, b, found)
-	for _, path := range slices.Sorted(maps.Keys(found)) {
-		if found[path] {
+// differences returns the paths at which a and b differ, and those at which both are unknown until
+// apply. Paths have no indexes: "launch_template.version". A known value differs from an unknown one. A
+// sensitive value is compared as a whole.
+func differences(a, b plannedValue) (differing, bothUnknown []string) {
+	differsAt := map[string]bool{}
+	collectDifferences(nil, a, b, differsAt)
+	for _, path := range slices.Sorted(maps.Keys(differsAt)) {
+		if differsAt[path] {
 			differing = append(differing, path)
 		} else {
-			open = append(open, path)
+			bothUnknown = append(bothUnknown, path)
 		}
 	}
-	return differing, open
+	return differing, bothUnknown
 }
 
-func differ(path []string, a, b value, found map[string]bool) {
+// collectDifferences sets differsAt to true for each path that differs, and to false for each that is
+// unknown on both sides.
+func collectDifferences(path []string, a, b plannedValue, differsAt map[string]bool) {
 	switch {
 	case a.unknown == true && b.unknown == true:
-		found[strings.Join(path, ".")] = found[strings.Join(path, ".")]
+		// Add the path, but keep a true that another list element has set.
+		differsAt[strings.Join(path, ".")] = differsAt[strings.Join(path, ".")]
 		return
 	case a.unknown == true, b.unknown == true:
-		found[strings.Join(path, ".")] = true
+		differsAt[strings.Join(path, ".")] = true
 		return
 	}
-	steps := steps(a, b)
+	steps := childKeys(a, b)
 	if len(steps) == 0 || a.sensitive == true || b.sensitive == true {
-		if !same(a, b) {
-			found[strings.Join(path, ".")] = true
+		if !equivalent(a, b) {
+			differsAt[strings.Join(path, ".")] = true
 		}
 		return
 	}
@@ -75,27 +84,28 @@ func differ(path []string, a, b value, found map[string]bool) {
 		if name, ok := step.(string); ok {
 			next = append(slices.Clone(path), name)
 		}
-		differ(next, a.at(step), b.at(step), found)
+		collectDifferences(next, a.child(step), b.child(step), differsAt)
 	}
 }
 
-// same compares without regard to null, empty and absent, which providers mix.
-func same(a, b value) bool {
-	return reflect.DeepEqual(a.known, b.known) && reflect.DeepEqual(a.unknown, b.unknown) || empty(a) && empty(b)
+// equivalent reports whether a and b are equal. Null, absent and zero values count as equal, because
+// providers use them interchangeably.
+func equivalent(a, b plannedValue) bool {
+	return reflect.DeepEqual(a.known, b.known) && reflect.DeepEqual(a.unknown, b.unknown) || isZero(a) && isZero(b)
 }
 
-func empty(v value) bool {
+func isZero(v plannedValue) bool {
 	text, _ := json.Marshal(v.known)
-	return slices.Contains([]string{"null", `""`, "[]", "{}", "false", "0"}, string(text)) && !strings.Contains(marks(v.unknown), "true")
+	return slices.Contains([]string{"null", `""`, "[]", "{}", "false", "0"}, string(text)) && !strings.Contains(toJSON(v.unknown), "true")
 }
 
-func marks(v any) string {
+func toJSON(v any) string {
 	text, _ := json.Marshal(v)
 	return string(text)
 }
 
-// steps are the attributes, or the elements, of two values of one shape.
-func steps(a, b value) []any {
+// childKeys returns the attribute names and list indexes that occur in a or b.
+func childKeys(a, b plannedValue) []any {
 	names := map[string]bool{}
 	length := 0
 	for _, v := range []any{a.known, b.known, a.unknown, b.unknown} {

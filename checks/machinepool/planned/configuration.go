@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 )
 
-// settings reads the configuration of the resource's provider: the constant at a
-// path, and the version constraint. What is no constant is unknown.
-func (e *evaluation) settings(r *Resource, path string) (found []any, constraint string) {
+// providerSettings returns the values at path in the configuration of r's provider, and the provider's
+// version constraint. A value that is not a constant is returned as unknownValue.
+func (e *evaluation) providerSettings(r *Resource, path string) (found []any, constraint string) {
 	if e.plan.config == nil {
-		return []any{unknown{}}, ""
+		return []any{unknownValue{}}, ""
 	}
 	for _, config := range e.plan.config.ProviderConfigs {
 		if config == nil || config.FullName != r.change.ProviderName {
@@ -22,17 +22,17 @@ func (e *evaluation) settings(r *Resource, path string) (found []any, constraint
 		}
 		constraint = config.VersionConstraint
 		if path != "" {
-			found = append(found, constants(config.Expressions, strings.Split(path, "."))...)
+			found = append(found, constantsAt(config.Expressions, strings.Split(path, "."))...)
 		}
 	}
 	return found, constraint
 }
 
-func constants(blocks map[string]*tfjson.Expression, path []string) []any {
+func constantsAt(blocks map[string]*tfjson.Expression, path []string) []any {
 	var out []any
-	for _, e := range written(blocks, path) {
+	for _, e := range expressionsAt(blocks, path) {
 		if len(e.References) > 0 {
-			out = append(out, unknown{})
+			out = append(out, unknownValue{})
 		} else if e.ConstantValue != nil {
 			out = append(out, e.ConstantValue)
 		}
@@ -40,8 +40,8 @@ func constants(blocks map[string]*tfjson.Expression, path []string) []any {
 	return out
 }
 
-// written lists the expressions at a path, in every block that repeats.
-func written(blocks map[string]*tfjson.Expression, path []string) []*tfjson.Expression {
+// expressionsAt returns the expressions at a path, from every repeated block on that path.
+func expressionsAt(blocks map[string]*tfjson.Expression, path []string) []*tfjson.Expression {
 	e := blocks[path[0]]
 	if e == nil || e.ExpressionData == nil {
 		return nil
@@ -51,23 +51,23 @@ func written(blocks map[string]*tfjson.Expression, path []string) []*tfjson.Expr
 	}
 	var out []*tfjson.Expression
 	for _, nested := range e.NestedBlocks {
-		out = append(out, written(nested, path[1:])...)
+		out = append(out, expressionsAt(nested, path[1:])...)
 	}
 	return out
 }
 
-// certain tells whether an argument that changes is sure to have another value.
-// One that is only known after the apply is, when it repeats an attribute that
-// changes with each update of the resource behind it.
-func (e *evaluation) certain(r *Resource, path string) flow.Certainty {
-	planned := after(r.change.Change)
+// changeCertainty returns how certain it is that a changed argument gets a different value. A value
+// that is unknown until apply may turn out the same, unless it refers to an attribute that changes with
+// every update of another resource.
+func (e *evaluation) changeCertainty(r *Resource, path string) flow.Certainty {
+	planned := valueAfter(r.change.Change)
 	planned.sensitive = nil
-	if !slices.Contains(find(planned, path), any(unknown{})) {
+	if !slices.Contains(valuesAt(planned, path), any(unknownValue{})) {
 		return flow.Yes
 	}
-	for _, expr := range written(e.written(r), strings.Split(path, ".")) {
+	for _, expr := range expressionsAt(e.configOf(r), strings.Split(path, ".")) {
 		for _, reference := range expr.References {
-			if e.renewed(r.change.ModuleAddress, reference) {
+			if e.changesOnApply(r.change.ModuleAddress, reference) {
 				return flow.Yes
 			}
 		}
@@ -75,9 +75,9 @@ func (e *evaluation) certain(r *Resource, path string) flow.Certainty {
 	return flow.Maybe
 }
 
-// renewed reports an attribute, "aws_launch_template.lt.latest_version", that is
-// another one after the apply.
-func (e *evaluation) renewed(module, reference string) bool {
+// changesOnApply reports whether a reference such as "aws_launch_template.lt.latest_version" has a new
+// value after the apply.
+func (e *evaluation) changesOnApply(module, reference string) bool {
 	parts := strings.Split(reference, ".")
 	if len(parts) != 3 {
 		return false
@@ -92,8 +92,8 @@ func (e *evaluation) renewed(module, reference string) bool {
 			continue
 		}
 		for _, u := range row.Updates {
-			moved := slices.ContainsFunc(r.Changes, func(c string) bool { return !slices.Contains(u.Except, c) && !slices.Contains(u.Attributes, c) })
-			if slices.Contains(u.Attributes, parts[2]) && moved {
+			triggered := slices.ContainsFunc(r.Changes, func(c string) bool { return !slices.Contains(u.Except, c) && !slices.Contains(u.Attributes, c) })
+			if slices.Contains(u.Attributes, parts[2]) && triggered {
 				return true
 			}
 		}
@@ -101,9 +101,9 @@ func (e *evaluation) renewed(module, reference string) bool {
 	return false
 }
 
-// written is the configuration of a resource.
-func (e *evaluation) written(r *Resource) map[string]*tfjson.Expression {
-	if module := e.plan.module(r.change.ModuleAddress); module != nil {
+// configOf returns the expressions in a resource's configuration.
+func (e *evaluation) configOf(r *Resource) map[string]*tfjson.Expression {
+	if module := e.plan.moduleConfig(r.change.ModuleAddress); module != nil {
 		for _, c := range module.Resources {
 			if c != nil && c.Mode == tfjson.ManagedResourceMode && c.Type == r.Type && c.Name == r.change.Name {
 				return c.Expressions
@@ -113,9 +113,8 @@ func (e *evaluation) written(r *Resource) map[string]*tfjson.Expression {
 	return nil
 }
 
-// module finds the configuration of a module by the address of its call; it is nil
-// in plans without one.
-func (p *Plan) module(address string) *tfjson.ConfigModule {
+// moduleConfig returns the configuration of the module at an address, or nil if the plan lacks it.
+func (p *Plan) moduleConfig(address string) *tfjson.ConfigModule {
 	if p.config == nil {
 		return nil
 	}
@@ -130,10 +129,10 @@ func (p *Plan) module(address string) *tfjson.ConfigModule {
 	return module
 }
 
-// reported tells whether the module gives out a resource as its scaling group:
-// the contract names the group's id and its size.
-func (p *Plan) reported(c *tfjson.ResourceChange) bool {
-	module := p.module(c.ModuleAddress)
+// isOutputAsGroup reports whether the module's provider_id or replicas output refers to the resource,
+// which marks it as the pool's scaling group.
+func (p *Plan) isOutputAsGroup(c *tfjson.ResourceChange) bool {
+	module := p.moduleConfig(c.ModuleAddress)
 	if module == nil {
 		return false
 	}

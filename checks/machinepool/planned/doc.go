@@ -1,10 +1,9 @@
-// Package planned answers what a change does to a pool from what the runtime and
-// its providers planned, instead of from a table: which resources are replaced,
-// which are updated in place. With two plans that differ in the join token alone
-// it tells whether a new token rolls the pool.
+// Package planned reads Terraform plans to determine what a change does to a pool: which resources are
+// replaced, and which are updated in place. Given two plans that differ only in the join token (part of
+// the bootstrap data, and renewed regularly), it reports whether a new token rolls the pool.
 //
-// Plans hold secrets. Values are compared and never kept, named or printed; what
-// is sensitive is not even looked into for the names of its parts.
+// Plans hold secrets. Values are compared, but never stored or printed. Not even the attribute names
+// inside a sensitive value are reported.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package planned

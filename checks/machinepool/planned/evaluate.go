@@ -13,21 +13,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Rule is the id that reports a new token that rolls the pool.
+// Rule is the ID of the rule that reports a pool which rolls whenever its join token is renewed.
 const Rule = "pool/bootstrap-rolls"
 
 // Input is one plan, or two that differ in the join token alone.
 type Input struct {
 	Plans []*Plan
 	Table *provider.Table
-	// Locate finds where a resource is written, when its module is at hand.
+	// Locate returns the source position of a resource. It is nil if the source is not available.
 	Locate func(address string) model.Position
 }
 
-// Answer is what the plans say.
+// Answer is the effect of the plans on the pool.
 type Answer struct {
 	Plans []string `json:"plans"`
-	// Rolls tells whether members of the pool are replaced or restarted: by the
+	// Rolls says whether instances of the pool are replaced or restarted: by the
 	// plan, or by the new token when there are two. It is yes, no or unknown.
 	Rolls     string     `json:"rolls"`
 	Resources []Resource `json:"resources"`
@@ -35,18 +35,18 @@ type Answer struct {
 
 type evaluation struct {
 	Input
-	// plan is the last one; it holds the values after the change.
-	plan      *Plan
-	resources []Resource
-	members   int
-	// mixed is true when more than the token differs between two plans.
-	mixed  bool
-	rolls  flow.Certainty
-	result model.Result
+	// plan is the last plan, which holds the values after the change.
+	plan                 *Plan
+	resources            []Resource
+	machineResourceCount int
+	// otherVariablesDiffer is true if two plans differ in more than the token.
+	otherVariablesDiffer bool
+	rolls                flow.Certainty
+	result               model.Result
 }
 
-// Evaluate reads the verdicts out of the plans. It fails when the second plan was
-// not made with another value than the first.
+// Evaluate determines whether the plans roll the pool. It fails if two plans were made with the same
+// bootstrap data.
 func Evaluate(in Input) (*Answer, model.Result, error) {
 	e := &evaluation{Input: in, plan: in.Plans[len(in.Plans)-1]}
 	if len(in.Plans) == 2 {
@@ -54,16 +54,16 @@ func Evaluate(in Input) (*Answer, model.Result, error) {
 			return nil, model.Result{}, err
 		}
 	}
-	e.compare()
-	e.sameChanges()
+	e.collectResources()
+	e.noteIdenticalPlans()
 	for i := range e.resources {
-		e.judge(&e.resources[i])
+		e.evaluateResource(&e.resources[i])
 	}
-	if e.members == 0 {
-		e.open("the plan has no resource that is known to manage machines", "review the replaced resources")
+	if e.machineResourceCount == 0 {
+		e.noteNotEvaluated("the plan has no resource that is known to manage machines", "review the replaced resources")
 	}
 	if e.plan.Partial {
-		e.open("the plan is incomplete", "plan without -target, and fix all errors")
+		e.noteNotEvaluated("the plan is incomplete", "plan without -target, and fix all errors")
 	}
 	e.result.Sort()
 	return e.answer(), e.result, nil
@@ -82,16 +82,18 @@ func (e *evaluation) answer() *Answer {
 	return out
 }
 
-// compare lists the resources with what the plans do to them.
-func (e *evaluation) compare() {
+// collectResources fills e.resources with the planned effect on each resource.
+func (e *evaluation) collectResources() {
 	for _, address := range slices.Sorted(maps.Keys(e.plan.changes)) {
 		c := e.plan.changes[address]
-		r := alone(c)
+		r := plannedChange(c)
 		if len(e.Plans) == 2 {
-			r = beyond(e.Plans[0].changes[address], c)
+			r = additionalChange(e.Plans[0].changes[address], c)
 		}
-		if e.plan.Tested && r.Verdict != Replace && r.Verdict != Unknown && !e.real(c.ProviderName) && (r.Verdict != None || e.holdsMembers(c)) {
-			r.unknown("the plan may come from a mock provider, which plans every change in place")
+		// Only a replacement is proof that the provider was not a mock.
+		mayBeMocked := e.plan.Tested && r.Verdict != Replace && r.Verdict != Unknown && !e.isRealProvider(c.ProviderName)
+		if mayBeMocked && (r.Verdict != None || e.managesMachines(c)) {
+			r.setUnknown("the plan may come from a mock provider, which plans every change in place")
 		}
 		if e.Locate != nil {
 			r.Position = e.Locate(address)
@@ -100,52 +102,52 @@ func (e *evaluation) compare() {
 	}
 }
 
-// holdsMembers reports groups and machines: those that the table knows, and what
-// the module gives out as its group.
-func (e *evaluation) holdsMembers(c *tfjson.ResourceChange) bool {
+// managesMachines reports whether a resource is a scaling group or a machine, according to the table of
+// resource types or to the module's outputs.
+func (e *evaluation) managesMachines(c *tfjson.ResourceChange) bool {
 	row, _ := e.Table.Resource(c.Type)
-	return row != nil && (row.Kind == provider.Group || row.Kind == provider.Machine) || e.plan.reported(c)
+	return row != nil && (row.Kind == provider.Group || row.Kind == provider.Machine) || e.plan.isOutputAsGroup(c)
 }
 
-// judge adds a resource to the answer.
-func (e *evaluation) judge(r *Resource) {
-	address := static(r.Address)
-	if !e.holdsMembers(r.change) {
+// evaluateResource records whether the planned change of r rolls the pool.
+func (e *evaluation) evaluateResource(r *Resource) {
+	address := withoutInstanceKeys(r.Address)
+	if !e.managesMachines(r.change) {
 		if row, _ := e.Table.Resource(r.Type); row == nil && (r.Verdict == Replace || r.Verdict == Delete) {
-			e.open(fmt.Sprintf("%s replaces %s, which may or may not manage machines", e.cause(), address), "check what the resource manages")
+			e.noteNotEvaluated(fmt.Sprintf("%s replaces %s, which may or may not manage machines", e.cause(), address), "check what the resource manages")
 		}
 		return
 	}
-	e.members++
+	e.machineResourceCount++
 	switch {
 	case r.Verdict == Unknown:
-		e.open(fmt.Sprintf("the effect on %s is unknown: %s", address, r.Because), "create both plans with the real provider, for an existing pool")
+		e.noteNotEvaluated(fmt.Sprintf("the effect on %s is unknown: %s", address, r.Because), "create both plans with the real provider, for an existing pool")
 	case r.Verdict == Delete && len(e.Plans) == 1:
-		e.open("the plan removes "+address, "check whether the pool is scaled down or deleted")
+		e.noteNotEvaluated("the plan removes "+address, "check whether the pool is scaled down or deleted")
 	case r.Verdict == Replace, r.Verdict == Delete:
-		e.found(r, fmt.Sprintf("%s replaces %s%s", e.cause(), address, forArguments(r.ReplacePaths)))
+		e.recordRollout(r, fmt.Sprintf("%s replaces %s%s", e.cause(), address, describeReplacePaths(r.ReplacePaths)))
 	case r.Verdict == Update:
-		e.judgeUpdate(r, address)
+		e.evaluateUpdate(r, address)
 	}
 }
 
-// judgeUpdate asks the table what a group does with a change that it gets in place.
-func (e *evaluation) judgeUpdate(r *Resource, address string) {
+// evaluateUpdate records whether an in-place update of a scaling group rolls its instances.
+func (e *evaluation) evaluateUpdate(r *Resource, address string) {
 	row, file := e.Table.Resource(r.Type)
 	if row == nil {
-		e.open(fmt.Sprintf("%s changes %s in place, with an unknown effect on its machines", e.cause(), address), "check how the resource updates its instances")
+		e.noteNotEvaluated(fmt.Sprintf("%s changes %s in place, with an unknown effect on its machines", e.cause(), address), "check how the resource updates its instances")
 		return
 	}
-	switch c, name := e.rollsBy(r, row, file); c {
+	switch certainty, mechanism := e.updateRollsInstances(r, row, file); certainty {
 	case flow.Yes:
-		r.Rolls = name
-		e.found(r, fmt.Sprintf("%s rolls the instances of %s (%s)", e.cause(), address, name))
+		r.Rolls = mechanism
+		e.recordRollout(r, fmt.Sprintf("%s rolls the instances of %s (%s)", e.cause(), address, mechanism))
 	case flow.Maybe:
-		e.open(fmt.Sprintf("%s changes %s, and perhaps its instances (%s)", e.cause(), address, name), "check the values that are known only after apply")
+		e.noteNotEvaluated(fmt.Sprintf("%s changes %s, and perhaps its instances (%s)", e.cause(), address, mechanism), "check the values that are known only after apply")
 	}
 }
 
-func forArguments(paths []string) string {
+func describeReplacePaths(paths []string) string {
 	if len(paths) == 0 {
 		return ""
 	}
@@ -159,11 +161,11 @@ func (e *evaluation) cause() string {
 	return "the plan"
 }
 
-// found reports members that are replaced or restarted. One plan alone does not
-// say whether they are meant to be, and two that differ in more than the token do
-// not say why.
-func (e *evaluation) found(r *Resource, message string) {
-	if e.mixed {
+// recordRollout records that machines are replaced or restarted. That is a finding only with two plans,
+// as the rollout in a single plan may be intended. If the plans differ in more than the token, the
+// cause is unknown and nothing is recorded.
+func (e *evaluation) recordRollout(r *Resource, message string) {
+	if e.otherVariablesDiffer {
 		return
 	}
 	e.rolls = flow.Yes
@@ -171,12 +173,12 @@ func (e *evaluation) found(r *Resource, message string) {
 		return
 	}
 	e.result.Findings = append(e.result.Findings, model.Finding{
-		Rule: Rule, Severity: model.Error, Subject: static(r.Address), Position: r.Position,
+		Rule: Rule, Severity: model.Error, Subject: withoutInstanceKeys(r.Address), Position: r.Position,
 		Message: message + ": the provider planned it, and the token is renewed about every 7.5 minutes",
 	})
 }
 
-func (e *evaluation) open(because, how string) {
+func (e *evaluation) noteNotEvaluated(reason, remedy string) {
 	e.rolls = max(e.rolls, flow.Maybe)
-	e.result.NotEvaluated = append(e.result.NotEvaluated, model.NotEvaluated{ID: "plan", Rules: []string{Rule}, Because: because, How: how})
+	e.result.NotEvaluated = append(e.result.NotEvaluated, model.NotEvaluated{ID: "plan", Rules: []string{Rule}, Because: reason, How: remedy})
 }

@@ -11,11 +11,10 @@ import (
 // instanceKeys are the indexes of an address: [0], ["a"].
 var instanceKeys = regexp.MustCompile(`\[(\d+|"([^"\\]|\\.)*")\]`)
 
-// static is the address of a resource without those of its instances.
-func static(address string) string { return instanceKeys.ReplaceAllString(address, "") }
+func withoutInstanceKeys(address string) string { return instanceKeys.ReplaceAllString(address, "") }
 
-// Locate finds resources of a plan in the source of modules. The plan was made for
-// a root that calls the module, so that its addresses can begin above it.
+// Locate returns a function that finds a planned resource in the source of modules. The plan's root may
+// be a caller of the module, so leading "module.NAME." steps are dropped until the address matches.
 func Locate(modules []*module.Module) func(address string) model.Position {
 	at := map[string]model.Position{}
 	var walk func(m *module.Module, prefix string)
@@ -35,7 +34,7 @@ func Locate(modules []*module.Module) func(address string) model.Position {
 		walk(m, "")
 	}
 	return func(address string) model.Position {
-		address = static(address)
+		address = withoutInstanceKeys(address)
 		for {
 			if found, ok := at[address]; ok {
 				return found

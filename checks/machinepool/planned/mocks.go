@@ -6,16 +6,16 @@ import (
 	tfjson "github.com/hashicorp/terraform-json"
 )
 
-// real reports a provider that is no mock. A mock takes over what is configured:
-// it neither refuses to change an argument in place, nor puts a default where the
-// first plan, which changes nothing, finds none. The runtime's own is never one.
-func (e *evaluation) real(name string) bool {
+// isRealProvider reports whether the plans prove that a provider is not a mock. A mock never requires a
+// replacement, and never fills in a default in the first plan, which changes nothing. The built-in
+// provider is never a mock.
+func (e *evaluation) isRealProvider(name string) bool {
 	if strings.Contains(name, "/builtin/") {
 		return true
 	}
 	for _, p := range e.Plans {
 		for _, c := range p.changes {
-			if c.ProviderName == name && (len(c.Change.ReplacePaths) > 0 || p != e.plan && fillsIn(c.Change)) {
+			if c.ProviderName == name && (len(c.Change.ReplacePaths) > 0 || p != e.plan && fillsInDefault(c.Change)) {
 				return true
 			}
 		}
@@ -23,8 +23,8 @@ func (e *evaluation) real(name string) bool {
 	return false
 }
 
-// fillsIn reports an argument that had no value and gets a known one.
-func fillsIn(c *tfjson.Change) bool {
+// fillsInDefault reports whether a null argument gets a known value.
+func fillsInDefault(c *tfjson.Change) bool {
 	old, _ := c.Before.(map[string]any)
 	planned, _ := c.After.(map[string]any)
 	for name, v := range planned {

@@ -17,8 +17,7 @@ type Plan struct {
 	// Tested is true for a plan of `terraform test`, where providers may be mocks:
 	// those plan every change in place.
 	Tested bool
-	// Partial is true when not everything was planned: the plan was targeted, put
-	// something off, or ended with an error.
+	// Partial is true if the plan was targeted, deferred changes, or ended with an error.
 	Partial bool
 
 	changes   map[string]*tfjson.ResourceChange
@@ -26,7 +25,7 @@ type Plan struct {
 	config    *tfjson.Config
 }
 
-// envelope is what tells a plan from the other JSON that the runtimes print.
+// envelope holds the fields that distinguish a plan from other JSON output of Terraform.
 type envelope struct {
 	Format     string          `json:"format_version"`
 	TestFormat string          `json:"plan_format_version"`
@@ -39,22 +38,21 @@ type envelope struct {
 	Errored    bool            `json:"errored"`
 }
 
-// Read reads the JSON of a plan. Errors say what the file is instead, and never
-// hold a part of it.
+// Read parses a JSON plan. Its errors never quote the file, which may hold secrets.
 func Read(name string, data []byte) (*Plan, error) {
 	var e envelope
 	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, fmt.Errorf("%s: %s", name, notJSON(data, err))
+		return nil, fmt.Errorf("%s: %s", name, describeJSONError(data, err))
 	}
-	if what := e.otherwise(); what != "" {
-		return nil, fmt.Errorf("%s: %s", name, what)
+	if problem := e.whyNotPlan(); problem != "" {
+		return nil, fmt.Errorf("%s: %s", name, problem)
 	}
 	format := e.Format + e.TestFormat
 	if major, _, _ := strings.Cut(format, "."); major != "0" && major != "1" {
 		return nil, fmt.Errorf("%s: plan format version %q is not supported, only version 1: use a newer kubectl rollout-pin", name, format)
 	}
-	// Decoded by another name, the type does not check the version again: plans of
-	// `terraform test` keep it elsewhere.
+	// The new type drops tfjson's own version check, which fails for plans of `terraform test`: they
+	// store the version under another key.
 	type unchecked tfjson.Plan
 	var plan unchecked
 	if err := json.Unmarshal(data, &plan); err != nil {
@@ -72,34 +70,34 @@ func Read(name string, data []byte) (*Plan, error) {
 	return p, nil
 }
 
-const showPlan = "print a plan with `terraform show -json FILE` or `tofu show -json FILE`"
+const showPlanAdvice = "print a plan with `terraform show -json FILE` or `tofu show -json FILE`"
 
-// notJSON says why data does not parse, with the line but without its text.
-func notJSON(data []byte, err error) string {
+// describeJSONError explains why data does not parse, without quoting it.
+func describeJSONError(data []byte, err error) string {
 	if bytes.HasPrefix(data, []byte("PK")) {
-		return "a binary plan, not its JSON: " + showPlan
+		return "a binary plan, not its JSON: " + showPlanAdvice
 	}
 	var syntax *json.SyntaxError
 	if !errors.As(err, &syntax) {
-		return "not the JSON of a plan: " + showPlan
+		return "not the JSON of a plan: " + showPlanAdvice
 	}
 	first, _, _ := bytes.Cut(bytes.TrimSpace(data), []byte("\n"))
 	if json.Valid(first) && len(first) > 1 {
-		return "several JSON documents, as in a log: " + showPlan
+		return "several JSON documents, as in a log: " + showPlanAdvice
 	}
 	line := 1 + bytes.Count(data[:min(int(syntax.Offset), len(data))], []byte("\n"))
-	return fmt.Sprintf("not JSON (line %d): %s", line, showPlan)
+	return fmt.Sprintf("not JSON (line %d): %s", line, showPlanAdvice)
 }
 
-// otherwise names what the document is when it is no plan.
-func (e *envelope) otherwise() string {
+// whyNotPlan describes a document that is not a plan. It returns "" for a plan.
+func (e *envelope) whyNotPlan() string {
 	switch {
 	case e.Values != nil || e.Serial != nil:
-		return "a state, not a plan: " + showPlan
+		return "a state, not a plan: " + showPlanAdvice
 	case e.Message != "":
-		return "a log message, not a plan: " + showPlan
+		return "a log message, not a plan: " + showPlanAdvice
 	case e.Planned == nil && e.Changes == nil && e.Outputs == nil:
-		return "not the JSON of a plan: " + showPlan
+		return "not the JSON of a plan: " + showPlanAdvice
 	}
 	return ""
 }

@@ -24,19 +24,20 @@ const (
 	None Verdict = "none"
 )
 
-// Resource is what happens to one resource, by its plan, or by the second of two
-// plans beyond the first.
+// Resource is the planned change of one resource. With two plans, it is what the second changes in
+// addition to the first.
 type Resource struct {
 	Address string  `json:"address"`
 	Type    string  `json:"type"`
 	Verdict Verdict `json:"verdict"`
-	// Actions are the words of the plan: "delete", "create" for a replacement.
+	// Actions are the plan's actions, such as "delete", "create" for a replacement.
 	Actions []string `json:"actions"`
 	// ReplacePaths are the arguments that cannot change in place.
 	ReplacePaths []string `json:"replacePaths,omitempty"`
 	// Changes are the arguments that change; their values are never kept.
 	Changes []string `json:"changes,omitempty"`
-	// Rolls says what brings an update to the members of a group: "instance refresh".
+	// Rolls names the mechanism that applies an update to a group's instances, such as "instance
+	// refresh".
 	Rolls string `json:"rolls,omitempty"`
 	// Because says why the verdict is unknown.
 	Because string `json:"because,omitempty"`
@@ -46,7 +47,7 @@ type Resource struct {
 }
 
 func newResource(c *tfjson.ResourceChange) Resource {
-	r := Resource{Address: c.Address, Type: c.Type, Verdict: verdict(c.Change.Actions), change: c}
+	r := Resource{Address: c.Address, Type: c.Type, Verdict: verdictOf(c.Change.Actions), change: c}
 	for _, a := range c.Change.Actions {
 		r.Actions = append(r.Actions, string(a))
 	}
@@ -58,9 +59,9 @@ func newResource(c *tfjson.ResourceChange) Resource {
 	return r
 }
 
-// verdict reads the actions. A resource that is forgotten goes on without the
-// runtime, which for the pool is as if it were gone.
-func verdict(actions tfjson.Actions) Verdict {
+// verdictOf summarizes a plan's actions. Forgetting a resource counts as deleting it, because the pool
+// no longer manages it.
+func verdictOf(actions tfjson.Actions) Verdict {
 	has := func(a ...tfjson.Action) bool {
 		return slices.ContainsFunc(a, func(one tfjson.Action) bool { return slices.Contains(actions, one) })
 	}
@@ -92,51 +93,51 @@ func pathText(path any) string {
 	return strings.Join(out, ".")
 }
 
-// alone is what one plan does to a resource.
-func alone(c *tfjson.ResourceChange) Resource {
+// plannedChange returns what a single plan does to a resource.
+func plannedChange(c *tfjson.ResourceChange) Resource {
 	r := newResource(c)
 	if r.Verdict == Update || r.Verdict == Replace {
-		r.Changes, _ = differences(before(c.Change), after(c.Change))
+		r.Changes, _ = differences(valueBefore(c.Change), valueAfter(c.Change))
 	}
 	return r
 }
 
-// beyond is what the second plan does to a resource that the first does not.
-func beyond(first, second *tfjson.ResourceChange) Resource {
+// additionalChange returns what the second plan does to a resource in addition to the first.
+func additionalChange(first, second *tfjson.ResourceChange) Resource {
 	if first == nil {
-		return alone(second)
+		return plannedChange(second)
 	}
 	r, base := newResource(second), newResource(first)
-	var open []string
-	r.Changes, open = differences(after(first.Change), after(second.Change))
+	var bothUnknown []string
+	r.Changes, bothUnknown = differences(valueAfter(first.Change), valueAfter(second.Change))
 	switch {
 	case r.Verdict != base.Verdict:
 		if r.Verdict == Update || r.Verdict == Replace {
-			r.Changes, _ = differences(before(second.Change), after(second.Change))
+			r.Changes, _ = differences(valueBefore(second.Change), valueAfter(second.Change))
 		}
 	case r.Verdict == Replace:
-		// An argument that cannot change in place counts when it gets another value
-		// than in the first plan.
-		r.ReplacePaths = slices.DeleteFunc(r.ReplacePaths, func(p string) bool { return slices.Contains(base.ReplacePaths, p) && !within(p, r.Changes) })
+		// Both plans replace the resource. Keep only the arguments that force a replacement in the
+		// second plan alone, or that differ between the plans.
+		r.ReplacePaths = slices.DeleteFunc(r.ReplacePaths, func(p string) bool { return slices.Contains(base.ReplacePaths, p) && !overlapsAny(p, r.Changes) })
 		if len(r.ReplacePaths) == 0 {
-			r.unknown("the first plan replaces it too")
+			r.setUnknown("the first plan replaces it too")
 		}
 	case r.Verdict == Create:
-		r.unknown("it does not exist yet, so nothing can be replaced: create both plans for an existing pool")
-	case r.Verdict == Update && len(r.Changes) == 0 && len(open) > 0:
-		r.Changes = open
-		r.unknown(fmt.Sprintf("both plans change %s to a value that is known only after apply", strings.Join(open, ", ")))
+		r.setUnknown("it does not exist yet, so nothing can be replaced: create both plans for an existing pool")
+	case r.Verdict == Update && len(r.Changes) == 0 && len(bothUnknown) > 0:
+		r.Changes = bothUnknown
+		r.setUnknown(fmt.Sprintf("both plans change %s to a value that is known only after apply", strings.Join(bothUnknown, ", ")))
 	case len(r.Changes) == 0, r.Verdict == Delete:
 		r.Verdict = None
 	}
 	return r
 }
 
-// within reports whether one of the changes lies at a path, above or below it.
-func within(path string, changes []string) bool {
+// overlapsAny reports whether path is one of changes, or a parent or child of one.
+func overlapsAny(path string, changes []string) bool {
 	return slices.ContainsFunc(changes, func(c string) bool {
 		return c == path || strings.HasPrefix(c, path+".") || strings.HasPrefix(path, c+".")
 	})
 }
 
-func (r *Resource) unknown(because string) { r.Verdict, r.Because = Unknown, because }
+func (r *Resource) setUnknown(because string) { r.Verdict, r.Because = Unknown, because }

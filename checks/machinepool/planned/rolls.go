@@ -9,52 +9,54 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// rollsBy tells whether an update in place reaches the members of a group, and by
-// what. A plan does not say so: the table knows the mechanism, the plan has the
-// values that it depends on.
-func (e *evaluation) rollsBy(r *Resource, row *provider.Row, file *provider.File) (c flow.Certainty, name string) {
+// updateRollsInstances returns how certain it is that an in-place update of a scaling group rolls its
+// instances, and by which mechanism. A plan does not show this, so the mechanisms come from the table
+// of resource types (row), and the values that they depend on from the plan.
+func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *provider.File) (certainty flow.Certainty, mechanism string) {
 	for _, effect := range row.Rolls {
-		listed := texts(find(after(r.change.Change), effect.Listed))
-		how := min(e.touched(r, slices.Concat(effect.Arguments, listed)), e.holds(r, effect.Needs, file), flow.Yes-e.updatesLive(r, effect, file))
+		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed))
+		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
+		enabled := e.meetsAllNeeds(r, effect.Needs, file)
+		disruptive := flow.Yes - e.updatesLive(r, effect, file) // Swaps Yes and No.
+		rolls := min(triggered, enabled, disruptive)
 		if effect.Unverified || row.Unverified {
-			how = min(how, flow.Maybe)
+			rolls = min(rolls, flow.Maybe)
 		}
-		if how > c {
-			c, name = how, effect.Name
+		if rolls > certainty {
+			certainty, mechanism = rolls, effect.Name
 		}
 	}
-	return c, name
+	return certainty, mechanism
 }
 
-// updatesLive is how certain members take over a new launch template while they run:
-// the update policy allows it, and the templates differ in nothing else.
+// updatesLive returns how certain it is that instances adopt a new launch template without a restart.
+// The update policy must allow that, and the templates may differ only in effect.Spares.Arguments.
 func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, file *provider.File) flow.Certainty {
 	if effect.Spares == nil || len(effect.Spares.Live) == 0 {
 		return flow.No
 	}
 	live := flow.Maybe // until the plan shows how the templates differ
 	for _, launch := range e.resources {
-		row, of := e.Table.Resource(launch.Type)
-		if row == nil || of != file || row.Kind != provider.Launch || len(launch.ReplacePaths) == 0 {
+		row, launchFile := e.Table.Resource(launch.Type)
+		if row == nil || launchFile != file || row.Kind != provider.Launch || len(launch.ReplacePaths) == 0 {
 			continue
 		}
-		if slices.ContainsFunc(launch.ReplacePaths, func(path string) bool { return !within(path, effect.Spares.Arguments) }) {
+		if slices.ContainsFunc(launch.ReplacePaths, func(path string) bool { return !overlapsAny(path, effect.Spares.Arguments) }) {
 			return flow.No
 		}
 		live = flow.Yes
 	}
-	return min(live, e.holds(r, effect.Spares.Live, file))
+	return min(live, e.meetsAllNeeds(r, effect.Spares.Live, file))
 }
 
-// touched reports whether the plan changes one of the arguments. What is only
-// known after the apply can turn out as it was.
-func (e *evaluation) touched(r *Resource, arguments []string) flow.Certainty {
+// changesAnyArgument returns how certain it is that the plan changes one of the arguments.
+func (e *evaluation) changesAnyArgument(r *Resource, arguments []string) flow.Certainty {
 	out := flow.No
 	for _, path := range r.Changes {
 		for _, argument := range arguments {
 			switch {
 			case path == argument || strings.HasPrefix(path, argument+"."):
-				out = max(out, e.certain(r, path))
+				out = max(out, e.changeCertainty(r, path))
 			case strings.HasPrefix(argument, path+"."):
 				out = max(out, flow.Maybe)
 			}
@@ -63,10 +65,11 @@ func (e *evaluation) touched(r *Resource, arguments []string) flow.Certainty {
 	return out
 }
 
-func (e *evaluation) holds(r *Resource, needs []provider.Need, file *provider.File) flow.Certainty {
+// meetsAllNeeds returns how certain it is that r meets all the conditions of an effect.
+func (e *evaluation) meetsAllNeeds(r *Resource, needs []provider.Need, file *provider.File) flow.Certainty {
 	out := flow.Yes
 	for _, need := range needs {
-		c := e.need(r, need, file)
+		c := e.meetsNeed(r, need, file)
 		if c == flow.No && need.Unknown {
 			c = flow.Maybe
 		}
@@ -75,50 +78,50 @@ func (e *evaluation) holds(r *Resource, needs []provider.Need, file *provider.Fi
 	return out
 }
 
-func (e *evaluation) need(r *Resource, need provider.Need, file *provider.File) flow.Certainty {
+func (e *evaluation) meetsNeed(r *Resource, need provider.Need, file *provider.File) flow.Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
-		_, constraint := e.settings(r, "")
+		_, constraint := e.providerSettings(r, "")
 		all, some := file.Release(constraint).Within(need.Since, need.Until)
-		return sure(all, some)
+		return certaintyOf(all, some)
 	case need.Block != "":
-		return sure(len(find(after(r.change.Change), need.Block)) > 0, false)
+		return certaintyOf(len(valuesAt(valueAfter(r.change.Change), need.Block)) > 0, false)
 	case need.Without != "":
-		return sure(len(find(after(r.change.Change), need.Without)) == 0, false)
+		return certaintyOf(len(valuesAt(valueAfter(r.change.Change), need.Without)) == 0, false)
 	case need.Feature != "":
-		found, _ := e.settings(r, "features."+need.Feature)
-		return oneOf(found, []string{"true"}, need.Default)
+		found, _ := e.providerSettings(r, "features."+need.Feature)
+		return matchesAny(found, []string{"true"}, need.Default)
 	}
-	return oneOf(find(after(r.change.Change), need.Argument), need.In, need.Default)
+	return matchesAny(valuesAt(valueAfter(r.change.Change), need.Argument), need.In, need.Default)
 }
 
-func sure(all, some bool) flow.Certainty {
+func certaintyOf(certain, possible bool) flow.Certainty {
 	switch {
-	case all:
+	case certain:
 		return flow.Yes
-	case some:
+	case possible:
 		return flow.Maybe
 	}
 	return flow.No
 }
 
-// oneOf compares what was found with the wanted values; nothing found means the
-// default.
-func oneOf(found []any, want []string, def string) flow.Certainty {
+// matchesAny returns how certain it is that a found value is in want. If none was found, defaultValue
+// is compared instead.
+func matchesAny(found []any, want []string, defaultValue string) flow.Certainty {
 	switch {
-	case len(found) == 0 && def == "", slices.Contains(found, any(unknown{})):
+	case len(found) == 0 && defaultValue == "", slices.Contains(found, any(unknownValue{})):
 		return flow.Maybe
 	case len(found) == 0:
-		return sure(slices.Contains(want, def), false)
+		return certaintyOf(slices.Contains(want, defaultValue), false)
 	}
-	return sure(slices.ContainsFunc(texts(found), func(s string) bool { return slices.Contains(want, s) }), false)
+	return certaintyOf(slices.ContainsFunc(scalarStrings(found), func(s string) bool { return slices.Contains(want, s) }), false)
 }
 
-// unknown stands for a value that is known after the apply, or not to be read.
-type unknown struct{}
+// unknownValue stands for a value that is sensitive, or unknown until apply.
+type unknownValue struct{}
 
-// find lists what stands at a path of names, in every block that repeats.
-func find(v value, path string) []any {
+// valuesAt returns the values at a dotted path, from every repeated block on that path.
+func valuesAt(v plannedValue, path string) []any {
 	if path == "" {
 		return nil
 	}
@@ -127,16 +130,16 @@ func find(v value, path string) []any {
 	case []any:
 		var out []any
 		for i := range known {
-			out = append(out, find(v.at(i), path)...)
+			out = append(out, valuesAt(v.child(i), path)...)
 		}
 		return out
 	case map[string]any:
-		next := v.at(name)
+		next := v.child(name)
 		switch {
 		case next.unknown == true || next.sensitive == true:
-			return []any{unknown{}}
+			return []any{unknownValue{}}
 		case more:
-			return find(next, rest)
+			return valuesAt(next, rest)
 		case next.known == nil:
 			return nil
 		}
@@ -148,7 +151,7 @@ func find(v value, path string) []any {
 	return nil
 }
 
-func texts(list []any) []string {
+func scalarStrings(list []any) []string {
 	var out []string
 	for _, v := range list {
 		switch v.(type) {

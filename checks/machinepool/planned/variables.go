@@ -9,14 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 )
 
-// compareVariables makes sure that the second plan has another token, and says
-// what else differs. Only names are told. A root module can name the token as it
-// likes.
+// compareVariables fails if both plans have the same bootstrap data, and adds a note if more than one
+// variable differs. A root module may give the token's variable any name. Values are never reported.
 func (e *evaluation) compareVariables() error {
 	first, second := e.Plans[0].variables, e.Plans[1].variables
 	var differ []string
 	for _, name := range slices.Sorted(maps.Keys(second)) {
-		if first[name] == nil || second[name] == nil || marks(first[name].Value) != marks(second[name].Value) {
+		if first[name] == nil || second[name] == nil || toJSON(first[name].Value) != toJSON(second[name].Value) {
 			differ = append(differ, name)
 		}
 	}
@@ -25,17 +24,17 @@ func (e *evaluation) compareVariables() error {
 	case named && !slices.Contains(differ, contract.BootstrapData):
 		return fmt.Errorf("%s and %s were created with the same %s: use a different value for the second plan", e.Plans[0].Name, e.Plans[1].Name, contract.BootstrapData)
 	case len(differ) > 1:
-		e.mixed = true
-		e.open("the plans differ in "+strings.Join(differ, ", ")+", so the token is not the only cause", "create both plans with the same values, except for the token")
+		e.otherVariablesDiffer = true
+		e.noteNotEvaluated("the plans differ in "+strings.Join(differ, ", ")+", so the token is not the only cause", "create both plans with the same values, except for the token")
 	}
 	return nil
 }
 
-// sameChanges says so when two plans show no difference at all: then nothing
-// proves that the token was another one.
-func (e *evaluation) sameChanges() {
-	some := slices.ContainsFunc(e.resources, func(r Resource) bool { return r.Verdict != None })
-	if len(e.Plans) == 2 && !some && len(e.Plans[1].variables) == 0 {
-		e.open("the plans are identical, and nothing shows that their tokens differ", "check the value of "+contract.BootstrapData+" in both")
+// noteIdenticalPlans adds a note if two plans show no difference at all, because then nothing proves
+// that their tokens differ.
+func (e *evaluation) noteIdenticalPlans() {
+	anyChange := slices.ContainsFunc(e.resources, func(r Resource) bool { return r.Verdict != None })
+	if len(e.Plans) == 2 && !anyChange && len(e.Plans[1].variables) == 0 {
+		e.noteNotEvaluated("the plans are identical, and nothing shows that their tokens differ", "check the value of "+contract.BootstrapData+" in both")
 	}
 }

@@ -24,13 +24,13 @@ type entry struct {
 	file *File
 }
 
-// Known returns the table of the program. It is read once, at first use.
+// Known returns the built-in table, which it parses on first use.
 func Known() *Table { return known() }
 
 var known = sync.OnceValue(func() *Table {
 	t, err := load()
 	if err != nil {
-		// The files are part of the program; a test reads every one.
+		// The files are embedded, and a test parses all of them.
 		panic(err)
 	}
 	return t
@@ -88,8 +88,8 @@ func (t *Table) DataSource(typ string) (*Row, *File) {
 // Files lists the providers of the table.
 func (t *Table) Files() []*File { return t.files }
 
-// Describes reports whether the file is about the provider with this source
-// address; an empty source stands for the default of the local name.
+// Describes reports whether the file is about the provider with this local name and source address. An
+// empty source means the default for that name.
 func (f *File) Describes(name, source string) bool {
 	if source == "" && name == f.Provider {
 		return true
@@ -97,8 +97,8 @@ func (f *File) Describes(name, source string) bool {
 	if source == "" {
 		source = "hashicorp/" + name
 	}
-	if host, rest, ok := strings.Cut(source, "/"); ok && strings.Contains(rest, "/") {
-		_ = host
+	// Drop the registry host of a source such as registry.terraform.io/hashicorp/aws.
+	if _, rest, ok := strings.Cut(source, "/"); ok && strings.Contains(rest, "/") {
 		source = rest
 	}
 	return len(f.Sources) == 0 || slices.ContainsFunc(f.Sources, func(s string) bool { return strings.EqualFold(s, source) })

@@ -2,7 +2,7 @@ package provider
 
 import "sync"
 
-// File is the table of one provider.
+// File holds the facts about the resource types of one Terraform provider.
 type File struct {
 	// Provider is the usual local name: the prefix of its resource types.
 	Provider string `yaml:"provider"`
@@ -10,20 +10,19 @@ type File struct {
 	Sources []string `yaml:"sources"`
 	// Majors are the major versions that the rows were written for.
 	Majors []int `yaml:"majors"`
-	// Read is the newest version whose source, or whose list of changes, the rows
-	// were held against.
+	// Read is the newest provider version whose source or changelog the rows were checked against.
 	Read string `yaml:"read"`
-	// States are the vocabularies that the cloud has for the state of a machine.
+	// States are the sets of names that the cloud uses for the state of a machine.
 	States    []States `yaml:"states"`
 	Resources []*Row   `yaml:"resources"`
 	Data      []*Row   `yaml:"data"`
 
-	// releases remembers answers of Release by constraint.
+	// releases caches the results of Release by constraint.
 	releases sync.Map
 }
 
-// States is one vocabulary: the word for a machine that runs, and those for
-// machines that do not, but still exist.
+// States is one set of state names. Running is the state of a running machine. Live are the states of
+// machines that exist but do not run.
 type States struct {
 	Running string   `yaml:"running"`
 	Live    []string `yaml:"live"`
@@ -34,11 +33,11 @@ type Kind string
 
 // The kinds.
 const (
-	// Group scales machines and keeps their number.
+	// Group is a scaling group, which maintains a number of machines (its members).
 	Group Kind = "group"
 	// Machine is a single machine.
 	Machine Kind = "machine"
-	// Launch holds what a group starts machines with.
+	// Launch is a template from which a group starts machines.
 	Launch Kind = "launch"
 	// Scaler changes the size of a group.
 	Scaler Kind = "scaler"
@@ -56,8 +55,8 @@ type Row struct {
 	// Same lists further types with the same facts.
 	Same []string `yaml:"same"`
 	Kind Kind     `yaml:"kind"`
-	// Source is where the provider itself says so: the version that was read, and
-	// the file or folder in its repository.
+	// Source is the provider version, and the file or folder in its repository, in which the facts were
+	// read.
 	Source string `yaml:"source"`
 	// Unverified rows and facts only ever lead to "unknown" or warnings.
 	Unverified bool `yaml:"unverified"`
@@ -68,15 +67,15 @@ type Row struct {
 	MayReplace []string `yaml:"mayReplace"`
 	// Updates are attributes that change when the resource is updated in place.
 	Updates []Update `yaml:"updates"`
-	// WriteOnly are arguments that no state keeps, each with the one whose change
-	// sends them.
+	// WriteOnly maps each argument that is not stored in the state to the argument whose change makes
+	// the provider send it.
 	WriteOnly map[string]string `yaml:"writeOnly"`
 	// Mirrors maps attributes to the argument whose value they repeat.
 	Mirrors map[string]string `yaml:"mirrors"`
 
-	// Rolls say when a change of a group reaches its members.
+	// Rolls lists the changes of a group that replace or restart its members.
 	Rolls []Effect `yaml:"rolls"`
-	// Size of a group; Min and Max of a group or scaler.
+	// Size is the argument for a group's desired size.
 	Size *Size `yaml:"size"`
 	// Bounds are the arguments for the smallest and the largest size.
 	Bounds *Bounds `yaml:"bounds"`
@@ -86,7 +85,7 @@ type Row struct {
 	Scaling *Scaling `yaml:"scaling"`
 	// Service is set for the node pools of a managed Kubernetes service.
 	Service *Service `yaml:"service"`
-	// Launches tell where a group names what it starts machines with.
+	// Launches lists the arguments by which a group refers to its launch template.
 	Launches []LaunchReference `yaml:"launches"`
 	// Payloads are the arguments that hold user data.
 	Payloads []Payload `yaml:"payloads"`
@@ -96,7 +95,7 @@ type Row struct {
 	Named *Named `yaml:"named"`
 	// Tags are the arguments that tag the resource itself.
 	Tags []string `yaml:"tags"`
-	// Launched are the things that come up with machines and how they are tagged.
+	// Launched lists what is created with each machine, such as volumes, and how it is tagged.
 	Launched []Launched `yaml:"launched"`
 	// Waits is the argument that makes an apply wait for machines.
 	Waits *Waits `yaml:"waits"`
@@ -104,9 +103,10 @@ type Row struct {
 	Members *Members `yaml:"members"`
 	// Renders says which attribute of a data source repeats its arguments.
 	Renders *Renders `yaml:"renders"`
-	// Reads is true for data sources whose result follows their arguments.
+	// Reads is true for data sources whose result depends on their arguments.
 	Reads bool `yaml:"reads"`
-	// Moves lists the ways in which attributes change although no argument does.
+	// Moves lists the ways in which attributes change although no argument does, as when a new image is
+	// published.
 	Moves []Move `yaml:"moves"`
 }
 
@@ -119,8 +119,8 @@ type Scaling struct {
 	AnyOf []Need `yaml:"anyOf"`
 }
 
-// Service describes a node pool of a managed Kubernetes service. The service
-// joins the nodes, so they need no payload, and it may choose their patch release.
+// Service describes a node pool of a managed Kubernetes service. The service joins the nodes, so they
+// need no bootstrap data, and it may choose their patch release.
 type Service struct {
 	// NodeLabels is the argument that labels the Nodes.
 	NodeLabels string `yaml:"nodeLabels"`
@@ -144,45 +144,46 @@ type Move struct {
 	ExactFilters []string `yaml:"exactFilters"`
 }
 
-// Effect is what a change of some arguments does, if all needs hold.
+// Effect describes a replacement or rollout that a change of one of Arguments causes, if all Needs are
+// met.
 type Effect struct {
 	Arguments []string `yaml:"arguments"`
-	// Listed is an argument that holds further names of arguments.
+	// Listed is an argument whose value names further arguments that cause the effect.
 	Listed string `yaml:"listed"`
 	Needs  []Need `yaml:"needs"`
-	// Name ends the path of a finding: "instance refresh".
+	// Name is how findings call the effect, such as "instance refresh".
 	Name string `yaml:"name"`
 	// Restart is true when members are restarted rather than replaced.
 	Restart bool `yaml:"restart"`
-	// Spares are changes that members take over as they are.
+	// Spares are the changes that existing members adopt without being replaced.
 	Spares *Spares `yaml:"spares"`
-	// Rule is the id that reports the payload on this way, when it is not the
-	// general one.
+	// Rule is the ID of the rule that reports when bootstrap data causes this effect. Empty means the
+	// general rule.
 	Rule string `yaml:"rule"`
-	// At is the block or argument that switches the effect on, for positions.
+	// At is the block or argument that enables the effect. Findings point to it.
 	At string `yaml:"at"`
-	// Unverified effects prove nothing.
+	// Unverified is true if the provider's source does not confirm the effect.
 	Unverified bool `yaml:"unverified"`
 }
 
-// Spares are arguments of what a group launches that change without a new member
-// where the needs hold, as long as nothing else changes with them.
+// Spares lists the arguments of a launch template that can change without replacing members, if Needs
+// are met and no other argument changes.
 type Spares struct {
 	Arguments []string `yaml:"arguments"`
 	Needs     []Need   `yaml:"needs"`
-	// Live are the needs under which members are not even restarted.
+	// Live are the conditions under which members are not even restarted.
 	Live []Need `yaml:"live"`
-	// Note tells it in a finding.
+	// Note explains the exception in a finding.
 	Note string `yaml:"note"`
 }
 
 // Need is one condition of an effect.
 type Need struct {
-	// Block must be there, Without must not.
+	// Block is a block that must be present, and Without one that must be absent.
 	Block   string `yaml:"block"`
 	Without string `yaml:"without"`
-	// Since and Until are the first and the last major version in which the
-	// effect is known to be like this; 0 is open.
+	// Since and Until are the first and last major version of the provider that has the effect. 0 means
+	// no bound.
 	Since int `yaml:"since"`
 	Until int `yaml:"until"`
 	// Argument must have one of the values In.
@@ -194,7 +195,7 @@ type Need struct {
 	// Default is the value of an absent argument or flag; without one an absent
 	// value leaves the effect unknown.
 	Default string `yaml:"default"`
-	// Unknown makes a need that fails leave the effect unknown instead of off.
+	// Unknown is true if the effect is unknown, rather than absent, when this condition fails.
 	Unknown bool `yaml:"unknown"`
 }
 
@@ -223,37 +224,36 @@ type Bounds struct {
 
 // LaunchReference is how a group names a launch resource.
 type LaunchReference struct {
-	// Arguments hold its id, name or link.
+	// Arguments hold the ID, name or link of the launch resource.
 	Arguments []string `yaml:"arguments"`
-	// Version is the argument that selects a version of it, "" when a
-	// reference always means the resource as it is.
+	// Version is the argument that selects a version of the launch resource. It is "" if the resource
+	// has no versions.
 	Version string `yaml:"version"`
-	// Latest are values of Version that follow every new version, Moving those
-	// that follow a default version.
+	// Latest are the values of Version that select the newest version, and Moving those that select the
+	// default version.
 	Latest []string `yaml:"latest"`
 	Moving []string `yaml:"moving"`
 	// LatestAttribute and MovingAttribute are the attributes of the launch
 	// resource that hold the newest and the default version.
 	LatestAttribute string `yaml:"latestAttribute"`
 	MovingAttribute string `yaml:"movingAttribute"`
-	// Moves is the argument of the launch resource that lets the default
-	// version follow the newest.
+	// Moves is the argument of the launch resource that makes each new version the default.
 	Moves string `yaml:"moves"`
 	// Resolved is true if the cloud stores the number behind a value of Latest or
 	// Moving. Every apply then updates the group to the version of that moment.
 	Resolved bool `yaml:"resolved"`
 }
 
-// Encoding is how an argument wants its text.
+// Encoding is the encoding that a user data argument expects.
 type Encoding string
 
 // The encodings.
 const (
 	Plain  Encoding = "plain"
 	Base64 Encoding = "base64"
-	// Either is text that is decoded once where it is base64.
+	// Either accepts plain text or base64, which is decoded once.
 	Either Encoding = "either"
-	// Free is text that only a script of the module reads.
+	// Free has no required encoding, as only a script of the module reads it.
 	Free Encoding = ""
 )
 
@@ -271,12 +271,11 @@ type Named struct {
 	Prefix   string `yaml:"prefix"`
 }
 
-// Launched is one thing that comes up with a machine.
+// Launched is something that is created together with a machine.
 type Launched struct {
-	// What is the word for it: instance, volume, network interface.
+	// What names it in messages: instance, volume, network interface.
 	What string `yaml:"what"`
-	// Tags are arguments that tag it. An entry with Of counts only in blocks
-	// whose argument has that value.
+	// Tags are the arguments that tag it.
 	Tags []LaunchedTags `yaml:"tags"`
 	// OnlyWith is a block without which it does not exist.
 	OnlyWith string `yaml:"onlyWith"`
@@ -287,7 +286,8 @@ type LaunchedTags struct {
 	// On is group or launch: which resource has the argument.
 	On       Kind   `yaml:"on"`
 	Argument string `yaml:"argument"`
-	// Block, When and Is restrict it to blocks where When has the value Is.
+	// Block, When and Is restrict the entry to blocks of type Block whose argument When has the value
+	// Is.
 	Block string `yaml:"block"`
 	When  string `yaml:"when"`
 	Is    string `yaml:"is"`
@@ -296,8 +296,7 @@ type LaunchedTags struct {
 // Waits is an argument that makes an apply wait for machines.
 type Waits struct {
 	Argument string `yaml:"argument"`
-	// Off is the value that switches waiting off; Default is what holds without
-	// the argument.
+	// Off is the value that disables waiting. Default applies if the argument is absent.
 	Off     string `yaml:"off"`
 	Default string `yaml:"default"`
 	// Zero is true when Off is a duration, so that "0s" is off too.
@@ -306,15 +305,14 @@ type Waits struct {
 
 // Members says which machines a data source lists.
 type Members struct {
-	// States is the argument that restricts states; Default is what holds
-	// without it (empty: all states).
+	// States is the argument that selects machines by state. Default applies if it is absent, and empty
+	// means all states.
 	States  string   `yaml:"states"`
 	Default []string `yaml:"default"`
-	// Filter is a block with a name and values, which restricts further; Named is the name that
-	// restricts states.
+	// Filter is a block type with a name and values. Named are the filter names that select by state.
 	Filter string   `yaml:"filter"`
 	Named  []string `yaml:"named"`
-	// Live are the states that a list of members must hold.
+	// Live are the states that a complete list of members must include.
 	Live []string `yaml:"live"`
 }
 

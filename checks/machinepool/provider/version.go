@@ -8,20 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/constraint"
 )
 
-// Release is what a version constraint of a module says about a provider.
+// Release is the set of major versions of a provider that a module's version constraint selects.
 type Release struct {
 	// Constraint as the module writes it, "" without one.
 	Constraint string
-	// Majors are the major versions to judge by: the known ones that the
-	// constraint admits, the newest known one without a constraint, or the lowest
-	// newer one. It is empty for a provider that is older than the table.
+	// Majors are the major versions to check against: those in the table that the constraint allows, or
+	// else the lowest newer one that it allows. Without a constraint, it is the newest in the table. It
+	// is empty for a provider that is older than the table.
 	Majors []int
-	// Newer is true when only majors are admitted that the table does not know.
+	// Newer is true if the constraint allows only versions that are newer than the table.
 	Newer bool
 }
 
-// Within says how many of the majors lie between two bounds, both included: all,
-// some or none. A bound of 0 is open.
+// Within reports whether all, and whether any, of the major versions lie in [since, until]. A bound of
+// 0 means no bound.
 func (r Release) Within(since, until int) (all, some bool) {
 	in := 0
 	for _, major := range r.Majors {
@@ -41,48 +41,49 @@ func (f *File) Last() int {
 	return slices.Max(f.Majors)
 }
 
-// Release reads a version constraint. An unreadable one counts as none.
-func (f *File) Release(written string) Release {
-	if known, ok := f.releases.Load(written); ok {
-		return known.(Release)
+// Release returns the major versions that a version constraint selects. An invalid constraint counts as
+// absent.
+func (f *File) Release(constraintText string) Release {
+	if cached, ok := f.releases.Load(constraintText); ok {
+		return cached.(Release)
 	}
-	r := f.release(written)
-	f.releases.Store(written, r)
+	r := f.resolveRelease(constraintText)
+	f.releases.Store(constraintText, r)
 	return r
 }
 
-func (f *File) release(written string) Release {
-	r := Release{Constraint: written, Majors: []int{f.Last()}}
-	c, err := goversion.NewConstraint(written)
+func (f *File) resolveRelease(constraintText string) Release {
+	r := Release{Constraint: constraintText, Majors: []int{f.Last()}}
+	c, err := goversion.NewConstraint(constraintText)
 	if err != nil || len(f.Majors) == 0 {
 		return r
 	}
-	named := constraint.Named(c)
-	r.Majors = admitted(c, named, f.Majors)
+	mentioned := constraint.Named(c)
+	r.Majors = allowedMajors(c, mentioned, f.Majors)
 	if len(r.Majors) > 0 {
 		return r
 	}
 	// Only the majors that the constraint names, and the one after each, can be
 	// the lowest that it admits.
 	var newer []int
-	for _, v := range named {
+	for _, v := range mentioned {
 		for _, major := range []int{v.Segments()[0], v.Segments()[0] + 1} {
 			if major > f.Last() {
 				newer = append(newer, major)
 			}
 		}
 	}
-	if newer = admitted(c, named, newer); len(newer) > 0 {
+	if newer = allowedMajors(c, mentioned, newer); len(newer) > 0 {
 		r.Newer, r.Majors = true, []int{slices.Min(newer)}
 	}
 	return r
 }
 
-// admitted are the majors of which a constraint admits a version: it is tried
-// with both ends of a major and with the versions that it names.
-func admitted(c goversion.Constraints, named []*goversion.Version, majors []int) []int {
+// allowedMajors returns the majors of which c allows some version. It tries the lowest and highest
+// version of each major, and the versions that c mentions.
+func allowedMajors(c goversion.Constraints, mentioned []*goversion.Version, majors []int) []int {
 	return slices.DeleteFunc(slices.Clone(majors), func(major int) bool {
-		candidates := append([]*goversion.Version{constraint.Version(major, 0, 0), constraint.Version(major, 99999, 99999)}, named...)
+		candidates := append([]*goversion.Version{constraint.Version(major, 0, 0), constraint.Version(major, 99999, 99999)}, mentioned...)
 		return !slices.ContainsFunc(candidates, func(v *goversion.Version) bool { return v.Segments()[0] == major && c.Check(v) })
 	})
 }

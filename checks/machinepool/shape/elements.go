@@ -10,10 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// elements follows a collection to the forms of its elements.
+// elements returns the alternatives (possible expressions) for the elements of a collection.
 func (w *walker) elements(a Alternative) []Alternative {
 	if !w.enter() {
-		return a.unknown()
+		return a.asUnknown()
 	}
 	defer w.leave()
 	var out []Alternative
@@ -23,6 +23,7 @@ func (w *walker) elements(a Alternative) []Alternative {
 	return out
 }
 
+// elementsOf is like elements, for an alternative that is already expanded.
 func (w *walker) elementsOf(a Alternative) []Alternative {
 	switch e := a.Expr.(type) {
 	case *hclsyntax.TupleConsExpr:
@@ -34,29 +35,28 @@ func (w *walker) elementsOf(a Alternative) []Alternative {
 		}
 		return out
 	case *hclsyntax.ForExpr:
-		if w.empty(a.At(e.CollExpr)) {
+		if w.isAlwaysEmpty(a.At(e.CollExpr)) {
 			return nil
 		}
-		out := w.expand(a.in(iterating(a.Frame, e), e.ValExpr))
+		out := w.expand(a.inFrame(forBodyFrame(a.Frame, e), e.ValExpr))
 		if e.Group {
-			return w.spread(out)
+			return w.flattenOnce(out)
 		}
 		return out
 	case *hclsyntax.SplatExpr:
-		over := &iterator{anon: e.Item, over: Node{a.Frame, e.Source}}
-		return w.expand(a.in(a.Frame.with(over), e.Each))
+		over := &iterator{splatItem: e.Item, collection: Node{a.Frame, e.Source}}
+		return w.expand(a.inFrame(a.Frame.withIterator(over), e.Each))
 	case *hclsyntax.FunctionCallExpr:
 		return w.elementsOfCall(a, e)
 	case *hclsyntax.ScopeTraversalExpr:
-		return []Alternative{a.At(extend(e, hcl.TraverseSplat{}))}
+		return []Alternative{a.At(appendStep(e, hcl.TraverseSplat{}))}
 	case *hclsyntax.RelativeTraversalExpr:
-		return w.step(a, hcl.TraverseSplat{})
+		return w.applyStep(a, hcl.TraverseSplat{})
 	}
-	return a.unknown()
+	return a.asUnknown()
 }
 
-// empty reports a collection that never has an element.
-func (w *walker) empty(a Alternative) bool {
+func (w *walker) isAlwaysEmpty(a Alternative) bool {
 	if !w.enter() {
 		return false
 	}
@@ -69,21 +69,21 @@ func (w *walker) empty(a Alternative) bool {
 		case *hclsyntax.ObjectConsExpr:
 			return len(e.Items) > 0
 		case *hclsyntax.ForExpr:
-			return !w.empty(c.At(e.CollExpr))
+			return !w.isAlwaysEmpty(c.At(e.CollExpr))
 		case *hclsyntax.FunctionCallExpr:
-			return len(e.Args) == 0 || !handsElementsThrough(e.Name) || !w.empty(c.At(e.Args[0]))
+			return len(e.Args) == 0 || !keepsElements(e.Name) || !w.isAlwaysEmpty(c.At(e.Args[0]))
 		}
 		return true
 	})
 }
 
-// iterating is the frame inside a for expression.
-func iterating(f *Frame, e *hclsyntax.ForExpr) *Frame {
+// forBodyFrame returns f with the iterators of a for expression added.
+func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {
 	over := Node{f, e.CollExpr}
 	if e.KeyVar != "" {
-		f = f.with(&iterator{name: e.KeyVar, over: over, key: true})
+		f = f.withIterator(&iterator{name: e.KeyVar, collection: over, isKey: true})
 	}
-	return f.with(&iterator{name: e.ValVar, over: over})
+	return f.withIterator(&iterator{name: e.ValVar, collection: over})
 }
 
 func (w *walker) expandAll(a Alternative, list []hclsyntax.Expression) []Alternative {
@@ -94,8 +94,8 @@ func (w *walker) expandAll(a Alternative, list []hclsyntax.Expression) []Alterna
 	return out
 }
 
-// spread takes the elements of those that are collections themselves.
-func (w *walker) spread(list []Alternative) []Alternative {
+// flattenOnce replaces each alternative that is a list by its elements.
+func (w *walker) flattenOnce(list []Alternative) []Alternative {
 	var out []Alternative
 	for _, a := range list {
 		if IsCollection(a.Expr) {
@@ -107,7 +107,7 @@ func (w *walker) spread(list []Alternative) []Alternative {
 	return out
 }
 
-// IsCollection reports expressions that make a list.
+// IsCollection reports whether an expression produces a list or set.
 func IsCollection(expr hclsyntax.Expression) bool {
 	switch e := expr.(type) {
 	case *hclsyntax.TupleConsExpr, *hclsyntax.SplatExpr:
@@ -115,14 +115,13 @@ func IsCollection(expr hclsyntax.Expression) bool {
 	case *hclsyntax.ForExpr:
 		return e.KeyExpr == nil
 	case *hclsyntax.FunctionCallExpr:
-		return e.Name != "merge" && handsElementsThrough(e.Name) || joinsCollections(e.Name) && e.Name != "merge"
+		return e.Name != "merge" && (keepsElements(e.Name) || joinsCollections(e.Name))
 	}
 	return false
 }
 
-// handsElementsThrough names functions whose result holds elements of their
-// first argument.
-func handsElementsThrough(name string) bool {
+// keepsElements reports whether a function returns elements of its first argument.
+func keepsElements(name string) bool {
 	switch name {
 	case "sort", "distinct", "reverse", "compact", "slice", "values", "flatten", "matchkeys", "setsubtract":
 		return true
@@ -130,8 +129,7 @@ func handsElementsThrough(name string) bool {
 	return false
 }
 
-// joinsCollections names functions whose result holds elements of all their
-// arguments.
+// joinsCollections reports whether a function returns elements of all its arguments.
 func joinsCollections(name string) bool {
 	switch name {
 	case "concat", "merge", "setunion", "setintersection":
@@ -143,13 +141,13 @@ func joinsCollections(name string) bool {
 func (w *walker) elementsOfCall(a Alternative, e *hclsyntax.FunctionCallExpr) []Alternative {
 	switch {
 	case e.ExpandFinal || len(e.Args) == 0:
-		return a.unknown()
+		return a.asUnknown()
 	case e.Name == "keys":
 		return w.keys(a.At(e.Args[0]))
 	case e.Name == "flatten":
 		list := w.elements(a.At(e.Args[0]))
-		return w.spread(list)
-	case handsElementsThrough(e.Name):
+		return w.flattenOnce(list)
+	case keepsElements(e.Name):
 		return w.elements(a.At(e.Args[0]))
 	case joinsCollections(e.Name):
 		var out []Alternative
@@ -158,32 +156,32 @@ func (w *walker) elementsOfCall(a Alternative, e *hclsyntax.FunctionCallExpr) []
 		}
 		return out
 	}
-	return a.unknown()
+	return a.asUnknown()
 }
 
-// keys follows a map to the forms of its keys.
+// keys returns the alternatives for the keys of a map.
 func (w *walker) keys(a Alternative) []Alternative {
 	var out []Alternative
 	for _, c := range w.expand(a) {
 		switch e := c.Expr.(type) {
 		case *hclsyntax.ForExpr:
 			if e.KeyExpr == nil {
-				return a.unknown()
+				return a.asUnknown()
 			}
-			out = append(out, w.expand(c.in(iterating(c.Frame, e), e.KeyExpr))...)
+			out = append(out, w.expand(c.inFrame(forBodyFrame(c.Frame, e), e.KeyExpr))...)
 		case *hclsyntax.ObjectConsExpr:
 			for _, item := range e.Items {
-				out = append(out, w.key(c, item.KeyExpr))
+				out = append(out, w.literalKeyOf(c, item.KeyExpr))
 			}
 		default:
-			out = append(out, c.unknown()...)
+			out = append(out, c.asUnknown()...)
 		}
 	}
 	return out
 }
 
-// key is a key of an object constructor; a bare word stands for itself.
-func (*walker) key(a Alternative, expr hclsyntax.Expression) Alternative {
+// literalKeyOf returns an object key as a string literal, or an unknown alternative if it is computed.
+func (*walker) literalKeyOf(a Alternative, expr hclsyntax.Expression) Alternative {
 	name := module.KeyText(expr)
 	if name == "" {
 		return a.At(nil)

@@ -19,10 +19,10 @@ func Filtered(n Node) bool {
 type filterSearch struct{ seen map[*module.Local]bool }
 
 func (f *filterSearch) filtered(n Node) bool {
-	return slices.ContainsFunc(Alternatives(n), func(a Alternative) bool { return a.Expr == nil || f.partly(a.Node) })
+	return slices.ContainsFunc(Alternatives(n), func(a Alternative) bool { return a.Expr == nil || f.containsFilter(a.Node) })
 }
 
-func (f *filterSearch) partly(n Node) bool {
+func (f *filterSearch) containsFilter(n Node) bool {
 	out := false
 	_ = hclsyntax.VisitAll(n.Expr, func(node hclsyntax.Node) hcl.Diagnostics {
 		switch e := node.(type) {
@@ -31,7 +31,7 @@ func (f *filterSearch) partly(n Node) bool {
 		case *hclsyntax.ScopeTraversalExpr:
 			if l := localOf(n.Frame, e.Traversal); l != nil && !out && !f.seen[l] {
 				f.seen[l] = true
-				out = f.filtered(Node{n.Frame.base(), l.Expr})
+				out = f.filtered(Node{n.Frame.withoutIterators(), l.Expr})
 			}
 		}
 		return nil

@@ -9,16 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// Order says what decides the order of a list.
+// Order classifies how reliable the order of a list is.
 type Order int
 
 // The orders, from the best to the worst.
 const (
-	// Stable: the same elements always come in the same order.
+	// Stable means that the same elements always come in the same order.
 	Stable Order = iota
-	// UnknownOrder: it could not be followed.
+	// UnknownOrder means that the expression could not be analyzed.
 	UnknownOrder
-	// Unstable: the order is that in which a cloud answers.
+	// Unstable means that the order is that of a cloud API's response.
 	Unstable
 )
 
@@ -27,22 +27,21 @@ type Ordering struct {
 	Order Order
 	// Distinct is true when distinct() is applied to the list as a whole.
 	Distinct bool
-	// Named is true when the order is made behind a named value and not by the
+	// Named is true if the order comes from a referenced value, such as a local, and not from the
 	// expression itself.
 	Named bool
 }
 
-// OrderOf judges the order of a list. Sorting, keys of a map, and iterating over
-// a map or a set make it stable; lists that resources and data sources report
-// do not promise any.
+// OrderOf determines whether the order of a list is stable. Sorting it, or iterating over a map or set,
+// makes it stable. Lists from resources and data sources have no guaranteed order.
 func OrderOf(n Node) Ordering {
-	w := &orderWalker{walker: &walker{steps: stepLimit}}
+	w := &orderWalker{walker: &walker{stepsLeft: stepLimit}}
 	return w.order(n)
 }
 
 type orderWalker struct{ *walker }
 
-func worst(list ...Ordering) Ordering {
+func leastStable(list ...Ordering) Ordering {
 	out := Ordering{Distinct: len(list) > 0}
 	for _, o := range list {
 		out.Order = max(out.Order, o.Order)
@@ -63,7 +62,7 @@ func (w *orderWalker) order(n Node) Ordering {
 	case *hclsyntax.TemplateWrapExpr:
 		return w.order(Node{n.Frame, e.Wrapped})
 	case *hclsyntax.ConditionalExpr:
-		return worst(w.order(Node{n.Frame, e.TrueResult}), w.order(Node{n.Frame, e.FalseResult}))
+		return leastStable(w.order(Node{n.Frame, e.TrueResult}), w.order(Node{n.Frame, e.FalseResult}))
 	case *hclsyntax.LiteralValueExpr, *hclsyntax.TupleConsExpr, *hclsyntax.ObjectConsExpr:
 		return Ordering{}
 	case *hclsyntax.ForExpr:
@@ -79,9 +78,9 @@ func (w *orderWalker) order(n Node) Ordering {
 	return w.referenceOrder(n)
 }
 
-// iterationOrder is the order in which a for expression visits a collection.
+// iterationOrder returns the order in which a for expression visits a collection.
 func (w *orderWalker) iterationOrder(n Node) Ordering {
-	if w.keyed(n) {
+	if w.isKeyed(n) {
 		return Ordering{}
 	}
 	o := w.order(n)
@@ -94,20 +93,21 @@ func (w *orderWalker) callOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering 
 	case "sort", "keys", "values", "toset", "range", "setunion", "setintersection", "setsubtract", "setproduct", "merge", "zipmap", "tomap":
 		return Ordering{}
 	case "distinct":
-		o := w.arguments(n, e, 1)
+		o := w.argumentsOrder(n, e, 1)
 		o.Distinct, o.Named = true, false
 		return o
 	case "tolist", "compact", "reverse", "slice", "matchkeys", "nonsensitive", "sensitive", "chunklist":
-		return w.arguments(n, e, 1)
+		return w.argumentsOrder(n, e, 1)
 	case "concat", "try", "coalescelist", "coalesce":
-		return w.arguments(n, e, len(e.Args))
+		return w.argumentsOrder(n, e, len(e.Args))
 	case "flatten":
-		return w.flattened(n, e)
+		return w.flattenOrder(n, e)
 	}
 	return Ordering{Order: UnknownOrder}
 }
 
-func (w *orderWalker) arguments(n Node, e *hclsyntax.FunctionCallExpr, count int) Ordering {
+// argumentsOrder combines the orders of the first count arguments of a call.
+func (w *orderWalker) argumentsOrder(n Node, e *hclsyntax.FunctionCallExpr, count int) Ordering {
 	if len(e.Args) == 0 || e.ExpandFinal {
 		return Ordering{Order: UnknownOrder}
 	}
@@ -115,12 +115,12 @@ func (w *orderWalker) arguments(n Node, e *hclsyntax.FunctionCallExpr, count int
 	for _, arg := range e.Args[:min(count, len(e.Args))] {
 		list = append(list, w.order(Node{n.Frame, arg}))
 	}
-	return worst(list...)
+	return leastStable(list...)
 }
 
-// flattened joins the order of the outer list with that of the lists in it.
-func (w *orderWalker) flattened(n Node, e *hclsyntax.FunctionCallExpr) Ordering {
-	out := w.arguments(n, e, 1)
+// flattenOrder combines the order of flatten's outer list with that of the lists in it.
+func (w *orderWalker) flattenOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering {
+	out := w.argumentsOrder(n, e, 1)
 	if len(e.Args) == 0 {
 		return out
 	}
@@ -133,12 +133,11 @@ func (w *orderWalker) flattened(n Node, e *hclsyntax.FunctionCallExpr) Ordering 
 	return out
 }
 
-// referenceOrder follows names; what is left is an attribute of a resource or
-// data source, or something that the configuration gives.
+// referenceOrder returns the order of the value that a reference resolves to.
 func (w *orderWalker) referenceOrder(n Node) Ordering {
 	if e, ok := n.Expr.(*hclsyntax.ScopeTraversalExpr); ok {
 		if l := localOf(n.Frame, e.Traversal); l != nil {
-			o := w.order(Node{n.Frame.base(), l.Expr})
+			o := w.order(Node{n.Frame.withoutIterators(), l.Expr})
 			o.Named = true
 			return o
 		}
@@ -146,7 +145,7 @@ func (w *orderWalker) referenceOrder(n Node) Ordering {
 	var list []Ordering
 	for _, a := range w.expand(Alternative{Node: n}) {
 		if t, isReference := a.Expr.(*hclsyntax.ScopeTraversalExpr); isReference {
-			list = append(list, Ordering{Order: w.rootOrder(a.Frame, t.Traversal), Named: a.Followed})
+			list = append(list, Ordering{Order: w.unresolvedReferenceOrder(a.Frame, t.Traversal), Named: a.Followed})
 			continue
 		}
 		if a.Expr == nil || a.Expr == n.Expr {
@@ -156,48 +155,49 @@ func (w *orderWalker) referenceOrder(n Node) Ordering {
 		o.Named = o.Named || a.Followed
 		list = append(list, o)
 	}
-	return worst(list...)
+	return leastStable(list...)
 }
 
-func (w *orderWalker) rootOrder(f *Frame, t hcl.Traversal) Order {
+// unresolvedReferenceOrder returns the order of a reference that cannot be followed further. Inputs and
+// the instances of a resource are stable, but its attributes are not.
+func (w *orderWalker) unresolvedReferenceOrder(f *Frame, t hcl.Traversal) Order {
 	switch t.RootName() {
 	case "var", "each", "count", "path", "terraform":
 		return Stable
 	case "local", "module":
 		return UnknownOrder
 	}
-	if r := Resource(f.Module, t); r != nil && wholeResource(t, r.Mode != "") && r.Repeated() {
+	if r := Resource(f.Module, t); r != nil && refersToAllInstances(t, r.Mode != "") && r.Repeated() {
 		return Stable
 	}
 	return Unstable
 }
 
-// keyed reports whether a collection is a map, an object or a set, which are
-// visited in the order of their keys.
-func (w *orderWalker) keyed(n Node) bool {
+// isKeyed reports whether a collection is a map, object or set, which Terraform visits in key order.
+func (w *orderWalker) isKeyed(n Node) bool {
 	if !w.enter() {
 		return false
 	}
 	defer w.leave()
 	switch e := n.Expr.(type) {
 	case *hclsyntax.ParenthesesExpr:
-		return w.keyed(Node{n.Frame, e.Expression})
+		return w.isKeyed(Node{n.Frame, e.Expression})
 	case *hclsyntax.FunctionCallExpr:
-		if known, keyed := keyedCall(e.Name); known {
+		if known, keyed := returnsKeyed(e.Name); known {
 			return keyed
 		}
 	case *hclsyntax.ScopeTraversalExpr:
 		if l := localOf(n.Frame, e.Traversal); l != nil {
-			return w.keyed(Node{n.Frame.base(), l.Expr})
+			return w.isKeyed(Node{n.Frame.withoutIterators(), l.Expr})
 		}
 	}
 	forms := w.expand(Alternative{Node: n})
-	return len(forms) > 0 && !slices.ContainsFunc(forms, func(a Alternative) bool { return !keyedForm(a) })
+	return len(forms) > 0 && !slices.ContainsFunc(forms, func(a Alternative) bool { return !isKeyedAlternative(a) })
 }
 
-// keyedCall knows functions whose result is a map or set, or a list, whatever
-// they are given.
-func keyedCall(name string) (known, keyed bool) {
+// returnsKeyed reports whether a function always returns a map or set. known is false if that depends
+// on its arguments or is not known.
+func returnsKeyed(name string) (known, keyed bool) {
 	switch name {
 	case "toset", "tomap", "merge", "zipmap", "setunion", "setintersection", "setsubtract", "setproduct":
 		return true, true
@@ -207,7 +207,7 @@ func keyedCall(name string) (known, keyed bool) {
 	return false, false
 }
 
-// localOf is the named value that a reference means as a whole.
+// localOf returns the local value if t is exactly local.NAME, or else nil.
 func localOf(f *Frame, t hcl.Traversal) *module.Local {
 	if t.RootName() != "local" || len(t) != 2 {
 		return nil
@@ -215,35 +215,35 @@ func localOf(f *Frame, t hcl.Traversal) *module.Local {
 	return f.Module.Local(StepName(t, 1))
 }
 
-func keyedForm(a Alternative) bool {
+func isKeyedAlternative(a Alternative) bool {
 	switch e := a.Expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
 		return true
 	case *hclsyntax.ForExpr:
 		return e.KeyExpr != nil
 	case *hclsyntax.FunctionCallExpr:
-		_, keyed := keyedCall(e.Name)
+		_, keyed := returnsKeyed(e.Name)
 		return keyed
 	case *hclsyntax.ScopeTraversalExpr:
-		return keyedReference(a.Frame, e.Traversal)
+		return isKeyedReference(a.Frame, e.Traversal)
 	}
 	return false
 }
 
-// keyedReference recognises resources with for_each and inputs of a map type.
-func keyedReference(f *Frame, t hcl.Traversal) bool {
+// isKeyedReference reports whether t is a resource with for_each, or a variable of a map, set or object
+// type.
+func isKeyedReference(f *Frame, t hcl.Traversal) bool {
 	if t.RootName() == "var" && len(t) == 2 {
 		v := f.Module.Variable(StepName(t, 1))
 		if v == nil || v.Type == nil {
 			return false
 		}
-		switch call, _ := hcl.ExprCall(v.Type.Expr); {
-		case call == nil:
+		call, _ := hcl.ExprCall(v.Type.Expr)
+		if call == nil {
 			return hcl.ExprAsKeyword(v.Type.Expr) == "map" || hcl.ExprAsKeyword(v.Type.Expr) == "set"
-		default:
-			return call.Name == "map" || call.Name == "set" || call.Name == "object"
 		}
+		return call.Name == "map" || call.Name == "set" || call.Name == "object"
 	}
 	r := Resource(f.Module, t)
-	return r != nil && r.ForEach != nil && wholeResource(t, r.Mode != "")
+	return r != nil && r.ForEach != nil && refersToAllInstances(t, r.Mode != "")
 }

@@ -16,15 +16,14 @@ func Resource(m *module.Module, t hcl.Traversal) *module.Resource {
 	return m.Resource(root, StepName(t, 1))
 }
 
-// wholeResource reports references to all instances of a resource.
-func wholeResource(t hcl.Traversal, data bool) bool {
+func refersToAllInstances(t hcl.Traversal, data bool) bool {
 	if data {
 		return len(t) == 3
 	}
 	return len(t) == 2
 }
 
-// Calls lead to the frame from the root.
+// Calls returns the module calls that lead from the root module to the frame.
 func (f *Frame) Calls() []*module.Call {
 	if f.call == nil {
 		return nil

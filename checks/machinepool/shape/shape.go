@@ -1,10 +1,9 @@
-// Package shape tells which forms the value of an expression may have, without
-// evaluating it: it follows named values, conditionals, iterators and calls of
+// Package shape determines which forms the value of an expression may have,
+// without evaluating it. It follows locals, conditionals, iterators and calls of
 // local modules to the constructors, literals and references behind them.
 //
-// An answer lists every form that the value may have. What cannot be followed
-// is an alternative of its own that Known reports as false, so that a rule
-// never takes ignorance for proof.
+// Each possible form is an Alternative. What cannot be followed is an alternative
+// with a nil Expr, so that a rule never mistakes missing knowledge for proof.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package shape
@@ -15,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// Frame is where an expression stands: in a module, reached by a call, inside
-// the iterators of for expressions.
+// Frame is the context of an expression: its module, the call that leads to that module, and the
+// iterators of the enclosing for expressions.
 type Frame struct {
 	Module *module.Module
 	// call leads into Module from caller; both are nil at the root.
@@ -25,19 +24,19 @@ type Frame struct {
 	iter   *iterator
 }
 
-// iterator is a name that stands for the elements of a collection.
+// iterator is a variable of a for expression, or the anonymous item of a splat.
 type iterator struct {
-	name  string
-	anon  *hclsyntax.AnonSymbolExpr
-	over  Node
-	key   bool
-	outer *iterator
+	name       string
+	splatItem  *hclsyntax.AnonSymbolExpr
+	collection Node
+	isKey      bool
+	outer      *iterator
 }
 
-// Root is the frame of a module that nothing calls.
+// Root returns the frame of a root module.
 func Root(m *module.Module) *Frame { return &Frame{Module: m} }
 
-// Node is an expression at its place. Expr is nil when nothing is known.
+// Node is an expression with its frame. Expr is nil if the value is unknown.
 type Node struct {
 	Frame *Frame
 	Expr  hclsyntax.Expression
@@ -46,7 +45,7 @@ type Node struct {
 // Of returns the node of an expression in a frame.
 func Of(f *Frame, expr hclsyntax.Expression) Node { return Node{Frame: f, Expr: expr} }
 
-// Guard is a condition on the way to an alternative and how it must turn out.
+// Guard is the condition of a conditional expression. Holds is true for its true branch.
 type Guard struct {
 	Node
 	Holds bool
@@ -57,48 +56,48 @@ type Alternative struct {
 	Node
 	// Guards are the conditions under which the value has this form.
 	Guards []Guard
-	// Followed is true when it stands behind a name: a local value, an output
-	// or an argument of a call.
+	// Followed is true if the expression was reached through a local value, an output or an argument of
+	// a module call.
 	Followed bool
 }
 
-// At is the same alternative at another expression of its frame.
+// At returns a copy of a with another expression in the same frame.
 func (a Alternative) At(expr hclsyntax.Expression) Alternative {
 	a.Expr = expr
 	return a
 }
 
-func (a Alternative) in(f *Frame, expr hclsyntax.Expression) Alternative {
+func (a Alternative) inFrame(f *Frame, expr hclsyntax.Expression) Alternative {
 	a.Frame, a.Expr = f, expr
 	return a
 }
 
-func (a Alternative) unknown() []Alternative { return []Alternative{a.At(nil)} }
+func (a Alternative) asUnknown() []Alternative { return []Alternative{a.At(nil)} }
 
-func (a Alternative) when(f *Frame, condition hclsyntax.Expression, holds bool) Alternative {
+func (a Alternative) withGuard(f *Frame, condition hclsyntax.Expression, holds bool) Alternative {
 	guards := make([]Guard, 0, len(a.Guards)+1)
 	a.Guards = append(append(guards, a.Guards...), Guard{Node{f, condition}, holds})
 	return a
 }
 
-// base is the frame without iterators, in which named values are evaluated.
-func (f *Frame) base() *Frame {
+// withoutIterators returns the frame in which the module's locals are evaluated.
+func (f *Frame) withoutIterators() *Frame {
 	if f.iter == nil {
 		return f
 	}
 	return &Frame{Module: f.Module, call: f.call, caller: f.caller}
 }
 
-func (f *Frame) with(it *iterator) *Frame {
+func (f *Frame) withIterator(it *iterator) *Frame {
 	it.outer = f.iter
 	return &Frame{Module: f.Module, call: f.call, caller: f.caller, iter: it}
 }
 
-func (f *Frame) enter(c *module.Call) *Frame {
-	return &Frame{Module: c.Module, call: c, caller: f.base()}
+func (f *Frame) calledFrame(c *module.Call) *Frame {
+	return &Frame{Module: c.Module, call: c, caller: f.withoutIterators()}
 }
 
-func (f *Frame) iterator(match func(*iterator) bool) *iterator {
+func (f *Frame) findIterator(match func(*iterator) bool) *iterator {
 	for it := f.iter; it != nil; it = it.outer {
 		if match(it) {
 			return it

@@ -10,45 +10,47 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// follow applies the steps of a traversal.
-func (w *walker) follow(list []Alternative, t hcl.Traversal) []Alternative {
+// applyTraversal applies the steps of a traversal, such as .a[0], to each alternative (possible
+// expression) of a value.
+func (w *walker) applyTraversal(list []Alternative, t hcl.Traversal) []Alternative {
 	for _, s := range t {
-		list = w.each(list, s)
+		list = w.applyStepToAll(list, s)
 	}
 	return list
 }
 
-func (w *walker) each(list []Alternative, s hcl.Traverser) []Alternative {
+func (w *walker) applyStepToAll(list []Alternative, s hcl.Traverser) []Alternative {
 	var out []Alternative
 	for _, a := range list {
-		out = append(out, w.step(a, s)...)
+		out = append(out, w.applyStep(a, s)...)
 	}
 	return out
 }
 
-// step follows one attribute or index.
-func (w *walker) step(a Alternative, s hcl.Traverser) []Alternative {
+// applyStep returns the alternatives for one attribute or index of a. If it cannot look into the
+// expression, it appends the step to it.
+func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
 	if a.Expr == nil || !w.enter() {
-		return a.unknown()
+		return a.asUnknown()
 	}
 	defer w.leave()
 	switch e := a.Expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
-		return w.member(a, e, s)
+		return w.objectAttribute(a, e, s)
 	case *hclsyntax.TupleConsExpr:
-		if i, ok := number(s); ok && i < len(e.Exprs) {
+		if i, ok := numericIndex(s); ok && i < len(e.Exprs) {
 			return w.expand(a.At(e.Exprs[i]))
 		}
 	case *hclsyntax.ForExpr:
 		return w.elements(a)
 	case *hclsyntax.SplatExpr:
-		if _, ok := number(s); ok {
+		if _, ok := numericIndex(s); ok {
 			return w.elements(a)
 		}
 	case *hclsyntax.FunctionCallExpr:
 		return w.stepIntoCall(a, e, s)
 	case *hclsyntax.ScopeTraversalExpr:
-		return []Alternative{a.At(extend(e, s))}
+		return []Alternative{a.At(appendStep(e, s))}
 	case *hclsyntax.RelativeTraversalExpr:
 		longer := *e
 		longer.Traversal = slices.Concat(e.Traversal, hcl.Traversal{s})
@@ -57,46 +59,47 @@ func (w *walker) step(a Alternative, s hcl.Traverser) []Alternative {
 	return []Alternative{a.At(&hclsyntax.RelativeTraversalExpr{Source: a.Expr, Traversal: hcl.Traversal{s}, SrcRange: a.Expr.Range()})}
 }
 
-func extend(e *hclsyntax.ScopeTraversalExpr, s hcl.Traverser) *hclsyntax.ScopeTraversalExpr {
+func appendStep(e *hclsyntax.ScopeTraversalExpr, s hcl.Traverser) *hclsyntax.ScopeTraversalExpr {
 	t := e.Traversal[:len(e.Traversal):len(e.Traversal)]
 	return &hclsyntax.ScopeTraversalExpr{Traversal: append(t, s), SrcRange: e.SrcRange}
 }
 
-// member finds an attribute of an object constructor. Without it, a computed
-// key may be the one, so that nothing is known; with none of these the attribute
-// does not exist. An index that is not known may mean any attribute.
-func (w *walker) member(a Alternative, e *hclsyntax.ObjectConsExpr, s hcl.Traverser) []Alternative {
+// objectAttribute returns the alternatives for an attribute of an object literal. If no constant key
+// matches, each computed key adds an unknown alternative. A step without a name may select any
+// attribute.
+func (w *walker) objectAttribute(a Alternative, e *hclsyntax.ObjectConsExpr, s hcl.Traverser) []Alternative {
 	name := StepName(hcl.Traversal{s}, 0)
-	var computed []Alternative
+	var candidates []Alternative
 	for _, item := range e.Items {
 		switch key := module.KeyText(item.KeyExpr); {
 		case name != "" && key == name:
 			return w.expand(a.At(item.ValueExpr))
 		case name == "":
-			computed = append(computed, w.expand(a.At(item.ValueExpr))...)
+			candidates = append(candidates, w.expand(a.At(item.ValueExpr))...)
 		case key == "":
-			computed = append(computed, a.At(nil))
+			candidates = append(candidates, a.At(nil))
 		}
 	}
-	return computed
+	return candidates
 }
 
 func (w *walker) stepIntoCall(a Alternative, e *hclsyntax.FunctionCallExpr, s hcl.Traverser) []Alternative {
 	if e.Name == "merge" && !e.ExpandFinal {
-		return w.merged(a, e.Args, s)
+		return w.mergedAttribute(a, e.Args, s)
 	}
-	if _, ok := number(s); ok && handsElementsThrough(e.Name) {
+	if _, ok := numericIndex(s); ok && keepsElements(e.Name) {
 		return w.elements(a)
 	}
 	return []Alternative{a.At(&hclsyntax.RelativeTraversalExpr{Source: e, Traversal: hcl.Traversal{s}, SrcRange: e.Range()})}
 }
 
-// merged finds an attribute of merge(...): the last argument that has it wins.
-func (w *walker) merged(a Alternative, args []hclsyntax.Expression, s hcl.Traverser) []Alternative {
+// mergedAttribute returns the alternatives for an attribute of merge(args...), in which the last
+// argument that has it wins.
+func (w *walker) mergedAttribute(a Alternative, args []hclsyntax.Expression, s hcl.Traverser) []Alternative {
 	var out []Alternative
 	for i := len(args) - 1; i >= 0; i-- {
 		forms := w.expand(a.At(args[i]))
-		out = append(out, w.each(forms, s)...)
+		out = append(out, w.applyStepToAll(forms, s)...)
 		if alwaysHas(forms, StepName(hcl.Traversal{s}, 0)) {
 			break
 		}
@@ -141,7 +144,7 @@ func StepName(t hcl.Traversal, i int) string {
 	return ""
 }
 
-func number(s hcl.Traverser) (int, bool) {
+func numericIndex(s hcl.Traverser) (int, bool) {
 	i, ok := s.(hcl.TraverseIndex)
 	if !ok || !i.Key.IsKnown() || i.Key.IsNull() || i.Key.Type() != cty.Number {
 		return 0, false

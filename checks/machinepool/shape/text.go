@@ -7,10 +7,9 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// TextPrefix returns the text that a string begins with for sure, as far as it
-// can be followed.
+// TextPrefix returns the text with which a string expression is known to begin.
 func TextPrefix(n Node) string {
-	p := &prefixer{steps: prefixSteps}
+	p := &prefixer{stepsLeft: prefixSteps}
 	text, _ := p.prefix(n)
 	return text
 }
@@ -18,14 +17,14 @@ func TextPrefix(n Node) string {
 // prefixSteps bounds how many parts of templates are followed.
 const prefixSteps = 200
 
-type prefixer struct{ steps int }
+type prefixer struct{ stepsLeft int }
 
-// prefix also reports whether the text is all there is.
+// prefix returns the known beginning of a string. complete is true if that is the whole string.
 func (p *prefixer) prefix(n Node) (text string, complete bool) {
-	if n.Expr == nil || p.steps == 0 {
+	if n.Expr == nil || p.stepsLeft == 0 {
 		return "", false
 	}
-	p.steps--
+	p.stepsLeft--
 	forms := Alternatives(n)
 	if len(forms) != 1 {
 		return "", false
@@ -37,8 +36,8 @@ func (p *prefixer) prefix(n Node) (text string, complete bool) {
 	case *hclsyntax.FunctionCallExpr:
 		if e.Name == "format" && len(e.Args) > 0 {
 			pattern, _ := p.prefix(Node{n.Frame, e.Args[0]})
-			text, _, verbs := strings.Cut(pattern, "%")
-			return text, !verbs
+			text, _, hasVerbs := strings.Cut(pattern, "%")
+			return text, !hasVerbs
 		}
 	case *hclsyntax.LiteralValueExpr:
 		if e.Val.Type() == cty.String && !e.Val.IsNull() && e.Val.IsKnown() {

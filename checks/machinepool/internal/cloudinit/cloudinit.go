@@ -1,5 +1,7 @@
-// Package cloudinit says what cloud-init makes of the user data that a module builds around the
-// bootstrap payload. Package trial computes that text.
+// Package cloudinit predicts how cloud-init handles the user data that a module builds around the
+// bootstrap payload (var.bootstrap_data). A message is a MIME multipart message or a cloud-config
+// archive. Package trial computes its text, in which a mark (placeholder) stands for the payload and
+// for each unknown value.
 package cloudinit
 
 import (
@@ -12,46 +14,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// Result is what the messages of a module amount to.
+// Result lists the faults in a module's multipart user data.
 type Result struct {
 	Conflicts []Conflict
-	// Unrendered are the parts that pass the payload so that its template is not rendered.
+	// Unrendered are the parts in which cloud-init does not render the payload's Jinja template.
 	Unrendered []Unrendered
 	// WithoutVersion has the Content-Type header of each message that lacks MIME-Version.
 	WithoutVersion []hcl.Range
-	// Displaced has the same of each message whose headers are indented or follow a blank line.
+	// Displaced has the Content-Type header of each message whose headers are indented or follow a
+	// blank line.
 	Displaced []hcl.Range
 
-	// These are true where a message may have more such faults.
+	// These are true if the check of the merge type, content type or MIME-Version could not be
+	// completed.
 	MergeUnknown, TypeUnknown, VersionUnknown bool
 }
 
-// Analyze looks at a module and the local modules that it calls.
+// Analyze checks the user data of a module and of the local modules that it calls.
 func (m Module) Analyze() Result {
 	if !mayBuildMessage(m.Files) {
 		return Result{}
 	}
 
-	a := &analysis{delivered: map[string]bool{}}
+	a := &analysis{reachesResource: map[string]bool{}}
 	for _, site := range m.Sites() {
-		texts, complete := m.texts(site, holdsUserData)
+		texts, complete := m.texts(site, mayBeUserData)
 		for _, t := range texts {
 			a.visit(t)
 		}
 		if !complete {
-			a.notFollowed()
+			a.markAllUnknown()
 		}
 	}
 	if m.Runs[0].Exhausted() {
-		a.notFollowed()
+		a.markAllUnknown()
 	}
-	for _, header := range a.fragments {
-		a.VersionUnknown = a.VersionUnknown || !a.delivered[header]
+	for _, header := range a.versionlessFragments {
+		a.VersionUnknown = a.VersionUnknown || !a.reachesResource[header]
 	}
 	return a.Result
 }
 
-// mayBuildMessage looks for the words of a message, and for a path to a template outside the folder.
+// mayBuildMessage is a quick test for words of a multipart message, or for a path to a template outside
+// the folder.
 func mayBuildMessage(files map[string][]byte) bool {
 	for _, content := range files {
 		for _, word := range []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive", "../"} {
@@ -63,11 +68,11 @@ func mayBuildMessage(files map[string][]byte) bool {
 	return false
 }
 
-func holdsUserData(name, text string) bool {
-	if isUserData(name) || name == "metadata" && text == trial.Gap {
+func mayBeUserData(name, text string) bool {
+	if isUserData(name) || name == "metadata" && text == trial.UnknownMark {
 		return true
 	}
-	return mayBeMessage(trial.Unwrap(text))
+	return mayBeMessage(trial.DecodeText(text))
 }
 
 func mayBeMessage(chars string) bool {
@@ -76,29 +81,30 @@ func mayBeMessage(chars string) bool {
 
 type analysis struct {
 	Result
-	// fragments are the Content-Type headers of messages without MIME-Version in locals and outputs, to which
-	// a later expression may add it. delivered are those of the messages that were followed to a resource.
-	fragments []string
-	delivered map[string]bool
+	// versionlessFragments are the Content-Type headers of messages without MIME-Version in locals and
+	// outputs, where a later expression may still add it. reachesResource holds the headers of messages
+	// that were also seen in a resource.
+	versionlessFragments []string
+	reachesResource      map[string]bool
 }
 
-func (a *analysis) visit(t computed) {
-	chars := t.marked()
+func (a *analysis) visit(t siteText) {
+	chars := t.decodedWithMarks()
 	if chars == derivedMark && isUserData(t.name) {
-		a.notFollowed()
+		a.markAllUnknown()
 	}
 	if !mayBeMessage(chars) {
 		return
 	}
 
-	// Positions take another evaluation, so only a message with a fault gets them.
-	probe := &analysis{delivered: a.delivered}
-	probe.text(text{{chars: chars}}, t.site.Final)
+	// Finding positions takes another evaluation, so first check the text without them.
+	probe := &analysis{reachesResource: a.reachesResource}
+	probe.checkText(text{{chars: chars}}, t.site.IsArgument)
 	if probe.hasFaults() {
-		a.text(locate(chars, t.form.Literals(), t.site.At), t.site.Final)
+		a.checkText(locate(chars, t.form.Literals(), t.site.At), t.site.IsArgument)
 		return
 	}
-	a.fragments = append(a.fragments, probe.fragments...)
+	a.versionlessFragments = append(a.versionlessFragments, probe.versionlessFragments...)
 	a.MergeUnknown = a.MergeUnknown || probe.MergeUnknown
 	a.TypeUnknown = a.TypeUnknown || probe.TypeUnknown
 	a.VersionUnknown = a.VersionUnknown || probe.VersionUnknown
@@ -108,26 +114,29 @@ func (r *Result) hasFaults() bool {
 	return len(r.Conflicts)+len(r.Unrendered)+len(r.WithoutVersion)+len(r.Displaced) > 0
 }
 
-func (a *analysis) notFollowed() { a.MergeUnknown, a.TypeUnknown, a.VersionUnknown = true, true, true }
+func (a *analysis) markAllUnknown() {
+	a.MergeUnknown, a.TypeUnknown, a.VersionUnknown = true, true, true
+}
 
-// text looks at a value that may be a multipart message or an archive.
-func (a *analysis) text(t text, final bool) {
+// checkText checks a value that may be a multipart message or an archive. inResource is true if it is a
+// resource's argument, and so the complete user data.
+func (a *analysis) checkText(t text, inResource bool) {
 	chars := t.String()
 	lines := t.lines()
-	lines = lines[slices.IndexFunc(lines, func(l line) bool { return !l.blank() }):]
+	lines = lines[slices.IndexFunc(lines, func(l line) bool { return !l.isBlank() }):]
 	message := parseMessage(lines)
 	switch {
-	case detect(lines) == archiveFormat:
+	case formatByFirstLine(lines) == archiveFormat:
 		message = Part{body: lines}
 	case strings.HasPrefix(firstLine(lines), "#") || !strings.HasPrefix(message.mediaType(), "multipart/"):
 		return
 	default:
-		a.checkVersion(message, chars, final)
-		if final {
-			a.checkStart(message, chars)
+		a.checkVersion(message, chars, inResource)
+		if inResource {
+			a.checkHeaderPosition(message, chars)
 		}
 	}
-	parts := message.leaves(0)
+	parts := message.leafParts(0)
 	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
 		a.MergeUnknown, a.TypeUnknown = true, true
 	}
@@ -136,36 +145,36 @@ func (a *analysis) text(t text, final bool) {
 		case part.isPayload(), part.mayBePayload():
 			a.checkType(parts, n)
 			a.checkMerge(parts, n)
-		case firstLine(part.visible()) == payloadMark:
+		case firstLine(part.contentLines()) == payloadMark:
 			a.checkType(parts, n)
 		}
 	}
 }
 
-func (a *analysis) checkStart(message Part, chars string) {
-	at := message.typeLine.start()
-	displaced := strings.IndexAny(chars, "\r\n") == 0 || message.typeLine.indentation() > 0
+func (a *analysis) checkHeaderPosition(message Part, chars string) {
+	at := message.contentTypeLine.start()
+	displaced := strings.IndexAny(chars, "\r\n") == 0 || message.contentTypeLine.indentation() > 0
 	if displaced && !slices.Contains(a.Displaced, at) {
 		a.Displaced = append(a.Displaced, at)
 	}
 }
 
-// versionWithin is how far into the user data cloud-init looks for the header.
-const versionWithin = 4096
+// versionHeaderLimit is how many bytes of user data cloud-init searches for MIME-Version.
+const versionHeaderLimit = 4096
 
-func (a *analysis) checkVersion(message Part, chars string, final bool) {
-	at := message.typeLine.start()
-	header := strings.TrimSpace(message.typeLine.chars)
-	a.delivered[header] = a.delivered[header] || final
+func (a *analysis) checkVersion(message Part, chars string, inResource bool) {
+	at := message.contentTypeLine.start()
+	header := strings.TrimSpace(message.contentTypeLine.chars)
+	a.reachesResource[header] = a.reachesResource[header] || inResource
 
-	// The payload is longer than its mark, so what follows it is out of reach sooner or later.
-	head, _, _ := strings.Cut(chars[:min(len(chars), versionWithin)], payloadMark)
+	// The real payload is long, so a header after it is beyond that limit.
+	head, _, _ := strings.Cut(chars[:min(len(chars), versionHeaderLimit)], payloadMark)
 	switch {
 	case strings.Contains(strings.ToLower(head), "mime-version:"):
-	case message.unknownHeader:
+	case message.hasUnknownHeader:
 		a.VersionUnknown = true
-	case !final:
-		a.fragments = append(a.fragments, header)
+	case !inResource:
+		a.versionlessFragments = append(a.versionlessFragments, header)
 	case !slices.Contains(a.WithoutVersion, at):
 		a.WithoutVersion = append(a.WithoutVersion, at)
 	}

@@ -6,11 +6,11 @@ import (
 	"github.com/hashicorp/hcl/v2"
 )
 
-// payloadKeys are the lists with which a payload joins a node.
+// payloadKeys are the cloud-config lists with which the bootstrap payload joins a node to the cluster.
 var payloadKeys = []string{"write_files", "runcmd"}
 
-// Conflict is a list that the payload and a part of the module both have, and that
-// cloud-init keeps of only one of them.
+// Conflict is a list that both the payload and one of the module's MIME parts define, and of which
+// cloud-init keeps only one.
 type Conflict struct {
 	Key string
 	// At is the key in the module's part.
@@ -36,64 +36,67 @@ const (
 	MoveToOwnPart
 )
 
-// checkMerge merges each part with the payload.
+// checkMerge records the conflicts between the part at index payload and every other part.
 func (a *analysis) checkMerge(parts []Part, payload int) {
-	if lines := parts[payload].visible(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
+	if lines := parts[payload].contentLines(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
 		a.MergeUnknown = true // more parts may be inserted here
 	}
 	if parts[payload].isPayload() {
-		// Of two equal keys in one document, the later counts.
-		appended := Part{body: parts[payload].visible()[1:]}
-		a.record(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, true)
+		// If the module appends keys to the payload's own document, they override the payload's.
+		appended := Part{body: parts[payload].contentLines()[1:]}
+		a.recordConflicts(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, true)
 	}
-	for n, own := range parts {
-		format := own.format()
+	for n, part := range parts {
+		format := part.format()
 		switch {
-		case n == payload, format == otherFormat, own.isPayload():
+		case n == payload, format == otherFormat, part.isPayload():
 		case format == patchFormat:
 			if n > payload {
-				a.record(own.patched(), Conflict{PayloadLost: true, Later: own, Remedy: AppendInPatch}, parts[payload].isPayload())
+				a.recordConflicts(part.patchedKeys(), Conflict{PayloadLost: true, Later: part, Remedy: AppendInPatch}, parts[payload].isPayload())
 			}
 		default:
-			a.compare(parts, n, payload)
+			a.checkPair(parts, n, payload)
 		}
 	}
 }
 
-func (a *analysis) compare(parts []Part, own, payload int) {
-	later := parts[max(own, payload)]
+func (a *analysis) checkPair(parts []Part, modulePart, payload int) {
+	later := parts[max(modulePart, payload)]
 	mergers := later.mergers()
-	if later.includes() {
-		mergers = nil // those of the included text count
+	if later.isInclude() {
+		mergers = nil // The merge type of the included text applies instead.
 	}
 	outcome := mergeLists(mergers)
 	if outcome == bothKept {
 		return
 	}
-	c := Conflict{Later: later, PayloadLost: outcome == unknownOutcome || (own > payload) == (outcome == earlierLost)}
+	// An unknown outcome is treated as the worse one.
+	payloadLost := outcome == unknownOutcome || (modulePart > payload) == (outcome == earlierLost)
+	c := Conflict{Later: later, PayloadLost: payloadLost}
 	switch {
 	case len(mergers) > 0:
 		c.Remedy = ChangeMergeType
-	case later.compressed() || later.archived:
+	case later.compressed() || later.inArchive:
 		c.Remedy = MergeInContent
 	}
-	certain := outcome != unknownOutcome && parts[own].format() != unknownFormat && parts[payload].isPayload()
-	a.record(parts[own].keys(), c, certain)
+	certain := outcome != unknownOutcome && parts[modulePart].format() != unknownFormat && parts[payload].isPayload()
+	a.recordConflicts(parts[modulePart].keys(), c, certain)
 }
 
-// record adds the conflict for each key that the payload has too.
-func (a *analysis) record(keys []key, c Conflict, certain bool) {
+// recordConflicts records c for each of keys that is in payloadKeys. If the key or the conflict is
+// uncertain, it sets MergeUnknown instead.
+func (a *analysis) recordConflicts(keys []key, c Conflict, certain bool) {
 	for _, k := range keys {
 		c.Key, c.At = k.name, k.at
-		known := slices.IndexFunc(a.Conflicts, func(old Conflict) bool { return old.At == c.At && old.Key == c.Key })
+		existing := slices.IndexFunc(a.Conflicts, func(old Conflict) bool { return old.At == c.At && old.Key == c.Key })
 		switch {
 		case k.name != unknownMark && !slices.Contains(payloadKeys, k.name):
 		case k.name == unknownMark || !certain:
 			a.MergeUnknown = a.MergeUnknown || c.PayloadLost
-		case known < 0:
+		case existing < 0:
 			a.Conflicts = append(a.Conflicts, c)
-		case c.PayloadLost && !a.Conflicts[known].PayloadLost:
-			a.Conflicts[known] = c
+		case c.PayloadLost && !a.Conflicts[existing].PayloadLost:
+			a.Conflicts[existing] = c
 		}
 	}
 }

@@ -20,12 +20,12 @@ func (m Module) WrapsIgnition(address string) (at hcl.Range, wrapped bool) {
 			continue
 		}
 
-		texts, _ := m.texts(site, holdsUserData)
+		texts, _ := m.texts(site, mayBeUserData)
 		for _, t := range texts {
-			chars := t.withPayloadMark(trial.Unwrap(t.raw))
+			chars := t.withPayloadMark(trial.DecodeText(t.raw))
 			switch {
 			case !isUserData(t.name), chars == "", strings.TrimSpace(chars) == payloadMark:
-			case wrapperStart.MatchString(chars) && strings.Contains(t.marked(), payloadMark):
+			case wrapperStart.MatchString(chars) && strings.Contains(t.decodedWithMarks(), payloadMark):
 				at = site.At
 			default:
 				return hcl.Range{}, false // Ignition may read that

@@ -10,37 +10,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// maxLocated bounds the text in which positions are looked up.
+// maxLocated is the length of the largest text for which source positions are looked up.
 const maxLocated = 256 << 10
 
-// origin is a literal of the module, from one of its lines on.
-type origin struct {
+// literalSuffix is a string literal of the module, from the start of one of its lines to its end.
+type literalSuffix struct {
 	piece
-	// shortest is the least that a text must share with it.
-	shortest int
+	// minMatch is the number of bytes that a text must have in common with it.
+	minMatch int
 	used     bool
-	next     *origin
+	next     *literalSuffix
 }
 
-// locate cuts a computed text into the literals that it is made of. The longest match counts, and of
-// equal ones the first that was not used yet. A line that matches none gets the position fallback.
+// locate finds the source positions of an evaluated text, by splitting it into the literals that it was
+// built from. The longest match wins, and then the first that is unused. A line that matches no literal
+// gets the position fallback.
 func locate(chars string, literals []trial.Literal, fallback hcl.Range) text {
 	fallback.End = fallback.Start
 	if len(chars) > maxLocated {
 		return text{{chars: chars, at: fallback}}
 	}
 
-	origins := originsOf(literals)
+	origins := suffixesByFirstByte(literals)
 	var out text
 	lineLocated := false
 	for chars != "" {
-		best, length := bestOrigin(chars, origins[chars[0]])
+		best, length := longestMatch(chars, origins[chars[0]])
 		var p piece
 		if best == nil {
 			p.chars = chars[:wordLength(chars)]
 		} else {
 			p = piece{chars[:length], best.at, best.block}
-			best.use(length)
+			best.markUsed(length)
 			lineLocated = true
 		}
 
@@ -56,18 +57,17 @@ func locate(chars string, literals []trial.Literal, fallback hcl.Range) text {
 	return out
 }
 
-// originsOf lists the lines of all literals by their first byte.
-func originsOf(literals []trial.Literal) map[byte][]*origin {
-	const enough = 8
+func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
+	const reliableMatchLength = 8
 
-	origins := map[byte][]*origin{}
+	origins := map[byte][]*literalSuffix{}
 	for _, literal := range literals {
 		rest := strings.ReplaceAll(literal.Text, "\r\n", "\n")
-		previous := &origin{}
+		previous := &literalSuffix{}
 		for n := 0; rest != ""; n++ {
 			line, after, _ := strings.Cut(rest, "\n")
 			if visible := strings.TrimSpace(line); visible != "" {
-				o := &origin{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, shortest: min(len(visible), enough)}
+				o := &literalSuffix{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, minMatch: min(len(visible), reliableMatchLength)}
 				origins[o.chars[0]] = append(origins[o.chars[0]], o)
 				previous.next = o
 				previous = o
@@ -78,7 +78,7 @@ func originsOf(literals []trial.Literal) map[byte][]*origin {
 	return origins
 }
 
-func bestOrigin(chars string, candidates []*origin) (best *origin, length int) {
+func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffix, length int) {
 	for _, o := range candidates {
 		shared := 0
 		for shared < min(len(chars), len(o.chars)) && chars[shared] == o.chars[shared] {
@@ -90,7 +90,7 @@ func bestOrigin(chars string, candidates []*origin) (best *origin, length int) {
 		}
 
 		switch {
-		case shared < o.shortest, shared < length:
+		case shared < o.minMatch, shared < length:
 		case shared > length, best.used && !o.used:
 			best = o
 			length = shared
@@ -99,15 +99,15 @@ func bestOrigin(chars string, candidates []*origin) (best *origin, length int) {
 	return best, length
 }
 
-// use marks the lines that a match of some length covers.
-func (o *origin) use(length int) {
+// markUsed marks the lines that a match of this length covers.
+func (o *literalSuffix) markUsed(length int) {
 	left := len(o.chars) - length
 	for ; o != nil && len(o.chars) > left; o = o.next {
 		o.used = true
 	}
 }
 
-// wordLength is that of the letters and digits at the start of a text, or else of its first character.
+// wordLength returns the length of the word that starts chars, or else of its first character.
 func wordLength(chars string) int {
 	rest := strings.TrimLeftFunc(chars, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 	_, size := utf8.DecodeRuneInString(chars)

@@ -13,10 +13,10 @@ import (
 // Append is a merge type that keeps the lists of both parts.
 const Append = "list(append)+dict(no_replace,recurse_list)+str()"
 
-// defaultMerge applies to a part that names no merger.
+// defaultMerge is cloud-init's merge type for a part that sets none.
 const defaultMerge = "dict(replace)+list()+str()"
 
-// mergeKeys name the mergers inside a cloud-config. The first that is present counts.
+// mergeKeys set the merge type inside a cloud-config. The first that is present applies.
 var mergeKeys = []string{"merge_how", "merge_type"}
 
 // merger is one term of a merge type, such as list(append).
@@ -31,9 +31,10 @@ func (m merger) has(settings ...string) bool {
 
 func (m merger) invalid() bool { return m.Name != "dict" && m.Name != "list" && m.Name != "str" }
 
-func (m merger) unknown() bool { return hasGap(m.Name) || slices.ContainsFunc(m.Settings, hasGap) }
+func (m merger) unknown() bool { return hasMark(m.Name) || slices.ContainsFunc(m.Settings, hasMark) }
 
-// mergers lists those of the body before those of the header.
+// mergers returns the terms of the part's merge type: first those in its body, then those in its
+// header.
 func (p Part) mergers() []merger {
 	var out []merger
 	keys := p.keys()
@@ -46,7 +47,7 @@ func (p Part) mergers() []merger {
 	case p.compressed():
 		// cloud-init drops the headers when it unpacks a part.
 		return out
-	case p.unknownHeader && p.mergeType == "":
+	case p.hasUnknownHeader && p.mergeType == "":
 		return append(out, merger{Name: unknownMark})
 	}
 	return append(out, parseMergeType(p.mergeType)...)
@@ -91,19 +92,19 @@ func parseMergeKey(value *yaml.Node) []merger {
 	return out
 }
 
-// outcome says what remains of a list that two parts have.
-type outcome int
+// mergeOutcome says what remains of a list that two parts define.
+type mergeOutcome int
 
 const (
-	bothKept outcome = iota
+	bothKept mergeOutcome = iota
 	earlierLost
 	laterLost
 	unknownOutcome
 )
 
-// mergeLists follows cloud-init's mergers: the later part's settings decide, and the
-// first merger of each type counts.
-func mergeLists(mergers []merger) outcome {
+// mergeLists predicts how cloud-init merges a list of two parts, given the mergers of the later part.
+// Only the first merger of each type applies.
+func mergeLists(mergers []merger) mergeOutcome {
 	if len(mergers) == 0 {
 		mergers = parseMergeType(defaultMerge)
 	}
@@ -123,5 +124,5 @@ func mergeLists(mergers []merger) outcome {
 	case mergers[list].has("no_replace") && !mergers[list].has("replace"):
 		return laterLost
 	}
-	return earlierLost // item by item
+	return earlierLost // The later list overwrites it item by item.
 }

@@ -9,18 +9,18 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// maxNesting bounds messages inside messages.
 const maxNesting = 4
 
-// headerLine matches what is or may be a header. Any other line starts the body, even without a blank line before it.
+// headerLine matches a line that is or may be a header. Any other line starts the body.
 var headerLine = regexp.MustCompile(`^([ \t]|[!-9;-~]*[:` + unknownMark + derivedMark + `])`)
 
-// parseMessage reads a text as a part with its headers. Package mime would lose the positions.
+// parseMessage splits a MIME message into headers and body. Package mime would lose the source
+// positions.
 func parseMessage(lines []line) Part {
 	var p Part
 	var headers []line
 	for n, l := range lines {
-		if l.blank() {
+		if l.isBlank() {
 			p.body = lines[n+1:]
 			break
 		}
@@ -45,20 +45,20 @@ func (p *Part) setHeader(name, content string, l line) {
 	// cloud-init finds the merge type only in exactly this spelling.
 	switch {
 	case strings.EqualFold(name, "Content-Type"):
-		p.contentType, p.typeLine = content, l
+		p.contentType, p.contentTypeLine = content, l
 	case strings.EqualFold(name, "Content-Transfer-Encoding"):
-		p.base64 = strings.EqualFold(content, "base64") || hasGap(content)
+		p.base64 = strings.EqualFold(content, "base64") || hasMark(content)
 	case name == "Merge-Type", name == "X-Merge-Type" && p.mergeType == "":
 		p.mergeType = content
-	case hasGap(name):
-		p.unknownHeader = true
+	case hasMark(name):
+		p.hasUnknownHeader = true
 	}
 }
 
 var boundaryParameter = regexp.MustCompile(`(?i)^multipart/.*;\s*boundary\s*=\s*(?:"([^"]+)"|([^\s;]+))`)
 
-// leaves are the parts that cloud-init hands to its handlers, in order.
-func (p Part) leaves(depth int) []Part {
+// leafParts returns the parts that cloud-init passes to its handlers, with nested messages expanded.
+func (p Part) leafParts(depth int) []Part {
 	var inner []Part
 	boundary := boundaryParameter.FindStringSubmatch(p.contentType)
 	switch {
@@ -73,7 +73,7 @@ func (p Part) leaves(depth int) []Part {
 	}
 	var out []Part
 	for _, part := range inner {
-		out = append(out, part.leaves(depth+1)...)
+		out = append(out, part.leafParts(depth+1)...)
 	}
 	return out
 }
@@ -106,7 +106,7 @@ func splitParts(body []line, boundary string) []Part {
 	return parts
 }
 
-// unknownPart stands for the content of a part that cannot be taken apart.
+// unknownPart returns a placeholder for a part that cannot be split.
 func unknownPart(p Part) Part {
 	if mayHoldPayload(joinLines(p.body)) {
 		return Part{body: text{{chars: derivedMark}}.lines()}
@@ -121,7 +121,7 @@ func (p Part) archiveEntries() []Part {
 	}
 	var parts []Part
 	for _, entry := range root.Content {
-		part := Part{archived: true, start: p.lineOf(entry).start()}
+		part := Part{inArchive: true, start: p.lineOf(entry).start()}
 		content := entry
 		for pair := range slices.Chunk(entry.Content, 2) {
 			switch name := pair[0].Value; {
@@ -142,7 +142,7 @@ func (p Part) archiveEntries() []Part {
 
 // rangeOf is where a scalar of the body is written.
 func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
-	at := p.lineOf(scalar).find("content")
+	at := p.lineOf(scalar).positionOf("content")
 	if scalar.Style == yaml.LiteralStyle && scalar.Line < len(p.body) && p.body[scalar.Line].start().Start.Line == at.Start.Line+1 {
 		at = p.body[scalar.Line].start()
 		at.End.Line += strings.Count(scalar.Value, "\n")

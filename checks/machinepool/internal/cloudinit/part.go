@@ -15,39 +15,43 @@ const CloudConfigType = "text/cloud-config"
 
 const jinjaType = "text/jinja2"
 
-// Part is one part of a multipart message, or an entry of an archive.
+// Part is one part of a MIME multipart message, or an entry of a cloud-config archive. In its text,
+// payloadMark stands for the bootstrap data, unknownMark for an unknown value, and derivedMark for an
+// unknown value that may contain the bootstrap data.
 type Part struct {
 	contentType, mergeType string
-	typeLine               line
-	unknownHeader          bool
-	archived               bool
+	contentTypeLine        line
+	hasUnknownHeader       bool
+	inArchive              bool
 	base64                 bool
 	body                   []line
-	// start is the delimiter before the part, or its entry in an archive. It is zero for a part block.
+	// start is the position of the boundary before the part, or of its archive entry. It is zero for a
+	// part block.
 	start hcl.Range
 }
 
-// Block is the part block of a cloudinit_config. It is nil in a text, and for a dynamic block.
+// Block returns the part block of a cloudinit_config. It is nil for a dynamic block or a handwritten
+// message.
 func (p Part) Block() *hclsyntax.Block {
-	if block := p.anyBlock(); block != nil && block.Type != "" {
+	if block := p.staticOrDynamicBlock(); block != nil && block.Type != "" {
 		return block
 	}
 	return nil
 }
 
-func (p Part) anyBlock() *hclsyntax.Block {
-	if p.typeLine.blank() {
+func (p Part) staticOrDynamicBlock() *hclsyntax.Block {
+	if p.contentTypeLine.isBlank() {
 		return nil
 	}
-	return p.typeLine.pieces[0].block
+	return p.contentTypeLine.pieces[0].block
 }
 
-// Header is where the Content-Type header of a text is written. It is zero for any other part.
+// Header returns the position of a handwritten Content-Type header. It is zero for any other part.
 func (p Part) Header() hcl.Range {
-	if p.anyBlock() != nil || p.archived {
+	if p.staticOrDynamicBlock() != nil || p.inArchive {
 		return hcl.Range{}
 	}
-	return p.typeLine.start()
+	return p.contentTypeLine.start()
 }
 
 // partFormat says which handler of cloud-init gets a part.
@@ -73,9 +77,10 @@ var compressedType = regexp.MustCompile(`^application/(x-)?(gzip|gunzip|compress
 
 func (p Part) compressed() bool { return compressedType.MatchString(p.mediaType()) }
 
-// format follows cloud-init, which goes by the first line under a few content types.
+// format returns the handler for the part. For some content types, cloud-init decides by the first
+// line.
 func (p Part) format() partFormat {
-	detected := detect(p.body)
+	detected := formatByFirstLine(p.body)
 	switch mediaType := p.mediaType(); {
 	case mediaType == CloudConfigType:
 		return cloudConfigFormat
@@ -83,13 +88,13 @@ func (p Part) format() partFormat {
 		return patchFormat
 	case mediaType == "text/cloud-config-archive":
 		return archiveFormat
-	case strings.HasPrefix(mediaType, "text/x-include"), hasGap(mediaType):
+	case strings.HasPrefix(mediaType, "text/x-include"), hasMark(mediaType):
 		return unknownFormat
 	case mediaType == jinjaType:
 		if detected == templateFormat || detected == unknownFormat {
 			return detected
 		}
-	case p.archived:
+	case p.inArchive:
 		return archivedFormat(mediaType, detected, p.body)
 	case mediaType == "text/x-shellscript":
 		// Unknown content of this type is a script, in all likelihood.
@@ -102,34 +107,35 @@ func (p Part) format() partFormat {
 	return otherFormat
 }
 
-// archivedFormat differs from that of a part: an entry's type is never corrected, and the default is cloud-config.
+// archivedFormat returns the format of an archive entry. Its type is never corrected, and the default
+// is cloud-config.
 func archivedFormat(mediaType string, detected partFormat, body []line) partFormat {
 	switch first := firstLine(body); {
 	case mediaType != "":
 		return otherFormat
-	case detected == otherFormat && !otherPrefix.MatchString(first):
+	case detected == otherFormat && !otherHandlerPrefix.MatchString(first):
 		return cloudConfigFormat
 	}
 	return detected
 }
 
-var otherPrefix = regexp.MustCompile(`^(#!|#cloud-boothook|#part-handler|## template: jinja)`)
+var otherHandlerPrefix = regexp.MustCompile(`^(#!|#cloud-boothook|#part-handler|## template: jinja)`)
 
 func firstLine(body []line) string {
 	for _, l := range body {
-		if !l.blank() {
+		if !l.isBlank() {
 			return strings.ToLower(strings.TrimSpace(l.chars))
 		}
 	}
 	return ""
 }
 
-func detect(body []line) partFormat {
+func formatByFirstLine(body []line) partFormat {
 	switch first := firstLine(body); {
 	case first == payloadMark:
 		return templateFormat
 	case strings.HasPrefix(first, "## template: jinja"):
-		rest := body[slices.IndexFunc(body, func(l line) bool { return !l.blank() })+1:]
+		rest := body[slices.IndexFunc(body, func(l line) bool { return !l.isBlank() })+1:]
 		second := firstLine(rest)
 		if second == payloadMark || strings.HasPrefix(second, "#cloud-config") {
 			return templateFormat
@@ -149,8 +155,8 @@ func detect(body []line) partFormat {
 	return otherFormat
 }
 
-// visible are the lines of the body that are neither blank nor comments.
-func (p Part) visible() []line {
+// contentLines returns the lines of the body that are neither blank nor comments.
+func (p Part) contentLines() []line {
 	var out []line
 	for _, l := range p.body {
 		if chars := strings.TrimSpace(l.chars); chars != "" && chars != "---" && !strings.HasPrefix(chars, "#") {
@@ -161,30 +167,31 @@ func (p Part) visible() []line {
 }
 
 func (p Part) isPayload() bool {
-	return p.format() != otherFormat && firstLine(p.visible()) == payloadMark
+	return p.format() != otherFormat && firstLine(p.contentLines()) == payloadMark
 }
 
 // spaceBeforePayload reports a blank line or an indentation that keeps cloud-init from seeing a template.
 func (p Part) spaceBeforePayload() bool {
-	if p.base64 || p.compressed() || p.unknownHeader {
+	if p.base64 || p.compressed() || p.hasUnknownHeader {
 		return false
 	}
 	return firstLine(p.body) == payloadMark && !strings.HasPrefix(p.body[0].chars, payloadMark)
 }
 
-// mayBePayload reports content that comes from the payload in a way that was not followed, or that fetches it.
+// mayBePayload reports whether the content is derived from the bootstrap data in an unknown way, or
+// fetches it.
 func (p Part) mayBePayload() bool {
-	if p.includes() {
+	if p.isInclude() {
 		return mayHoldPayload(joinLines(p.body))
 	}
-	return p.format() != otherFormat && strings.HasPrefix(firstLine(p.visible()), derivedMark)
+	return p.format() != otherFormat && strings.HasPrefix(firstLine(p.contentLines()), derivedMark)
 }
 
-func (p Part) includes() bool {
+func (p Part) isInclude() bool {
 	return strings.HasPrefix(p.mediaType(), "text/x-include") || strings.HasPrefix(firstLine(p.body), "#include")
 }
 
-// document is nil if the body is not valid YAML, as a text with gaps need not be.
+// document parses the body as YAML. It returns nil on failure, which marks can cause.
 func (p Part) document() *yaml.Node {
 	var doc yaml.Node
 	if yaml.Unmarshal([]byte(joinLines(p.body)), &doc) != nil || len(doc.Content) == 0 {
@@ -204,7 +211,7 @@ type key struct {
 }
 
 func (p Part) keys() []key {
-	if p.includes() {
+	if p.isInclude() {
 		return []key{{name: unknownMark}}
 	}
 	switch root := p.document(); {
@@ -214,16 +221,16 @@ func (p Part) keys() []key {
 	case root.Kind == yaml.SequenceNode:
 		return nil // cloud-init drops the part
 	}
-	// Read each entry by itself, so that a gap in one does not hide the others.
+	// Parse each entry separately, so that an unknown value in one does not hide the others.
 	var keys []key
-	for _, entry := range p.entries() {
+	for _, entry := range p.topLevelEntries() {
 		root := entry.document()
 		first := entry.body[0]
 		switch name := keyStart.FindStringSubmatch(first.chars); {
 		case root != nil && root.Kind == yaml.MappingNode:
 			keys = append(keys, entry.keysOf(root)...)
 		case name != nil:
-			keys = append(keys, key{name: name[1], at: first.find(name[1])})
+			keys = append(keys, key{name: name[1], at: first.positionOf(name[1])})
 		case !strings.HasPrefix(strings.TrimSpace(first.chars), "{%"):
 			keys = append(keys, key{name: unknownMark})
 		}
@@ -237,17 +244,17 @@ func (p Part) keysOf(mapping *yaml.Node) []key {
 	var keys []key
 	for pair := range slices.Chunk(mapping.Content, 2) {
 		name := pair[0].Value
-		if name == "<<" || hasGap(name) {
+		if name == "<<" || hasMark(name) {
 			name = unknownMark
 		}
-		keys = append(keys, key{name, p.lineOf(pair[0]).find(name), pair[1]})
+		keys = append(keys, key{name, p.lineOf(pair[0]).positionOf(name), pair[1]})
 	}
 	return keys
 }
 
-// entries cuts the body before each line that is not indented and no list item.
-func (p Part) entries() []Part {
-	lines := p.visible()
+// topLevelEntries splits the body before each line that is neither indented nor a list item.
+func (p Part) topLevelEntries() []Part {
+	lines := p.contentLines()
 	var out []Part
 	for n, l := range lines {
 		if n == 0 || l.indentation() <= lines[0].indentation() && !strings.HasPrefix(strings.TrimSpace(l.chars), "-") {
@@ -258,8 +265,8 @@ func (p Part) entries() []Part {
 	return out
 }
 
-// patched are the keys of which a JSON patch replaces or removes something.
-func (p Part) patched() []key {
+// patchedKeys returns the keys in which a JSON patch replaces or removes something.
+func (p Part) patchedKeys() []key {
 	root := p.document()
 	if root == nil || root.Kind != yaml.SequenceNode {
 		return []key{{name: unknownMark}}
@@ -267,7 +274,7 @@ func (p Part) patched() []key {
 	var keys []key
 	for _, item := range root.Content {
 		var operation struct{ Op, Path, From string }
-		if item.Decode(&operation) != nil || hasGap(operation.Op+operation.Path) {
+		if item.Decode(&operation) != nil || hasMark(operation.Op+operation.Path) {
 			return append(keys, key{name: unknownMark})
 		}
 		name, _, inside := strings.Cut(strings.TrimPrefix(operation.Path, "/"), "/")
@@ -276,7 +283,7 @@ func (p Part) patched() []key {
 		}
 		inserts := inside && (operation.Op == "add" || operation.Op == "copy")
 		if operation.Op != "test" && !inserts {
-			keys = append(keys, key{name: name, at: p.lineOf(item).find(name)})
+			keys = append(keys, key{name: name, at: p.lineOf(item).positionOf(name)})
 		}
 	}
 	return keys

@@ -9,14 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// Size is how many bytes of an argument the module's own text takes, without base64.
+// Size is the number of bytes that the module adds to the bootstrap payload in a user data argument,
+// before base64.
 type Size struct {
-	// Least and Most are over the forms that have any such text.
+	// Least and Most are the extremes over all conditional branches that add anything.
 	Least, Most int
 }
 
-// Size measures an argument. What may be below limit anyway is not compressed, as that is slow.
-// It is not complete if the argument has too many forms.
+// Size measures a user data argument. A text that is below limit anyway is not compressed, as that is
+// slow. complete is false if the argument has too many branches.
 func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
 	texts, complete := m.texts(site, func(_, _ string) bool { return true })
 	for _, t := range texts {
@@ -32,10 +33,10 @@ func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
 	return size, complete
 }
 
-var gzippedWord = regexp.MustCompile(trial.Gzipped + `[A-Za-z0-9+/=]*`)
+var gzippedWord = regexp.MustCompile(trial.GzipMark + `[A-Za-z0-9+/=]*`)
 
-func (t computed) size(limit int) int {
-	chars := strings.ReplaceAll(t.withPayloadMark(trial.Unwrap(t.raw)), payloadMark, "")
+func (t siteText) size(limit int) int {
+	chars := strings.ReplaceAll(t.withPayloadMark(trial.DecodeText(t.raw)), payloadMark, "")
 	if strings.TrimSpace(chars) == "" {
 		return 0
 	}
@@ -43,13 +44,13 @@ func (t computed) size(limit int) int {
 	if len(chars) <= limit {
 		return max(1, len(chars))
 	}
-	if strings.HasPrefix(t.raw, trial.Gzipped) {
+	if strings.HasPrefix(t.raw, trial.GzipMark) {
 		return compressedSize(chars)
 	}
 
 	size := len(chars)
 	for _, word := range gzippedWord.FindAllString(chars, -1) {
-		size += compressedSize(trial.Unwrap(word))*4/3 - len(word)
+		size += compressedSize(trial.DecodeText(word))*4/3 - len(word)
 	}
 	return size
 }

@@ -9,15 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// These private-use characters stand in a text for what is known only at apply time.
+// These private-use characters stand for the parts of a text that are known only at apply time.
 const (
-	payloadMark = "\ue000"
-	unknownMark = trial.Gap
-	// derivedMark is unknown and computed from the payload, so it may be the payload.
+	payloadMark = "\ue000" // the bootstrap data
+	unknownMark = trial.UnknownMark
+	// derivedMark is an unknown value that is computed from the bootstrap data, and may contain it.
 	derivedMark = "\ue002"
 )
 
-func hasGap(chars string) bool {
+func hasMark(chars string) bool {
 	return strings.ContainsAny(chars, payloadMark+unknownMark+derivedMark)
 }
 
@@ -28,11 +28,11 @@ func startsUnknown(chars string) bool {
 	return strings.HasPrefix(chars, unknownMark) || strings.HasPrefix(chars, derivedMark)
 }
 
-// piece is a run of characters, and where it is written.
+// piece is a substring of a text, with its position in the module's source.
 type piece struct {
 	chars string
 	at    hcl.Range
-	// block is set on the Content-Type header that a part block of cloudinit_config gives.
+	// block is set if the piece is the Content-Type header of a part block of cloudinit_config.
 	block *hclsyntax.Block
 }
 
@@ -54,7 +54,7 @@ type line struct {
 	pieces text
 }
 
-func (l line) blank() bool { return len(l.pieces) == 0 }
+func (l line) isBlank() bool { return len(l.pieces) == 0 }
 
 func (l line) indentation() int { return len(l.chars) - len(strings.TrimLeft(l.chars, " \t")) }
 
@@ -68,8 +68,8 @@ func (l line) start() hcl.Range {
 	return hcl.Range{}
 }
 
-// find is where a word of the line is written.
-func (l line) find(word string) hcl.Range {
+// positionOf returns the source position of a word, or else of the line.
+func (l line) positionOf(word string) hcl.Range {
 	for _, p := range l.pieces {
 		if p.at.Filename != "" && strings.Contains(p.chars, word) {
 			return p.at
@@ -111,8 +111,8 @@ func nthLine(r hcl.Range, n int) hcl.Range {
 	return r
 }
 
-// fromLine drops the first n lines of a range. A quoted string has its line breaks as
-// escapes, so all its lines stand in one.
+// fromLine drops the first n lines of a range. It leaves a shorter range unchanged, such as that of a
+// quoted string with escaped line breaks.
 func fromLine(r hcl.Range, n int) hcl.Range {
 	if n > 0 && r.Start.Line+n <= r.End.Line {
 		r.Start = hcl.Pos{Line: r.Start.Line + n, Column: 1}

@@ -7,7 +7,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 )
 
-// Unrendered is a part that holds the payload, and whose template cloud-init does not render.
+// Unrendered is a MIME part with the bootstrap payload, whose Jinja template cloud-init does not
+// render.
 type Unrendered struct {
 	Part  Part
 	At    hcl.Range
@@ -28,39 +29,41 @@ const (
 	SpaceBefore
 )
 
+// checkType records whether cloud-init fails to render the part at index payload as a template.
 func (a *analysis) checkType(parts []Part, payload int) {
 	p := parts[payload]
 	format := p.format()
 	switch {
 	case format == templateFormat && p.spaceBeforePayload():
-		a.unrendered(Unrendered{Part: p, At: p.typeLine.start(), Cause: SpaceBefore})
+		a.recordUnrendered(Unrendered{Part: p, At: p.contentTypeLine.start(), Cause: SpaceBefore})
 	case format == templateFormat:
 		// cloud-init renders it.
-	case hasGap(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
+	case hasMark(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
 		a.TypeUnknown = true
 	case format == cloudConfigFormat && p.mediaType() != CloudConfigType:
-		first := p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.blank() })]
-		a.unrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
-	case format == cloudConfigFormat, format == otherFormat && p.mistyped():
-		u := Unrendered{Part: p, At: p.typeLine.find(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
+		first := p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.isBlank() })]
+		a.recordUnrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
+	case format == cloudConfigFormat, format == otherFormat && p.hasWrongType():
+		u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
 		for n, other := range parts {
-			u.Shared = u.Shared || n != payload && other.typeLine.find(u.Type) == u.At
+			u.Shared = u.Shared || n != payload && other.contentTypeLine.positionOf(u.Type) == u.At
 		}
-		a.unrendered(u)
+		a.recordUnrendered(u)
 	case format == otherFormat:
 		a.TypeUnknown = true
 	}
 }
 
-// mistyped reports a payload under a type such as text/yaml. Other types may be meant for another program than cloud-init.
-func (p Part) mistyped() bool {
-	if p.archived || firstLine(p.body) != payloadMark {
+// hasWrongType reports whether the payload has a type such as text/yaml. Other types may be meant for a
+// program other than cloud-init.
+func (p Part) hasWrongType() bool {
+	if p.inArchive || firstLine(p.body) != payloadMark {
 		return false
 	}
 	return strings.HasPrefix(p.mediaType(), "text/") || strings.HasSuffix(p.mediaType(), "yaml")
 }
 
-func (a *analysis) unrendered(u Unrendered) {
+func (a *analysis) recordUnrendered(u Unrendered) {
 	if u.At.Filename == "" {
 		u.At = u.Part.start
 	}

@@ -9,8 +9,8 @@ import (
 	goversion "github.com/hashicorp/go-version"
 )
 
-// Named lists the versions that constraints name, each with the next patch, for
-// constraints such as "> 5.3.1, < 5.4".
+// Named returns the versions that c mentions, and the next patch release of each, which "> 5.3.1, <
+// 5.4" needs.
 func Named(c goversion.Constraints) []*goversion.Version {
 	var out []*goversion.Version
 	for _, one := range c {
@@ -27,8 +27,8 @@ func Version(major, minor, patch int) *goversion.Version {
 	return goversion.Must(goversion.NewVersion(fmt.Sprintf("%d.%d.%d", major, minor, patch)))
 }
 
-// Conflict reports constraints, separated by commas, that no version meets. It is false for those that
-// cannot be read or name a pre-release, for which the runtimes have rules of their own.
+// Conflict reports whether no version meets all the comma-separated constraints. It is false if they
+// are invalid or name a pre-release, for which Terraform has special rules.
 func Conflict(constraints string) bool {
 	c, err := goversion.NewConstraint(constraints)
 	if err != nil || slices.ContainsFunc(c, (*goversion.Constraint).Prerelease) {

@@ -21,9 +21,8 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
 
-// Functions is the function table of the language. Functions whose result
-// depends on files, the clock or an algorithm that no rule needs are there with
-// their result type and yield unknown values.
+// Functions holds Terraform's functions by name. Those that depend on files, the clock or an algorithm
+// that no rule needs return an unknown value of the right type.
 var Functions = newFunctionTable()
 
 func newFunctionTable() map[string]function.Function {
@@ -45,7 +44,7 @@ func newFunctionTable() map[string]function.Function {
 
 		"can": tryfunc.CanFunc, "try": tryfunc.TryFunc, "length": lengthFunc, "lookup": lookupFunc, "one": oneFunc,
 		"replace": replaceFunc, "alltrue": allFunc(true), "anytrue": allFunc(false), "sum": sumFunc,
-		"startswith": testFunc(strings.HasPrefix), "endswith": testFunc(strings.HasSuffix), "strcontains": testFunc(strings.Contains),
+		"startswith": stringPredicateFunc(strings.HasPrefix), "endswith": stringPredicateFunc(strings.HasSuffix), "strcontains": stringPredicateFunc(strings.Contains),
 		"base64encode": stringFunc(func(s string) (string, error) { return base64.StdEncoding.EncodeToString([]byte(s)), nil }),
 		"base64decode": stringFunc(decodeBase64),
 		"md5":          stringFunc(func(s string) (string, error) { h := md5.Sum([]byte(s)); return hex.EncodeToString(h[:]), nil }),
@@ -59,10 +58,10 @@ func newFunctionTable() map[string]function.Function {
 		"tomap":     convertFunc(cty.Map(cty.DynamicPseudoType)),
 		"sensitive": identityFunc, "nonsensitive": identityFunc, "ephemeralasnull": identityFunc,
 	}
-	for _, name := range unknownStrings {
+	for _, name := range unknownStringFunctions {
 		table[name] = UnknownFunc(cty.String)
 	}
-	for name, result := range unknownOthers {
+	for name, result := range otherUnknownFunctions {
 		table[name] = UnknownFunc(result)
 	}
 	for name, f := range table {
@@ -71,30 +70,28 @@ func newFunctionTable() map[string]function.Function {
 	return table
 }
 
-// unknownStrings yield a string that the analysis does not compute.
-var unknownStrings = []string{
+var unknownStringFunctions = []string{
 	"abspath", "base64gzip", "base64sha256", "base64sha512", "bcrypt", "cidrhost", "cidrnetmask", "cidrsubnet", "file", "filebase64",
 	"filebase64sha256", "filebase64sha512", "filemd5", "filesha1", "filesha256", "filesha512", "pathexpand", "plantimestamp", "rsadecrypt",
 	"templatefile", "textdecodebase64", "textencodebase64", "timestamp", "urlencode", "urldecode", "uuid", "uuidv5", "yamlencode",
 	"base64gunzip",
 }
 
-var unknownOthers = map[string]cty.Type{
+var otherUnknownFunctions = map[string]cty.Type{
 	"fileexists": cty.Bool, "fileset": cty.Set(cty.String), "cidrsubnets": cty.List(cty.String), "issensitive": cty.Bool,
 	"timecmp": cty.Number, "yamldecode": cty.DynamicPseudoType, "templatestring": cty.String, "cidrcontains": cty.Bool,
 	"matchkeys": cty.DynamicPseudoType, "transpose": cty.Map(cty.List(cty.String)), "type": cty.DynamicPseudoType,
 	"map": cty.DynamicPseudoType, "list": cty.DynamicPseudoType,
 }
 
-// anything accepts every argument, so that a call never fails for its types.
-var anything = &function.Parameter{
+var anyArgument = &function.Parameter{
 	Name: "arguments", Type: cty.DynamicPseudoType, AllowNull: true, AllowUnknown: true, AllowDynamicType: true, AllowMarked: true,
 }
 
 // UnknownFunc takes any arguments, and returns an unknown value of the type.
 func UnknownFunc(result cty.Type) function.Function {
 	return function.New(&function.Spec{
-		VarParam: anything,
+		VarParam: anyArgument,
 		Type:     function.StaticReturnType(result),
 		Impl: func([]cty.Value, cty.Type) (cty.Value, error) {
 			return cty.UnknownVal(result), nil
@@ -125,7 +122,7 @@ func decodeBase64(s string) (string, error) {
 	return string(b), nil
 }
 
-func testFunc(f func(s, part string) bool) function.Function {
+func stringPredicateFunc(f func(s, part string) bool) function.Function {
 	return function.New(&function.Spec{
 		Params: []function.Parameter{{Name: "str", Type: cty.String}, {Name: "part", Type: cty.String}},
 		Type:   function.StaticReturnType(cty.Bool),
@@ -136,14 +133,14 @@ func testFunc(f func(s, part string) bool) function.Function {
 }
 
 var identityFunc = function.New(&function.Spec{
-	Params: []function.Parameter{*anything},
+	Params: []function.Parameter{*anyArgument},
 	Type:   func(args []cty.Value) (cty.Type, error) { return args[0].Type(), nil },
 	Impl:   func(args []cty.Value, _ cty.Type) (cty.Value, error) { return args[0], nil },
 })
 
 func convertFunc(want cty.Type) function.Function {
 	return function.New(&function.Spec{
-		Params: []function.Parameter{*anything},
+		Params: []function.Parameter{*anyArgument},
 		Type: func(args []cty.Value) (cty.Type, error) {
 			if args[0].Type() == cty.DynamicPseudoType {
 				return cty.DynamicPseudoType, nil
@@ -205,9 +202,9 @@ var lookupFunc = function.New(&function.Spec{
 	},
 })
 
-// coalesceFunc passes over empty text as well as null, as the language does.
+// coalesceFunc skips empty strings as well as null, as Terraform does.
 var coalesceFunc = function.New(&function.Spec{
-	VarParam: anything,
+	VarParam: anyArgument,
 	Type: func(args []cty.Value) (cty.Type, error) {
 		return stdlib.CoalesceFunc.ReturnTypeForValues(withoutEmpty(args))
 	},

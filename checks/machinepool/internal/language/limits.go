@@ -9,8 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
 
-// Limits that no module comes near. They keep a file that was made to do harm
-// from taking the program down.
+// These limits keep a malicious file from exhausting memory or time. Real modules stay far below them.
 const (
 	// valueLimit bounds the elements of a value, and textLimit its text; what is
 	// larger counts as unknown.
@@ -22,8 +21,7 @@ const (
 
 var errTooLarge = errors.New("the value is too large")
 
-// Oversized reports values that grow with every use, such as text that holds
-// itself twice at each of many steps.
+// Oversized reports whether a value exceeds the limits, as one that doubles at each of many steps does.
 func Oversized(v cty.Value) bool {
 	count, text := 0, 0
 	err := cty.Walk(v, func(_ cty.Path, v cty.Value) (bool, error) {
@@ -39,11 +37,10 @@ func Oversized(v cty.Value) bool {
 	return err != nil
 }
 
-// sparing calls a function only when its arguments do not make it build
-// something huge.
-func sparing(f function.Function, huge func(args []cty.Value) bool) function.Function {
+// withSizeGuard wraps f so that it returns an unknown value if huge is true for its arguments.
+func withSizeGuard(f function.Function, huge func(args []cty.Value) bool) function.Function {
 	return function.New(&function.Spec{
-		VarParam: anything,
+		VarParam: anyArgument,
 		Type: func(args []cty.Value) (cty.Type, error) {
 			if huge(args) {
 				return cty.DynamicPseudoType, nil
@@ -60,10 +57,10 @@ func sparing(f function.Function, huge func(args []cty.Value) bool) function.Fun
 }
 
 var (
-	setProductFunc = sparing(stdlib.SetProductFunc, hugeProduct)
-	formatFunc     = sparing(stdlib.FormatFunc, hugeFormat)
-	formatListFunc = sparing(stdlib.FormatListFunc, hugeFormat)
-	indentFunc     = sparing(stdlib.IndentFunc, hugeIndent)
+	setProductFunc = withSizeGuard(stdlib.SetProductFunc, hugeProduct)
+	formatFunc     = withSizeGuard(stdlib.FormatFunc, hugeFormat)
+	formatListFunc = withSizeGuard(stdlib.FormatListFunc, hugeFormat)
+	indentFunc     = withSizeGuard(stdlib.IndentFunc, hugeIndent)
 )
 
 func hugeProduct(args []cty.Value) bool {

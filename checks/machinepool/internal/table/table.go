@@ -1,6 +1,6 @@
-// Package table holds the files of the provider table. The first YAML document of a file has the
-// rows that package provider reads. The second, read here, says what the cloud reports of a pool's
-// members, and which provider IDs their Nodes have.
+// Package table embeds the facts about each Terraform provider. The first YAML document of a file
+// describes resource types, and package provider reads it. The second, read here, describes what the
+// cloud reports about a pool's members (instances), and the provider IDs of their Nodes.
 package table
 
 import (
@@ -25,23 +25,23 @@ type Cloud struct {
 	ID IDForm `yaml:"providerID"`
 	// TagKeys says how the keys of captf_tags must be changed for this cloud. It is empty if they fit.
 	TagKeys string `yaml:"tagKeys"`
-	// InPlace has values of a group's arguments under which new user data leaves its members alone.
+	// InPlace has the values of a group's arguments with which new user data does not roll its members.
 	InPlace   map[string]string `yaml:"inPlace"`
 	Platforms []*Platform       `yaml:"platforms"`
 }
 
-// IDForm says how the cloud controller manager begins a provider ID.
+// IDForm describes the provider IDs that the cloud controller manager assigns.
 type IDForm struct {
 	Prefix string `yaml:"prefix"`
 	// Refused is a longer prefix that is wrong.
 	Refused string `yaml:"refused"`
 	// Bare is true if a Node may have the ID without any prefix.
 	Bare bool `yaml:"bare"`
-	// Form is for messages.
+	// Form shows the format in messages.
 	Form string `yaml:"form"`
 }
 
-// Admits reports whether an ID that begins with a text can have the prefix.
+// Admits reports whether an ID with this known beginning can be valid.
 func (f IDForm) Admits(beginning string) bool {
 	if f.Refused != "" && strings.HasPrefix(beginning, f.Refused) {
 		return false
@@ -65,7 +65,7 @@ type Platform struct {
 	Ending string `yaml:"ending"`
 	// Pattern matches a whole provider ID.
 	Pattern *regexp.Regexp `yaml:"pattern"`
-	// Source says how to get the ID, in advice.
+	// Source tells users where to get the ID.
 	Source string `yaml:"source"`
 
 	States States `yaml:"states"`
@@ -79,7 +79,8 @@ type Platform struct {
 	Listings []Listing `yaml:"listings"`
 }
 
-// States has the cloud's words. A group does not list a member in a state without one.
+// States has the cloud's name for each state. It is empty if a group does not list members in that
+// state.
 type States struct {
 	Running    string `yaml:"running"`
 	Starting   string `yaml:"starting"`
@@ -91,7 +92,8 @@ type States struct {
 // Listing is a data source that lists members.
 type Listing struct {
 	Type string `yaml:"type"`
-	// Only is the attribute that stands for a member, if the list has no objects.
+	// Only is set if the list has plain values instead of objects, and names the member attribute that
+	// it lists.
 	Only string `yaml:"only"`
 }
 

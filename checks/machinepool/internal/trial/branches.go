@@ -11,101 +11,107 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// A condition is open if its value is unknown, or rests on the default of a variable that users can
-// set. A run may assume how such conditions turn out.
+// A condition is open if its value is unknown, or depends on the default of a variable that users can
+// set. To cover all branches, a value is evaluated several times with different assumptions about those
+// conditions.
 
-// assumptions are one outcome of the open conditions. The same question gets the same answer throughout.
+// assumptions fix the outcome of the open conditions for one run.
 type assumptions struct {
-	// answers are by question. Any other gets its usual option, or the one before that if contrary is set.
-	answers  map[string]int
-	contrary bool
-	asked    []question
+	// answers maps a question's key to the chosen option. Any other question gets its default option
+	// or, if invertDefaults is set, the one before it.
+	answers        map[string]int
+	invertDefaults bool
+	asked          []question
 }
 
+// question is a choice between options that came up in a run, such as a condition (0 is true, 1 is
+// false).
 type question struct {
-	about           string
+	key             string
 	options, answer int
 }
 
-func (a *assumptions) choose(about string, options, usual int) int {
-	answer, given := a.answers[about]
+func (a *assumptions) choose(key string, options, defaultOption int) int {
+	answer, given := a.answers[key]
 	if !given {
-		answer = usual
-		if a.contrary {
+		answer = defaultOption
+		if a.invertDefaults {
 			answer += options - 1
 		}
 	}
 	answer %= options
-	a.asked = append(a.asked, question{about, options, answer})
+	a.asked = append(a.asked, question{key, options, answer})
 	return answer
 }
 
-// deviations are the other answers to each question that has not been varied yet.
-func (a *assumptions) deviations(varied map[string]bool) []*assumptions {
+// variations returns a copy of a for each other answer to each question that is not yet in varied.
+func (a *assumptions) variations(varied map[string]bool) []*assumptions {
 	var out []*assumptions
 	for _, q := range a.asked {
-		if varied[q.about] {
+		if varied[q.key] {
 			continue
 		}
-		varied[q.about] = true
+		varied[q.key] = true
 
 		for option := range q.options {
 			if option != q.answer {
-				answers := map[string]int{q.about: option}
+				answers := map[string]int{q.key: option}
 				maps.Copy(answers, a.answers)
-				out = append(out, &assumptions{answers: answers, contrary: a.contrary})
+				out = append(out, &assumptions{answers: answers, invertDefaults: a.invertDefaults})
 			}
 		}
 	}
 	return out
 }
 
-// assume decides a condition in a run with assumptions.
-func (s *scope) assume(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	outer := s.run.beginReading()
+// decideCondition returns the value of a condition, taking its open parts from the run's assumptions.
+func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
+	outer := s.run.beginTracking()
 	v, _ := s.evaluate(condition, names) // a failure is unknown
-	read := s.run.endReading(outer)
-	usually := Exact(v).RawEquals(cty.True)
-	if Certain(v) && read&ownVariables == 0 || !s.run.spend(stepsPerBlock) {
-		return usually
+	read := s.run.endTracking(outer)
+	trueByDefault := PartialToUnknown(v).RawEquals(cty.True)
+	isClosed := FullyKnown(v) && read&userVariables == 0
+	if isClosed || !s.run.spendSteps(stepsPerBlock) {
+		return trueByDefault
 	}
 
 	switch x := condition.(type) {
 	case *hclsyntax.ParenthesesExpr:
-		return s.assume(x.Expression, names)
+		return s.decideCondition(x.Expression, names)
 	case *hclsyntax.UnaryOpExpr:
-		return !s.assume(x.Val, names)
+		return !s.decideCondition(x.Val, names)
 	case *hclsyntax.BinaryOpExpr:
 		switch x.Op {
 		case hclsyntax.OpLogicalAnd:
-			return s.assume(x.LHS, names) && s.assume(x.RHS, names)
+			return s.decideCondition(x.LHS, names) && s.decideCondition(x.RHS, names)
 		case hclsyntax.OpLogicalOr:
-			return s.assume(x.LHS, names) || s.assume(x.RHS, names)
+			return s.decideCondition(x.LHS, names) || s.decideCondition(x.RHS, names)
 		}
 	case *hclsyntax.ScopeTraversalExpr:
 		if l := s.localOf(x.Traversal); l != nil && len(x.Traversal) == 2 {
-			return s.assume(l.Expr, noNames())
+			return s.decideCondition(l.Expr, emptyContext())
 		}
 	}
 
-	about, negated := questionOf(condition)
-	usual := 0
-	if Certain(v) && usually == negated {
-		usual = 1
+	key, negated := questionKey(condition)
+	defaultOption := 0
+	if FullyKnown(v) && trueByDefault == negated {
+		defaultOption = 1
 	}
-	holds := s.run.assumed.choose(s.path+about, 2, usual) == 0
+	holds := s.run.assumed.choose(s.instancePath+key, 2, defaultOption) == 0
 	return holds != negated
 }
 
-// questionOf words a comparison and its opposite alike.
-func questionOf(condition hclsyntax.Expression) (about string, negated bool) {
+// questionKey returns the same key for a comparison and its negation, so that their outcomes are
+// consistent.
+func questionKey(condition hclsyntax.Expression) (key string, negated bool) {
 	x, isComparison := condition.(*hclsyntax.BinaryOpExpr)
 	if !isComparison {
-		return spell(condition), false
+		return expressionKey(condition), false
 	}
 
-	left := spell(x.LHS)
-	right := spell(x.RHS)
+	left := expressionKey(x.LHS)
+	right := expressionKey(x.RHS)
 	switch {
 	case x.Op == hclsyntax.OpEqual:
 		return left + "==" + right, false
@@ -115,15 +121,15 @@ func questionOf(condition hclsyntax.Expression) (about string, negated bool) {
 	return x.Range().String(), false
 }
 
-// spell lists the references, literals and functions of an expression.
-func spell(expr hclsyntax.Expression) string {
+// expressionKey identifies an expression by its references, literals and function names.
+func expressionKey(expr hclsyntax.Expression) string {
 	var words []string
 	_ = hclsyntax.VisitAll(expr, func(node hclsyntax.Node) hcl.Diagnostics { // the callback returns none
 		switch x := node.(type) {
 		case *hclsyntax.ScopeTraversalExpr:
 			words = append(words, module.TraversalText(x.Traversal))
 		case *hclsyntax.LiteralValueExpr:
-			words = append(words, Sketch(x.Val))
+			words = append(words, KnownText(x.Val))
 		case *hclsyntax.FunctionCallExpr:
 			words = append(words, x.Name)
 		}
@@ -132,26 +138,28 @@ func spell(expr hclsyntax.Expression) string {
 	return strings.Join(words, " ")
 }
 
-// assumedBranch evaluates a conditional in a run with assumptions. A branch that does not work with
-// the defaults, as var.x in `var.x != null ? var.x : fallback`, is never taken with them.
-func (s *scope) assumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+// evalAssumedBranch evaluates a conditional in a run with assumptions. It falls back to the other
+// branch if the assumed one fails or is empty with the defaults, as var.x is in `var.x != null ? var.x
+// : fallback`.
+func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	s.run.current.reads |= openCondition
 	taken, other := x.TrueResult, x.FalseResult
-	if !s.assume(x.Condition, names) {
+	if !s.decideCondition(x.Condition, names) {
 		taken, other = other, taken
 	}
 
 	v, diags := s.evaluate(taken, names)
 	_, isReference := taken.(*hclsyntax.ScopeTraversalExpr)
-	tested := isReference && strings.Contains(spell(x.Condition), spell(taken))
-	if diags.HasErrors() || tested && Sketch(withoutExports(v)) == "" {
+	testedByCondition := isReference && strings.Contains(expressionKey(x.Condition), expressionKey(taken))
+	if diags.HasErrors() || testedByCondition && KnownText(withoutExports(v)) == "" {
 		return s.evaluate(other, names)
 	}
 	return v, nil
 }
 
-// anyElement stands for the element of a collection under an unknown key.
-func (s *scope) anyElement(collection cty.Value, key hclsyntax.Expression) cty.Value {
+// assumedElement returns the element that the run assumes for an unknown key, or an unknown value if it
+// has no assumptions.
+func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) cty.Value {
 	if !iterable(collection) || collection.LengthInt() == 0 {
 		return cty.DynamicVal
 	}
@@ -161,25 +169,27 @@ func (s *scope) anyElement(collection cty.Value, key hclsyntax.Expression) cty.V
 	}
 
 	elements := collection.AsValueSlice()
-	return elements[s.run.assumed.choose(s.path+"["+spell(key)+"]", len(elements), 0)]
+	return elements[s.run.assumed.choose(s.instancePath+"["+expressionKey(key)+"]", len(elements), 0)]
 }
 
-// settable begins the name under which a template's context notes that a variable rests on a default.
-const settable = "\ue005"
+// userSettablePrefix plus a name is defined in a template's context if that template variable depends
+// on a user variable.
+const userSettablePrefix = "\ue005"
 
-// noteSettable lets the conditions in a template be as open as they would be outside.
-func (s *scope) noteSettable(variables map[string]cty.Value, written hclsyntax.Expression, names *hcl.EvalContext) {
-	object, isObject := written.(*hclsyntax.ObjectConsExpr)
+// markUserSettable marks the template variables that depend on user variables, so that conditions on
+// them stay open inside the template.
+func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr hclsyntax.Expression, names *hcl.EvalContext) {
+	object, isObject := variablesExpr.(*hclsyntax.ObjectConsExpr)
 	if !isObject || s.run.assumed == nil {
 		return
 	}
 
 	traced := len(s.run.literals)
 	for _, item := range object.Items {
-		outer := s.run.beginReading()
+		outer := s.run.beginTracking()
 		s.value(item.ValueExpr, names)
-		if s.run.endReading(outer)&ownVariables != 0 {
-			variables[settable+module.KeyText(item.KeyExpr)] = cty.True
+		if s.run.endTracking(outer)&userVariables != 0 {
+			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
 		}
 	}
 	s.run.literals = s.run.literals[:traced]

@@ -18,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Cloud is what a refresh finds of the pool's scaling group.
+// Cloud is the simulated state of the pool's scaling group, as a Terraform refresh would find it.
 type Cloud struct {
 	Desired int
 	Members []Member
@@ -29,7 +29,7 @@ type Member struct {
 	Number int
 	Zone   string
 	State  State
-	// Outdated is true for one that was launched before the last change of the launch configuration.
+	// Outdated is true if the instance was launched before the last change of the launch configuration.
 	Outdated bool
 }
 
@@ -45,15 +45,15 @@ const (
 	Terminated
 )
 
-// Group is the type of the module's only scaling group. It is empty if there are none or several:
-// nobody knows then how the members are divided.
-func (r *Run) Group() string {
-	group := r.root.declare(nil, "the group", itsValue, func() cty.Value { return cty.StringVal(r.findGroup()) })
-	text, _ := Text(group.value)
+// GroupType returns the resource type of the module's only scaling group. It is empty if there are
+// none, or several, among which the members cannot be divided.
+func (r *Run) GroupType() string {
+	group := r.root.evaluateCached(nil, "the group", valueAspect, func() cty.Value { return cty.StringVal(r.findGroupType()) })
+	text, _ := AsString(group.value)
 	return text
 }
 
-func (r *Run) findGroup() string {
+func (r *Run) findGroupType() string {
 	var types []string
 	for _, s := range r.root.withDescendants() {
 		for _, declared := range s.module.Resources {
@@ -69,8 +69,8 @@ func (r *Run) findGroup() string {
 			}
 		}
 	}
-	if r.evaluator.standIns {
-		types = slices.CompactFunc(types, haveLikeMembers)
+	if r.evaluator.useStandIns {
+		types = slices.CompactFunc(types, haveSamePlatform)
 	}
 	if len(types) != 1 {
 		return ""
@@ -78,17 +78,18 @@ func (r *Run) findGroup() string {
 	return types[0]
 }
 
-// Platform is nil if the module has no group whose members can be made up.
-func (r *Run) Platform() *table.Platform { return table.PlatformOf(r.Group()) }
+// Platform describes the members of the module's group. It is nil if they cannot be simulated.
+func (r *Run) Platform() *table.Platform { return table.PlatformOf(r.GroupType()) }
 
 // Node is a member as its cloud's controller manager sees it.
 type Node struct {
 	Member
-	// Name is the part of its provider ID that identifies it, and Ending how that ID ends. Both may have gaps.
+	// Name is the part of the provider ID that identifies the member, and Ending how that ID ends. Both
+	// may contain UnknownMark.
 	Name, Ending string
 }
 
-// Nodes has one for each member of the group.
+// Nodes returns a Node for each member of the group.
 func (r *Run) Nodes() []Node {
 	p := r.Platform()
 	if p == nil {
@@ -101,23 +102,23 @@ func nodeOf(p *table.Platform, m Member, values placeholders) Node {
 	return Node{Member: m, Name: values.fill(p.Name), Ending: values.fill(p.Ending)}
 }
 
-// observe has the attributes that the cloud supplies for the nth instance of a resource.
-func (s *scope) observe(resource *Resource, n int) map[string]cty.Value {
+// cloudAttributes returns the attributes that the cloud supplies for the nth instance of a resource.
+func (s *scope) cloudAttributes(resource *Resource, n int) map[string]cty.Value {
 	switch {
 	case resource.Declared.Mode == module.DataRead:
-		if answer := s.run.answer(resource); answer != nil {
+		if answer := s.run.dataSourceAttributes(resource); answer != nil {
 			return answer
 		}
 		return s.unknownListing(resource.Declared)
 	case resource.Row.Kind == provider.Machine:
-		return s.machine(resource, n)
+		return s.machineAttributes(resource, n)
 	case resource.Row.Kind == provider.Group:
-		return s.run.group(resource)
+		return s.run.groupAttributes(resource)
 	}
 	return nil
 }
 
-func (r *Run) group(resource *Resource) map[string]cty.Value {
+func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 	p := r.Platform()
 	if p == nil {
 		return nil
@@ -136,11 +137,13 @@ func (r *Run) group(resource *Resource) map[string]cty.Value {
 	return fields
 }
 
-// answer is nil for a data source that lists no members, or asks for something unknown.
-func (r *Run) answer(source *Resource) map[string]cty.Value {
+// dataSourceAttributes simulates a data source that lists members. It returns nil for any other, or if
+// its query is not understood.
+func (r *Run) dataSourceAttributes(source *Resource) map[string]cty.Value {
 	p := r.Platform()
-	if r.Group() == "google_container_node_pool" && len(r.members()) == 0 {
-		// It has a group in each zone, whose members are known only when there are none.
+	if r.GroupType() == "google_container_node_pool" && len(r.readMembers()) == 0 {
+		// A GKE node pool has a group in each zone, so its members can be simulated only if there are
+		// none.
 		p = table.PlatformOf("google_compute_instance_group_manager")
 	}
 	if p == nil && r.listsMembers(source.Declared) {
@@ -159,16 +162,16 @@ func (r *Run) answer(source *Resource) map[string]cty.Value {
 	for _, listing := range p.Listings {
 		findsAll := len(source.Find("filter")) == 0 || r.listsMembers(source.Declared)
 		if listing.Type == source.Declared.Type && findsAll {
-			return map[string]cty.Value{"instances": r.list(p, listing)}
+			return map[string]cty.Value{"instances": r.listMembers(p, listing)}
 		}
 	}
 	return nil
 }
 
-func (r *Run) list(p *table.Platform, listing table.Listing) cty.Value {
+func (r *Run) listMembers(p *table.Platform, listing table.Listing) cty.Value {
 	var items []cty.Value
-	for _, m := range r.members() {
-		if wordFor(p, m.State) == "" {
+	for _, m := range r.readMembers() {
+		if stateName(p, m.State) == "" {
 			continue
 		}
 		attributes := r.placeholders(p, m).attributes(p.Member)
@@ -181,9 +184,9 @@ func (r *Run) list(p *table.Platform, listing table.Listing) cty.Value {
 	return cty.TupleVal(items)
 }
 
-// guardsListing reports a data source that lists the members if some condition holds. Modules ask
-// whether the group exists, which it does in every run.
-func (r *Run) guardsListing(declared *module.Resource) bool {
+// isConditionalMemberListing reports whether a data source lists members and has a conditional count.
+// Such a condition usually tests that the group exists, which it does in every run.
+func (r *Run) isConditionalMemberListing(declared *module.Resource) bool {
 	_, conditional := declared.Count.(*hclsyntax.ConditionalExpr)
 	if !conditional || declared.Mode != module.DataRead {
 		return false
@@ -192,20 +195,20 @@ func (r *Run) guardsListing(declared *module.Resource) bool {
 	return p != nil && slices.ContainsFunc(p.Listings, func(l table.Listing) bool { return l.Type == declared.Type })
 }
 
-// machine is a member that is a resource of its own.
-func (s *scope) machine(resource *Resource, n int) map[string]cty.Value {
+// machineAttributes simulates a member that is a resource of its own, and sets resource.Node.
+func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Value {
 	p := table.PlatformOf(resource.Declared.Type)
 	if p == nil {
 		return nil
 	}
 
 	m := Member{Number: s.position + n}
-	if members := s.run.members(); m.Number < len(members) && wordFor(p, members[m.Number].State) != "" {
+	if members := s.run.readMembers(); m.Number < len(members) && stateName(p, members[m.Number].State) != "" {
 		m.State = members[m.Number].State
 	}
 
 	// Each block numbers its instances from 0, so its address keeps their IDs apart.
-	block := crc32.ChecksumIEEE([]byte(s.path + resource.Address))
+	block := crc32.ChecksumIEEE([]byte(s.instancePath + resource.Address))
 	values := s.run.placeholders(p, m)
 	values.n = fmt.Sprintf("%d%04d", 10_000_000+block%90_000_000, n)
 	values.resource = resource
@@ -215,20 +218,22 @@ func (s *scope) machine(resource *Resource, n int) map[string]cty.Value {
 	return values.attributes(p.Member)
 }
 
-func (r *Run) members() []Member {
+// readMembers returns the members, and records that the current declaration depends on them.
+func (r *Run) readMembers() []Member {
 	r.current.reads |= cloudMembers
 	return r.Cloud.Members
 }
 
-func wordFor(p *table.Platform, state State) string {
+func stateName(p *table.Platform, state State) string {
 	words := p.States
 	return [...]string{Running: words.Running, Starting: words.Starting, Stopping: words.Stopping, Stopped: words.Stopped, Terminated: words.Terminated}[state]
 }
 
-// firstNumber gives the members of a group numbers of equal length.
-const firstNumber = 1000
+// firstMemberNumber gives the members of a group numbers of equal length.
+const firstMemberNumber = 1000
 
-// placeholders are the values for the texts of a platform.
+// placeholders holds the values for {n}, {state} and the like in the attribute templates of a
+// table.Platform.
 type placeholders struct {
 	member   Member
 	n, state string
@@ -237,15 +242,14 @@ type placeholders struct {
 }
 
 func (r *Run) placeholders(p *table.Platform, m Member) placeholders {
-	values := placeholders{member: m, n: strconv.Itoa(firstNumber + m.Number), state: wordFor(p, m.State)}
-	if p.AnyCase && r.evaluator.writesCapitals() {
+	values := placeholders{member: m, n: strconv.Itoa(firstMemberNumber + m.Number), state: stateName(p, m.State)}
+	if p.AnyCase && r.evaluator.usesUpperCaseStates() {
 		values.state = strings.ToUpper(values.state)
 	}
 	return values
 }
 
-// mentionsRunning reports that a module spells states in capitals.
-func mentionsRunning(root *module.Module) bool {
+func usesUpperCaseStates(root *module.Module) bool {
 	found := false
 	root.Walk(func(m *module.Module) {
 		for _, f := range m.Files {
@@ -287,13 +291,13 @@ func (p placeholders) valueOf(name string) string {
 	case p.resource == nil:
 		return p.member.Zone
 	}
-	return cmp.Or(Sketch(p.resource.Value(name)), Gap)
+	return cmp.Or(KnownText(p.resource.Value(name)), UnknownMark)
 }
 
 func (m Member) address() string { return fmt.Sprintf("10.0.%d.%d", m.Number/200, 10+m.Number%200) }
 
-// Strings makes a list, which may be empty.
-func Strings(items ...string) cty.Value {
+// StringList returns a list of strings, which may be empty.
+func StringList(items ...string) cty.Value {
 	if len(items) == 0 {
 		return cty.ListValEmpty(cty.String)
 	}

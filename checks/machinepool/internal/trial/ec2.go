@@ -13,22 +13,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// ec2Instance simulates the data source aws_instance. It returns nil unless instance_id is that of a
+// simulated member.
 func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Value {
-	id, _ := Text(source.Value("instance_id"))
+	id, _ := AsString(source.Value("instance_id"))
 	number, err := strconv.Atoi(strings.TrimPrefix(id, "i-0a"))
-	members := r.members()
-	n := slices.IndexFunc(members, func(m Member) bool { return m.Number == number-firstNumber })
+	members := r.readMembers()
+	n := slices.IndexFunc(members, func(m Member) bool { return m.Number == number-firstMemberNumber })
 	if err != nil || n < 0 {
 		return nil
 	}
 	return r.placeholders(p, members[n]).attributes(p.Member)
 }
 
+// ec2Instances simulates the data source aws_instances. If a filter is not understood, it returns nil,
+// unless this data source must be the one that finds the pool's members.
 func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.Value {
-	members := r.members()
+	members := r.readMembers()
 	filters, known := ec2Filters(source)
 	for _, f := range filters {
-		if matches := r.matcher(p, f); matches != nil {
+		if matches := r.memberPredicate(p, f); matches != nil {
 			members = lists.Filter(members, matches)
 		} else {
 			known = false
@@ -44,14 +48,14 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 
 	id := func(m Member) string { return r.placeholders(p, m).fill(p.Name) }
 	return map[string]cty.Value{
-		"ids":         Strings(lists.Map(members, id)...),
-		"private_ips": Strings(lists.Map(members, Member.address)...),
+		"ids":         StringList(lists.Map(members, id)...),
+		"private_ips": StringList(lists.Map(members, Member.address)...),
 	}
 }
 
-// isOnlyQuery reports a data source that must be the one which finds the members, whatever its filters mean.
+// isOnlyQuery reports whether the module has no other data source of this type.
 func (r *Run) isOnlyQuery(declared *module.Resource) bool {
-	only := !declared.Repeated() || len(r.members()) == 0
+	only := !declared.Repeated() || len(r.readMembers()) == 0
 	r.root.module.Walk(func(m *module.Module) {
 		for _, other := range m.Data {
 			only = only && (other == declared || other.Type != declared.Type)
@@ -68,8 +72,8 @@ type ec2Filter struct {
 // ec2Filters turns the arguments of aws_instances into filters, as the provider does.
 func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 	states := source.Value("instance_state_names")
-	if Sketch(states) == "" {
-		states = Strings("running")
+	if KnownText(states) == "" {
+		states = StringList("running")
 	}
 	filters = []ec2Filter{{"instance-state-name", states}}
 
@@ -78,7 +82,7 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 			return filters, false
 		}
 		for key, value := range tags.Elements() {
-			filters = append(filters, ec2Filter{"tag:" + Sketch(key), value})
+			filters = append(filters, ec2Filter{"tag:" + KnownText(key), value})
 		}
 	}
 
@@ -88,17 +92,18 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 		return filters, false
 	}
 	for n, name := range names {
-		filters = append(filters, ec2Filter{Sketch(name.Value), values[n].Value})
+		filters = append(filters, ec2Filter{KnownText(name.Value), values[n].Value})
 	}
 	return filters, true
 }
 
-// matcher is nil for a filter whose meaning is not known.
-func (r *Run) matcher(p *table.Platform, f ec2Filter) func(Member) bool {
-	text := Sketch(f.values)
+// memberPredicate returns the test that an EC2 filter applies to members, or nil if its meaning is not
+// known.
+func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool {
+	text := KnownText(f.values)
 	values := strings.Split(text, "\n")
 	all := func(Member) bool { return true }
-	current := func(m Member) bool { return !m.Outdated }
+	upToDate := func(m Member) bool { return !m.Outdated }
 	if strings.ContainsAny(text, "*?") {
 		return nil
 	}
@@ -107,16 +112,16 @@ func (r *Run) matcher(p *table.Platform, f ec2Filter) func(Member) bool {
 	case "tag:aws:autoscaling:groupName", "tag:eks:nodegroup-name", "tag:eks:cluster-name", "vpc-id":
 		return all
 	case "image-id", "tag:aws:ec2launchtemplate:version":
-		if items, _ := List(f.values); len(items) == 1 {
-			return current
+		if items, _ := AsList(f.values); len(items) == 1 {
+			return upToDate
 		}
 	case "instance-state-name":
-		if !partial(text) {
-			return func(m Member) bool { return slices.Contains(values, wordFor(p, m.State)) }
+		if !isPartlyKnown(text) {
+			return func(m Member) bool { return slices.Contains(values, stateName(p, m.State)) }
 		}
 	case "availability-zone":
-		// The made-up zones say nothing about one that the module names itself.
-		if strings.Contains(Sketch(r.read("cluster_failure_domains")), values[0]) && !partial(text) {
+		// Only a filter on the simulated zones can be evaluated.
+		if strings.Contains(KnownText(r.readInput("cluster_failure_domains")), values[0]) && !isPartlyKnown(text) {
 			return func(m Member) bool { return slices.Contains(values, m.Zone) }
 		}
 	}
@@ -124,10 +129,10 @@ func (r *Run) matcher(p *table.Platform, f ec2Filter) func(Member) bool {
 	if !strings.HasPrefix(f.name, "tag:") {
 		return nil
 	}
-	if version, _ := Text(r.read(contract.Version)); version != "" && strings.Contains(text, version[1:]) {
-		return current
+	if version, _ := AsString(r.readInput(contract.Version)); version != "" && strings.Contains(text, version[1:]) {
+		return upToDate
 	}
-	if strings.HasPrefix(f.name, "tag:captf.io/") || strings.Contains(text, Sketch(r.read("machinepool_name"))) {
+	if strings.HasPrefix(f.name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name"))) {
 		return all
 	}
 	return nil

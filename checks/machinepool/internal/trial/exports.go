@@ -17,16 +17,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The content of captf_cluster_outputs is up to the cluster's module, so it is made up while the pool's
-// module reads it: every attribute exists, a collection has an entry for each zone, and any other
-// value is unknown but not null.
+// The input captf_cluster_outputs holds the exports of the cluster's own module, whose content is
+// unknown. It is therefore simulated as the pool's module reads it: every attribute exists, a
+// collection has an entry for each zone, and any other value is unknown but not null.
 
-// export is a part of the exports whose shape is still open.
+// export is a part of the exports. It becomes a list, map or string depending on how it is used.
 type export struct {
 	*cluster
-	// name is the attribute that holds it. It is empty for the whole and for an entry.
+	// name is the attribute that holds it. It is empty for the root and for an entry of a collection.
 	name string
-	// zone is that of the entry which it is, or which it lies in.
+	// zone is set inside the entry of a collection for that zone.
 	zone string
 	role exportRole
 }
@@ -34,7 +34,7 @@ type export struct {
 type exportRole int
 
 const (
-	somePart exportRole = iota
+	nestedExport exportRole = iota
 	allExports
 	// zoneEntry is an entry of a collection of zones. As a text, it is the zone's name.
 	zoneEntry
@@ -43,12 +43,12 @@ const (
 type cluster struct {
 	region string
 	zones  []string
-	// demanded are the attributes whose values the variable's validation prescribes.
-	demanded map[string]cty.Value
+	// requiredValues are the attribute values that the variable's validation demands.
+	requiredValues map[string]cty.Value
 }
 
 const (
-	// exportKey holds the export in an open object.
+	// exportKey is the attribute under which a cty object holds an export.
 	exportKey = "\ue004"
 	// exportsJSON is what jsonencode makes of all exports.
 	exportsJSON = `{"cluster":"` + exportKey + `"}`
@@ -56,21 +56,21 @@ const (
 
 var exportType = cty.Capsule("export", reflect.TypeFor[export]())
 
-// The names of attributes say what they hold.
+// These patterns guess from an attribute's name whether it holds zones, an entry per zone, or one zone.
 var (
-	zonesName   = regexp.MustCompile(`(?i)(zone|domain|az|location)(_?name)?s$`)
-	perZoneName = regexp.MustCompile(`(?i)((zone|domain|az|location|subnet)(_?(name|id))?s|(by|per)_?(zone|az|domain))$`)
-	zoneName    = regexp.MustCompile(`(?i)^(az|(availability_?|failure_?)?(zone|domain)(_?name)?)$`)
+	zoneListName = regexp.MustCompile(`(?i)(zone|domain|az|location)(_?name)?s$`)
+	perZoneName  = regexp.MustCompile(`(?i)((zone|domain|az|location|subnet)(_?(name|id))?s|(by|per)_?(zone|az|domain))$`)
+	zoneName     = regexp.MustCompile(`(?i)^(az|(availability_?|failure_?)?(zone|domain)(_?name)?)$`)
 )
 
-// Exports makes up captf_cluster_outputs for a module. The region may be empty.
+// Exports returns a simulated captf_cluster_outputs for a module. The region may be empty.
 func Exports(m *module.Module, region string, zones []string) cty.Value {
-	c := &cluster{region: region, zones: zones, demanded: demandedExports(m)}
+	c := &cluster{region: region, zones: zones, requiredValues: requiredExports(m)}
 	return export{cluster: c, role: allExports}.value()
 }
 
-// demandedExports finds comparisons such as var.captf_cluster_outputs.schema == "v1" in the validations.
-func demandedExports(m *module.Module) map[string]cty.Value {
+// requiredExports finds comparisons such as var.captf_cluster_outputs.schema == "v1" in the validations.
+func requiredExports(m *module.Module) map[string]cty.Value {
 	variable := m.Variable(contract.ClusterOutputs)
 	if variable == nil {
 		return nil
@@ -99,7 +99,7 @@ func comparedExport(node hclsyntax.Node) (name string, v cty.Value) {
 	}
 
 	v, _ = comparison.RHS.Value(nil) // what is no constant stays unknown
-	if _, isText := Text(v); !isText || shape.StepName(references[0], 1) != contract.ClusterOutputs {
+	if _, isText := AsString(v); !isText || shape.StepName(references[0], 1) != contract.ClusterOutputs {
 		return "", cty.NilVal
 	}
 	return shape.StepName(references[0], 2), v
@@ -109,7 +109,6 @@ func (e export) value() cty.Value {
 	return openObject(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
 }
 
-// exportOf is nil for any other value.
 func exportOf(v cty.Value) *export {
 	if !v.Type().IsObjectType() || !v.Type().HasAttribute(exportKey) {
 		return nil
@@ -118,17 +117,16 @@ func exportOf(v cty.Value) *export {
 	return e
 }
 
-// at selects an attribute or entry.
-func (e *export) at(key cty.Value) cty.Value {
-	name, isText := Text(key)
+func (e *export) child(key cty.Value) cty.Value {
+	name, isText := AsString(key)
 	if !isText {
-		if n, known := Int(key); known && n >= 0 {
+		if n, known := AsInt(key); known && n >= 0 {
 			return e.entry(e.zones[n%len(e.zones)])
 		}
 		return cty.DynamicVal
 	}
 
-	demanded, isDemanded := e.demanded[name]
+	demanded, isDemanded := e.requiredValues[name]
 	switch {
 	case isDemanded && e.role == allExports:
 		return demanded
@@ -144,7 +142,7 @@ func (e *export) at(key cty.Value) cty.Value {
 
 func (e *export) entry(zone string) cty.Value {
 	entry := export{cluster: e.cluster, zone: cmp.Or(e.zone, zone)}
-	if zonesName.MatchString(e.name) {
+	if zoneListName.MatchString(e.name) {
 		entry.role = zoneEntry
 	}
 	return entry.value()
@@ -171,32 +169,32 @@ func (e *export) asMap() cty.Value {
 	return cty.ObjectVal(entries)
 }
 
-// asText has a gap unless it is the name of a zone.
+// asText returns the zone's name for a zone entry, or else UnknownMark.
 func (e *export) asText() cty.Value {
 	if e.role == zoneEntry {
 		return cty.StringVal(e.zone)
 	}
-	return cty.StringVal(Gap)
+	return cty.StringVal(UnknownMark)
 }
 
-// listed and keyed prepare the collection of a loop without keys and with them.
-func listed(v cty.Value) cty.Value {
+// forIterationByValue prepares a collection for a loop that does not use its keys.
+func forIterationByValue(v cty.Value) cty.Value {
 	if e := exportOf(v); e != nil {
 		return e.asList()
 	}
-	return knownKeys(v)
+	return unknownUnlessKeysKnown(v)
 }
 
-func keyed(v cty.Value) cty.Value {
+func forIterationByKey(v cty.Value) cty.Value {
 	if e := exportOf(v); e != nil {
 		return e.asMap()
 	}
-	return knownKeys(v)
+	return unknownUnlessKeysKnown(v)
 }
 
-// withoutExports turns the parts whose shape is open into unknown values. Only objects and tuples hold any.
+// withoutExports replaces the exports in v by unknown values.
 func withoutExports(v cty.Value) cty.Value {
-	if !present(v) || !holdsExport(v.Type()) {
+	if !isKnownNonNull(v) || !holdsExport(v.Type()) {
 		return v
 	}
 	if e := exportOf(v); e != nil {
@@ -231,10 +229,10 @@ func holdsExport(t cty.Type) bool {
 	return false
 }
 
-// exportFunction covers the calls whose result is known without a shape for their first argument.
+// exportFunction evaluates the calls on an export whose result does not depend on its type.
 func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, handled bool) {
-	if text, _ := Text(args[0]); name == "jsondecode" && text == exportsJSON {
-		return s.run.read(contract.ClusterOutputs), true
+	if text, _ := AsString(args[0]); name == "jsondecode" && text == exportsJSON {
+		return s.run.readInput(contract.ClusterOutputs), true
 	}
 	e := exportOf(args[0])
 	if e == nil {
@@ -246,17 +244,17 @@ func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, hand
 		return args[0], true
 	case "lookup":
 		if len(args) > 1 {
-			return e.at(Exact(args[1])), true
+			return e.child(PartialToUnknown(args[1])), true
 		}
 	}
 
-	// Modules ask in these ways whether the cluster exports anything.
+	// Modules use these functions to test whether the cluster exports anything.
 	if e.role == allExports {
 		switch name {
 		case "jsonencode":
 			return cty.StringVal(exportsJSON), true
 		case "keys":
-			return Strings(Gap), true
+			return StringList(UnknownMark), true
 		case "length":
 			return cty.NumberIntVal(1), true
 		}
@@ -264,14 +262,14 @@ func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, hand
 	return cty.NilVal, false
 }
 
-// shaped gives exports the shape that a function takes as its nth argument.
-func shaped(function string, n int, v cty.Value) cty.Value {
+// exportsAsArgument converts an export to the type that a function expects as its nth argument.
+func exportsAsArgument(function string, n int, v cty.Value) cty.Value {
 	if e := exportOf(v); e != nil {
 		v = e.argumentOf(function, n)
 	}
 	switch function {
 	case "concat", "coalescelist", "element", "slice", "one", "length", "keys", "values", "merge", "lookup":
-		return v // these only move their elements
+		return v // These functions do not look into the elements.
 	}
 	return withoutExports(v)
 }

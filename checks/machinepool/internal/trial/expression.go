@@ -20,8 +20,8 @@ const (
 	stepsPerBlock = 100
 )
 
-// spend reports whether the run may go on.
-func (r *Run) spend(steps int) bool {
+// spendSteps charges work to the run's budget, and reports whether any is left.
+func (r *Run) spendSteps(steps int) bool {
 	r.steps += steps
 	if r.steps > maxSteps || r.depth > maxDepth {
 		r.evaluator.exhausted = true
@@ -29,11 +29,11 @@ func (r *Run) spend(steps int) bool {
 	return !r.evaluator.exhausted
 }
 
-// operand is a part of an expression that HCL hands back for evaluation.
+// operand wraps a subexpression, so that HCL calls back into this package to evaluate it.
 type operand struct {
 	hclsyntax.Expression
 	scope *scope
-	// prepare makes the value fit for its use.
+	// prepare converts the value to what the enclosing expression can use.
 	prepare func(cty.Value) cty.Value
 }
 
@@ -56,9 +56,9 @@ func (s *scope) operands(list []hclsyntax.Expression, prepare func(cty.Value) ct
 
 func unchanged(v cty.Value) cty.Value { return v }
 
-func gapIfUnknown(v cty.Value) cty.Value {
+func markIfUnknown(v cty.Value) cty.Value {
 	if !v.IsKnown() {
-		return cty.StringVal(Gap)
+		return cty.StringVal(UnknownMark)
 	}
 	if e := exportOf(v); e != nil {
 		return e.asText()
@@ -66,30 +66,30 @@ func gapIfUnknown(v cty.Value) cty.Value {
 	return v
 }
 
-// templatePart spells a positive whole number itself, because HCL's way allows for any precision and takes long.
+// templatePart prepares a value for interpolation. It formats small positive integers itself, because
+// HCL is slow at that.
 func templatePart(v cty.Value) cty.Value {
-	if present(v) && v.Type() == cty.Number {
+	if isKnownNonNull(v) && v.Type() == cty.Number {
 		if n, accuracy := v.AsBigFloat().Int64(); accuracy == big.Exact && n > 0 && n <= math.MaxInt32 {
 			return cty.StringVal(strconv.FormatInt(n, 10))
 		}
 	}
-	return gapIfUnknown(v)
+	return markIfUnknown(v)
 }
 
-// memberID matches a text that ends in the number of a member. Whatever fills its gaps, it differs from
-// that of any other member, so it can be a key.
+// memberID matches a text that ends in a simulated member's number. Such a text is unique even if parts
+// of it are unknown, so it can be a key.
 var memberID = regexp.MustCompile(`\d{4}$`)
 
-func exactKey(v cty.Value) cty.Value {
-	if text, _ := Text(v); partial(text) && memberID.MatchString(text) {
+func objectKey(v cty.Value) cty.Value {
+	if text, _ := AsString(v); isPartlyKnown(text) && memberID.MatchString(text) {
 		return v
 	}
-	return Exact(v)
+	return PartialToUnknown(v)
 }
 
-// knownKeys hides a collection that may have other keys than it shows.
-func knownKeys(v cty.Value) cty.Value {
-	mayDiffer := isOpen(v) || v.Type().IsSetType()
+func unknownUnlessKeysKnown(v cty.Value) cty.Value {
+	mayDiffer := isOpenObject(v) || v.Type().IsSetType()
 	if mayDiffer && !v.IsWhollyKnown() {
 		return cty.DynamicVal
 	}
@@ -100,13 +100,15 @@ func constant(v cty.Value, at hcl.Range) hclsyntax.Expression {
 	return &hclsyntax.LiteralValueExpr{Val: v, SrcRange: at}
 }
 
+// evaluate returns the value of expr. names binds iterators. Unlike in HCL, a string keeps its known
+// parts if others are unknown.
 func (s *scope) evaluate(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	if !s.run.spend(1) {
+	if !s.run.spendSteps(1) {
 		return cty.DynamicVal, nil
 	}
 
 	s.run.depth++
-	v, diags := s.step(expr, names)
+	v, diags := s.evalNode(expr, names)
 	s.run.depth--
 
 	if diags.HasErrors() {
@@ -115,10 +117,10 @@ func (s *scope) evaluate(expr hclsyntax.Expression, names *hcl.EvalContext) (cty
 	return v, nil
 }
 
-func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+func (s *scope) evalNode(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	switch x := expr.(type) {
 	case *hclsyntax.LiteralValueExpr:
-		s.run.trace(x.Val, x.SrcRange)
+		s.run.recordLiteral(x.Val, x.SrcRange)
 		return x.Val, nil
 	case *hclsyntax.AnonSymbolExpr:
 		return x.Value(names)
@@ -128,7 +130,7 @@ func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Val
 		return s.evaluate(x.Wrapped, names)
 	case *hclsyntax.ObjectConsKeyExpr:
 		if name := hcl.ExprAsKeyword(x.Wrapped); name != "" && !x.ForceNonLiteral {
-			s.run.trace(cty.StringVal(name), x.Range())
+			s.run.recordLiteral(cty.StringVal(name), x.Range())
 			return cty.StringVal(name), nil
 		}
 		return s.evaluate(x.Wrapped, names)
@@ -139,22 +141,23 @@ func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Val
 		v, diags := traverse(source, x.Traversal)
 		return v, slices.Concat(failed, diags)
 	case *hclsyntax.IndexExpr:
-		return s.index(x, names)
+		return s.evalIndex(x, names)
 	case *hclsyntax.ConditionalExpr:
-		return s.conditional(x, names)
+		return s.evalConditional(x, names)
 	case *hclsyntax.FunctionCallExpr:
-		return s.paidFor(s.function(x, names))
+		return s.chargeForValue(s.evalCall(x, names))
 	case *hclsyntax.TemplateExpr:
 		if x.IsStringLiteral() {
-			return s.step(x.Parts[0], names)
+			return s.evalNode(x.Parts[0], names)
 		}
 	}
-	return s.paidFor(s.withOperands(expr).Value(names))
+	return s.chargeForValue(s.withOperands(expr).Value(names))
 }
 
-// paidFor charges for a new value, so that one which doubles at each step comes to an end.
-func (s *scope) paidFor(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diagnostics) {
-	if diags.HasErrors() || !s.run.spend(weight(v)) {
+// chargeForValue charges the run for the size of a new value, so that one which doubles at each step
+// exhausts the budget.
+func (s *scope) chargeForValue(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diagnostics) {
+	if diags.HasErrors() || !s.run.spendSteps(costInSteps(v)) {
 		return cty.DynamicVal, diags
 	}
 	if v.Type() == cty.String && language.Oversized(v) {
@@ -163,7 +166,8 @@ func (s *scope) paidFor(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diag
 	return v, nil
 }
 
-// withOperands copies one node, so that HCL evaluates it and this package its parts.
+// withOperands returns a copy of one node, which HCL evaluates while this package evaluates its
+// operands.
 func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 	switch x := expr.(type) {
 	case *hclsyntax.TemplateExpr:
@@ -173,13 +177,13 @@ func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 	case *hclsyntax.TupleConsExpr:
 		return &hclsyntax.TupleConsExpr{Exprs: s.operands(x.Exprs, unchanged), SrcRange: x.SrcRange}
 	case *hclsyntax.UnaryOpExpr:
-		return &hclsyntax.UnaryOpExpr{Op: x.Op, Val: s.operand(x.Val, Exact), SrcRange: x.SrcRange}
+		return &hclsyntax.UnaryOpExpr{Op: x.Op, Val: s.operand(x.Val, PartialToUnknown), SrcRange: x.SrcRange}
 	case *hclsyntax.BinaryOpExpr:
-		return &hclsyntax.BinaryOpExpr{Op: x.Op, LHS: s.operand(x.LHS, Exact), RHS: s.operand(x.RHS, Exact), SrcRange: x.SrcRange}
+		return &hclsyntax.BinaryOpExpr{Op: x.Op, LHS: s.operand(x.LHS, PartialToUnknown), RHS: s.operand(x.RHS, PartialToUnknown), SrcRange: x.SrcRange}
 	case *hclsyntax.ObjectConsExpr:
 		out := &hclsyntax.ObjectConsExpr{SrcRange: x.SrcRange}
 		for _, item := range x.Items {
-			out.Items = append(out.Items, hclsyntax.ObjectConsItem{KeyExpr: s.operand(item.KeyExpr, Exact), ValueExpr: s.operand(item.ValueExpr, unchanged)})
+			out.Items = append(out.Items, hclsyntax.ObjectConsItem{KeyExpr: s.operand(item.KeyExpr, PartialToUnknown), ValueExpr: s.operand(item.ValueExpr, unchanged)})
 		}
 		return out
 	case *hclsyntax.SplatExpr:
@@ -189,13 +193,13 @@ func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 		return &out
 	case *hclsyntax.ForExpr:
 		out := *x
-		out.CollExpr = s.operand(x.CollExpr, keyed)
+		out.CollExpr = s.operand(x.CollExpr, forIterationByKey)
 		if x.KeyVar == "" {
-			out.CollExpr = s.operand(x.CollExpr, listed)
+			out.CollExpr = s.operand(x.CollExpr, forIterationByValue)
 		}
-		out.KeyExpr = s.operand(x.KeyExpr, exactKey)
+		out.KeyExpr = s.operand(x.KeyExpr, objectKey)
 		out.ValExpr = s.operand(x.ValExpr, unchanged)
-		out.CondExpr = s.operand(x.CondExpr, Exact)
+		out.CondExpr = s.operand(x.CondExpr, PartialToUnknown)
 		return &out
 	}
 	return constant(cty.DynamicVal, expr.Range())
@@ -208,20 +212,20 @@ func splatSource(v cty.Value) cty.Value {
 	return v
 }
 
-func (s *scope) index(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+func (s *scope) evalIndex(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	source, failed := s.evaluate(x.Collection, names)
 	key, keyFailed := s.evaluate(x.Key, names)
 	failed = slices.Concat(failed, keyFailed)
 
-	if text, isText := Text(key); isText && hasKey(source, text) {
+	if text, isText := AsString(key); isText && hasKey(source, text) {
 		return source.GetAttr(text), failed
 	}
-	key = Exact(key)
+	key = PartialToUnknown(key)
 	if !key.IsKnown() {
-		if element, found := underAnyKey(source); found {
+		if element, found := wildcardElement(source); found {
 			return element, failed
 		}
-		return s.anyElement(source, x.Key), failed
+		return s.assumedElement(source, x.Key), failed
 	}
 
 	v, diags := traverse(source, hcl.Traversal{hcl.TraverseIndex{Key: key, SrcRange: x.SrcRange}})
@@ -235,7 +239,7 @@ func hasKey(v cty.Value, key string) bool {
 func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 	for _, step := range steps {
 		if e := exportOf(v); e != nil {
-			v = e.at(keyOf(step))
+			v = e.child(keyOf(step))
 			continue
 		}
 
@@ -244,11 +248,11 @@ func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 			v = next
 			continue
 		}
-		if element, found := underAnyKey(v); found {
+		if element, found := wildcardElement(v); found {
 			v = element
 			continue
 		}
-		if isOpen(v) && !v.IsNull() {
+		if isOpenObject(v) && !v.IsNull() {
 			return cty.DynamicVal, nil
 		}
 		return cty.DynamicVal, diags
@@ -266,26 +270,27 @@ func keyOf(step hcl.Traverser) cty.Value {
 	return cty.DynamicVal
 }
 
-func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if s.run.assumed != nil {
-		return s.assumedBranch(x, names)
+		return s.evalAssumedBranch(x, names)
 	}
 
+	// Let HCL evaluate only the condition, with its usual conversions and errors.
 	choice := *x
-	choice.Condition = s.operand(x.Condition, Exact)
+	choice.Condition = s.operand(x.Condition, PartialToUnknown)
 	choice.TrueResult = constant(cty.True, x.SrcRange)
 	choice.FalseResult = constant(cty.False, x.SrcRange)
-	outer := s.run.beginReading()
-	holds, diags := choice.Value(names)
-	if s.run.endReading(outer)&ownVariables != 0 || !holds.IsKnown() {
+	outer := s.run.beginTracking()
+	condition, diags := choice.Value(names)
+	if s.run.endTracking(outer)&userVariables != 0 || !condition.IsKnown() {
 		s.run.current.reads |= openCondition
 	}
-	if diags.HasErrors() || !holds.IsKnown() {
+	if diags.HasErrors() || !condition.IsKnown() {
 		return cty.DynamicVal, diags
 	}
 
 	taken, other := x.TrueResult, x.FalseResult
-	if holds.False() {
+	if condition.False() {
 		taken, other = other, taken
 	}
 	v, diags := s.evaluate(taken, names)
@@ -293,10 +298,11 @@ func (s *scope) conditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext
 		return v, diags
 	}
 	if v.Type() == cty.String {
-		return v, nil // no other type prevails over that
+		return v, nil // The other branch cannot change this type.
 	}
 
-	// The other branch has a say in the type. A conflict proves nothing, as the types of a provider's attributes are guessed.
+	// The other branch affects the result's type. A conflict is not an error, as the types of a
+	// provider's attributes are only guessed.
 	unused, _ := s.evaluate(other, names)
 	unused = withoutExports(unused)
 	if v.Type().Equals(unused.Type()) || !unused.IsWhollyKnown() {

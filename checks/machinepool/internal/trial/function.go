@@ -16,10 +16,12 @@ import (
 
 var functions = &hcl.EvalContext{Functions: language.Functions}
 
-func (s *scope) function(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+// evalCall evaluates a function call. Its arguments may be strings that contain UnknownMark, or
+// simulated exports of the cluster.
+func (s *scope) evalCall(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	name := strings.TrimPrefix(call.Name, "core::")
 	if name == "try" || name == "can" {
-		return s.attempt(name, call, names)
+		return s.evalTryOrCan(name, call, names)
 	}
 
 	var args []cty.Value
@@ -32,7 +34,7 @@ func (s *scope) function(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContex
 			args = append(args, v)
 			continue
 		}
-		items, known := List(v)
+		items, known := AsList(v)
 		if !known {
 			return cty.DynamicVal, nil
 		}
@@ -45,18 +47,18 @@ func (s *scope) function(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContex
 	if len(args) == 2 && (name == "templatefile" || name == "templatestring") {
 		return s.templateCall(name, call, args, names)
 	}
-	if v, handled := s.ownFunction(name, call, args); handled {
+	if v, handled := s.specialFunction(name, call, args); handled {
 		return v, nil
 	}
 
 	for n, v := range args {
-		args[n] = shaped(name, n, v)
+		args[n] = exportsAsArgument(name, n, v)
 	}
 	return callFunction(name, args, call.Range())
 }
 
-// ownFunction covers the calls about which this package knows more than the language's table.
-func (s *scope) ownFunction(name string, call *hclsyntax.FunctionCallExpr, args []cty.Value) (v cty.Value, handled bool) {
+// specialFunction handles the calls for which this package has a better result than package language.
+func (s *scope) specialFunction(name string, call *hclsyntax.FunctionCallExpr, args []cty.Value) (v cty.Value, handled bool) {
 	if len(args) == 0 {
 		return cty.NilVal, false
 	}
@@ -65,43 +67,43 @@ func (s *scope) ownFunction(name string, call *hclsyntax.FunctionCallExpr, args 
 	}
 
 	switch {
-	case name == "one" && s.run.evaluator.standIns:
-		// Blocks that exclude each other both have a stand-in.
-		n, _ := Length(args[0])
+	case name == "one" && s.run.evaluator.useStandIns:
+		// Mutually exclusive blocks may both be assumed to exist, so several elements are not an error.
+		n, _ := ListLength(args[0])
 		return cty.DynamicVal, n > 1
 	case len(args) == 1:
 		return s.textFunction(name, args[0])
-	case name == "lookup" && hasKey(args[0], anyKey):
-		return underAnyKey(args[0])
-	case name == "lookup" && !Exact(args[1]).IsKnown():
-		return s.anyElement(args[0], call), true
+	case name == "lookup" && hasKey(args[0], wildcardKey):
+		return wildcardElement(args[0])
+	case name == "lookup" && !PartialToUnknown(args[1]).IsKnown():
+		return s.assumedElement(args[0], call), true
 	case name == "coalesce":
-		// A text with a gap has its type, and is taken not to be empty.
-		text, _ := Text(args[0])
-		return args[0], partial(text)
+		// A partly known string is assumed not to be empty.
+		text, _ := AsString(args[0])
+		return args[0], isPartlyKnown(text)
 	}
 	return cty.NilVal, false
 }
 
-// attempt is try or can. An expression that is not certain may still fail, unless it only selects. Exports
-// are taken to be what try expects.
-func (s *scope) attempt(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	var last hcl.Diagnostics
+// evalTryOrCan evaluates try or can. An argument that is not fully known might still fail, which makes
+// the result unknown. Exceptions are a plain reference, and a use of the cluster's exports in try.
+func (s *scope) evalTryOrCan(name string, call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
+	var lastError hcl.Diagnostics
 	for n, expr := range call.Args {
-		outer := s.run.beginReading()
+		outer := s.run.beginTracking()
 		v, diags := s.evaluate(expr, names)
-		read := s.run.endReading(outer)
+		read := s.run.endTracking(outer)
 		if diags.HasErrors() {
-			last = diags
+			lastError = diags
 			continue
 		}
 		if call.ExpandFinal {
 			return cty.DynamicVal, nil
 		}
 
-		_, selects := expr.(*hclsyntax.ScopeTraversalExpr)
-		expected := name == "try" && read&s.run.evaluator.bitOf(contract.ClusterOutputs) != 0
-		succeeds := Certain(v) || v.IsKnown() && (selects || expected)
+		_, isReference := expr.(*hclsyntax.ScopeTraversalExpr)
+		triesExports := name == "try" && read&s.run.evaluator.inputBit(contract.ClusterOutputs) != 0
+		succeeds := FullyKnown(v) || v.IsKnown() && (isReference || triesExports)
 		if name == "can" {
 			if succeeds {
 				return cty.True, nil
@@ -117,7 +119,7 @@ func (s *scope) attempt(name string, call *hclsyntax.FunctionCallExpr, names *hc
 			return cty.DynamicVal, nil
 		}
 		isLast := n == len(call.Args)-1
-		if isLast || v.IsKnown() || s.run.assumed.choose(s.path+spell(expr), 2, 0) == 0 {
+		if isLast || v.IsKnown() || s.run.assumed.choose(s.instancePath+expressionKey(expr), 2, 0) == 0 {
 			return v, nil
 		}
 	}
@@ -125,7 +127,7 @@ func (s *scope) attempt(name string, call *hclsyntax.FunctionCallExpr, names *hc
 	if name == "can" {
 		return cty.False, nil
 	}
-	return cty.DynamicVal, last
+	return cty.DynamicVal, lastError
 }
 
 func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.Diagnostics) {
@@ -136,7 +138,7 @@ func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.D
 
 	v, diags := call.Value(functions)
 	if !diags.HasErrors() {
-		return keepingMark(v, name, args), nil
+		return keepInexact(v, name, args), nil
 	}
 	reason := whyFailed(name, args)
 	if reason == "" {
@@ -145,27 +147,29 @@ func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.D
 	return cty.DynamicVal, hcl.Diagnostics{{Severity: hcl.DiagError, Summary: name + "() " + reason, Subject: &at}}
 }
 
-// editsUserData reports a text of several lines. An edit of it that misses a gap still says much about the rest.
-func editsUserData(subject cty.Value) bool {
-	text, _ := Text(subject)
+// isMultiline recognizes user data, whose edited text is useful even if the edit may have missed an
+// unknown part.
+func isMultiline(subject cty.Value) bool {
+	text, _ := AsString(subject)
 	return strings.Contains(text, "\n")
 }
 
-// keepingMark keeps a text from becoming certain because an edit removed its gaps.
-func keepingMark(v cty.Value, function string, args []cty.Value) cty.Value {
+// keepInexact marks the result of replace or trim as inexact if the call removed the marks of unknown
+// parts.
+func keepInexact(v cty.Value, function string, args []cty.Value) cty.Value {
 	if function != "replace" && !strings.HasPrefix(function, "trim") {
 		return v
 	}
-	if text, isText := Text(Exact(v)); isText && !Certain(cty.TupleVal(args)) {
-		return cty.StringVal(text + inexact)
+	if text, isText := AsString(PartialToUnknown(v)); isText && !FullyKnown(cty.TupleVal(args)) {
+		return cty.StringVal(text + inexactMark)
 	}
 	return v
 }
 
-// whyFailed is empty if the error may be due to what is not known.
+// whyFailed explains a failed call. It returns "" if unknown values may be the cause.
 func whyFailed(name string, args []cty.Value) string {
-	if !Certain(cty.TupleVal(args)) {
-		_, lengthKnown := List(args[0])
+	if !FullyKnown(cty.TupleVal(args)) {
+		_, lengthKnown := AsList(args[0])
 		byLength := lengthKnown && slices.Contains([]string{"slice", "element", "one"}, name)
 		if !byLength {
 			return ""
@@ -177,9 +181,10 @@ func whyFailed(name string, args []cty.Value) string {
 	return "rejects its arguments"
 }
 
-// argumentFor leaves the gaps in the nth argument if the function only moves or joins its texts.
+// argumentFor returns the nth argument of a call. Partly known strings stay if the function only moves
+// or joins them, and otherwise become unknown.
 func argumentFor(name string, args []cty.Value, n int) cty.Value {
-	v := knownKeys(args[n])
+	v := unknownUnlessKeysKnown(args[n])
 	switch name {
 	case "concat", "flatten", "merge", "keys", "values", "reverse", "one", "tolist", "tomap", "tostring", "coalescelist",
 		"sensitive", "nonsensitive", "chomp", "trimspace", "lower", "upper":
@@ -189,8 +194,8 @@ func argumentFor(name string, args []cty.Value, n int) cty.Value {
 			return v
 		}
 	case "replace", "trim", "trimprefix", "trimsuffix":
-		if n != 1 && editsUserData(args[0]) {
-			return gapIfUnknown(v)
+		if n != 1 && isMultiline(args[0]) {
+			return markIfUnknown(v)
 		}
 	case "indent":
 		if n == 1 {
@@ -201,35 +206,36 @@ func argumentFor(name string, args []cty.Value, n int) cty.Value {
 			return v
 		}
 	case "join":
-		if items, known := List(v); known {
-			return cty.TupleVal(lists.Map(items, gapIfUnknown))
+		if items, known := AsList(v); known {
+			return cty.TupleVal(lists.Map(items, markIfUnknown))
 		}
 	case "format", "formatlist":
-		pattern, known := Text(args[0])
+		pattern, known := AsString(args[0])
 		if !known || strings.Count(pattern, "%") != strings.Count(pattern, "%s") {
 			break
 		}
 		if name == "format" {
-			return gapIfUnknown(v)
+			return markIfUnknown(v)
 		}
 		return v
 	case "sort", "distinct", "toset", "compact":
-		if differAfterGaps(v) {
+		if haveDistinctKnownEndings(v) {
 			return v
 		}
 	}
-	return Exact(v)
+	return PartialToUnknown(v)
 }
 
-// differAfterGaps reports texts that all have gaps, and still differ whatever fills them, as
-// provider IDs do. Their order may be another, which shows in no certain value.
-func differAfterGaps(list cty.Value) bool {
-	items, known := List(list)
+// haveDistinctKnownEndings reports whether all strings in a list differ after their last unknown part,
+// as provider IDs do. They may then sort differently than in Terraform, but no fully known value shows
+// that.
+func haveDistinctKnownEndings(list cty.Value) bool {
+	items, known := AsList(list)
 	var endings []string
 	for _, item := range items {
-		text, _ := Text(item)
-		last := strings.LastIndex(text, Gap)
-		if last < 0 || strings.HasSuffix(text, Gap) {
+		text, _ := AsString(item)
+		last := strings.LastIndex(text, UnknownMark)
+		if last < 0 || strings.HasSuffix(text, UnknownMark) {
 			return false
 		}
 		endings = append(endings, text[last:])

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// instance is one repetition of a resource or module call.
+// instance is one instance of a resource or module call. names binds count or each for it.
 type instance struct {
 	key   string
 	names *hcl.EvalContext
@@ -20,19 +20,19 @@ type instance struct {
 	position int
 }
 
-// single is the repetition of a block that has none.
-var single = &result{value: cty.NumberIntVal(1)}
+// singleInstance is the count of a block without count or for_each.
+var singleInstance = &result{value: cty.NumberIntVal(1)}
 
-// repetition evaluates to the number of instances, or to the collection of for_each.
+// repetition evaluates count or enabled to a number of instances, or for_each to its collection.
 func (s *scope) repetition(address string, r module.Repetition) *result {
 	expr := cmp.Or(r.Count, r.ForEach, r.Enabled)
 	if expr == nil {
-		return single
+		return singleInstance
 	}
 
-	return s.declare(expr, address, itsInstances, func() cty.Value {
-		v := s.value(expr, noNames())
-		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.standIns {
+	return s.evaluateCached(expr, address, instancesAspect, func() cty.Value {
+		v := s.value(expr, emptyContext())
+		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.useStandIns {
 			v = s.standInCount(expr)
 		}
 		if e := exportOf(v); e != nil {
@@ -40,18 +40,18 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 		}
 		switch {
 		case v.IsNull():
-			s.fail(Broken, expr.Range(), "the argument is null", s.run.current.reads)
+			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.current.reads)
 		case r.ForEach != nil:
 			return v
 		case v.RawEquals(cty.True):
-			return single.value
+			return singleInstance.value
 		case v.RawEquals(cty.False):
 			return cty.Zero
 		case v.IsKnown() && v.Type() == cty.Number:
-			if n, whole := Int(v); whole && n >= 0 {
+			if n, whole := AsInt(v); whole && n >= 0 {
 				return v
 			}
-			s.fail(Broken, expr.Range(), "count is negative or not whole", s.run.current.reads)
+			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not whole", s.run.current.reads)
 		}
 		return cty.DynamicVal
 	})
@@ -63,19 +63,19 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		return nil, false
 	}
 	if r.ForEach != nil {
-		out, known = eachInstance(v)
-		if !known && s.run.evaluator.standIns {
+		out, known = forEachInstances(v)
+		if !known && s.run.evaluator.useStandIns {
 			return []instance{standIn()}, true
 		}
 		return out, known
 	}
 
-	count, known := Int(v)
+	count, known := AsInt(v)
 	if !known || count > maxInstances {
 		return nil, false
 	}
 	for n := range count {
-		names := noNames()
+		names := emptyContext()
 		if r.Count != nil {
 			names = bind(names, "count", cty.ObjectVal(map[string]cty.Value{"index": cty.NumberIntVal(int64(n))}))
 		}
@@ -84,16 +84,16 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 	return out, true
 }
 
-func eachInstance(collection cty.Value) (out []instance, known bool) {
+func forEachInstances(collection cty.Value) (out []instance, known bool) {
 	if !iterable(collection) || collection.LengthInt() > maxInstances {
 		return nil, false
 	}
 	for key, value := range collection.Elements() {
-		name, known := Text(Exact(key))
+		name, known := AsString(PartialToUnknown(key))
 		if !known {
 			return nil, false
 		}
-		out = append(out, instance{name, bind(noNames(), "each", iterator(key, value)), len(out)})
+		out = append(out, instance{name, bind(emptyContext(), "each", iterator(key, value)), len(out)})
 	}
 	return out, true
 }
@@ -102,8 +102,9 @@ func iterator(key, value cty.Value) cty.Value {
 	return cty.ObjectVal(map[string]cty.Value{"key": key, "value": value})
 }
 
-// gather is what a reference to a block yields, given the values of its instances.
-func gather(r module.Repetition, instances []instance, values []cty.Value) cty.Value {
+// combineInstances returns the value of a reference to a block: a list for count, an object for
+// for_each, or else its only instance.
+func combineInstances(r module.Repetition, instances []instance, values []cty.Value) cty.Value {
 	switch {
 	case r.Count != nil:
 		return cty.TupleVal(values)
@@ -119,8 +120,8 @@ func gather(r module.Repetition, instances []instance, values []cty.Value) cty.V
 	return values[0]
 }
 
-// Absent reports a resource of the root module that certainly has no instance.
-func (r *Run) Absent(declared *module.Resource) bool {
+// HasNoInstances reports whether a resource of the root module certainly has no instances.
+func (r *Run) HasNoInstances(declared *module.Resource) bool {
 	if !slices.Contains(r.root.module.Resources, declared) {
 		return false
 	}
@@ -128,20 +129,21 @@ func (r *Run) Absent(declared *module.Resource) bool {
 	return known && len(instances) == 0
 }
 
-// Uncounted reports a resource of which it is unknown how many instances it has, or its module.
-func (r *Run) Uncounted(address string) bool {
+// HasUnknownCount reports whether the number of instances of a resource, or of a module call around it,
+// is unknown.
+func (r *Run) HasUnknownCount(address string) bool {
 	for _, s := range r.root.withDescendants() {
-		rest, within := strings.CutPrefix(address, s.prefix)
+		rest, within := strings.CutPrefix(address, s.addressPrefix)
 		if !within {
 			continue
 		}
 		for _, declared := range s.module.Resources {
-			if declared.Address() == rest && !s.counted(rest, declared.Repetition) {
+			if declared.Address() == rest && !s.isCountKnown(rest, declared.Repetition) {
 				return true
 			}
 		}
 		for _, c := range s.module.Calls {
-			if strings.HasPrefix(rest, "module."+c.Name+".") && !s.counted("module."+c.Name, c.Repetition) {
+			if strings.HasPrefix(rest, "module."+c.Name+".") && !s.isCountKnown("module."+c.Name, c.Repetition) {
 				return true
 			}
 		}
@@ -149,7 +151,7 @@ func (r *Run) Uncounted(address string) bool {
 	return false
 }
 
-func (s *scope) counted(address string, r module.Repetition) bool {
+func (s *scope) isCountKnown(address string, r module.Repetition) bool {
 	_, known := s.instances(address, r)
 	return known
 }

@@ -20,7 +20,7 @@ type Resource struct {
 	// Address has no instance keys.
 	Address  string
 	Declared *module.Resource
-	// Row is empty for a type that the table does not know.
+	// Row holds the facts about the resource's type. It is empty for an unknown type.
 	Row *provider.Row
 	// Arguments are those that are not null, in nested blocks too.
 	Arguments []Argument
@@ -37,7 +37,7 @@ type Argument struct {
 	Value cty.Value
 }
 
-// Find lists the values at some paths, which may lead into maps.
+// Find returns the arguments at or below the dotted paths, which may also lead into maps.
 func (r *Resource) Find(paths ...string) []Argument {
 	var out []Argument
 	for _, wanted := range paths {
@@ -80,7 +80,7 @@ func descend(v cty.Value, names []string) []cty.Value {
 	}
 
 	// JSON has lists of objects in the place of blocks.
-	if items, isList := List(v); isList {
+	if items, isList := AsList(v); isList {
 		return lists.Concat(items, func(item cty.Value) []cty.Value { return descend(item, names) })
 	}
 	return descend(Field(v, names[0]), names[1:])
@@ -96,21 +96,23 @@ func rowOf(r *module.Resource) *provider.Row {
 	return cmp.Or(row, noRow)
 }
 
+// resource evaluates all instances of a resource or data source, with their preconditions and
+// postconditions.
 func (s *scope) resource(declared *module.Resource) *result {
 	address := declared.Address()
-	return s.declare(declared.Block, address, itsValue, func() cty.Value {
+	return s.evaluateCached(declared.Block, address, valueAspect, func() cty.Value {
 		instances, known := s.instances(address, declared.Repetition)
 		if !known {
-			if !s.run.guardsListing(declared) {
+			if !s.run.isConditionalMemberListing(declared) {
 				return cty.DynamicVal
 			}
-			instances = []instance{{key: "0", names: noNames()}}
+			instances = []instance{{key: "0", names: emptyContext()}}
 		}
 
 		var values []cty.Value
 		for n, i := range instances {
-			r := &Resource{Address: s.prefix + address, Declared: declared, Row: rowOf(declared)}
-			s.check(declared.Lifecycle.Preconditions, i.names)
+			r := &Resource{Address: s.addressPrefix + address, Declared: declared, Row: rowOf(declared)}
+			s.checkConditions(declared.Lifecycle.Preconditions, i.names)
 
 			var self cty.Value
 			if isCloudInitConfig(declared) {
@@ -119,19 +121,18 @@ func (s *scope) resource(declared *module.Resource) *result {
 				s.addArguments(r, "", declared.Block.Body, i.names)
 				self = s.attributes(r, n)
 			}
-			s.check(declared.Lifecycle.Postconditions, bind(i.names, "self", self))
+			s.checkConditions(declared.Lifecycle.Postconditions, bind(i.names, "self", self))
 			s.run.current.resources = append(s.run.current.resources, r)
 			values = append(values, self)
 		}
-		return gather(declared.Repetition, instances, values)
+		return combineInstances(declared.Repetition, instances, values)
 	})
 }
 
-// metaArguments belong to the language, not to the provider.
 var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
 
 func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, names *hcl.EvalContext) {
-	s.run.spend(stepsPerBlock)
+	s.run.spendSteps(stepsPerBlock)
 	for _, a := range module.SortedAttributes(body) {
 		name := prefix + a.Name
 		if slices.Contains(metaArguments, name) {
@@ -160,24 +161,24 @@ func (s *scope) addDynamic(r *Resource, prefix string, b *hclsyntax.Block, names
 	}
 
 	path := prefix + b.Labels[0]
-	turns, known := s.turns(b, names)
+	contexts, known := s.dynamicBlockContexts(b, names)
 	if !known {
 		r.Arguments = append(r.Arguments, Argument{Path: path, At: b.DefRange(), Expr: forEach.Expr, Value: cty.DynamicVal})
 	}
-	for _, turn := range turns {
+	for _, context := range contexts {
 		for _, content := range b.Body.Blocks {
-			s.addArguments(r, path+".", content.Body, turn)
+			s.addArguments(r, path+".", content.Body, context)
 		}
 	}
 }
 
-// turns binds the iterator of a dynamic block to each element.
-func (s *scope) turns(b *hclsyntax.Block, names *hcl.EvalContext) (turns []*hcl.EvalContext, known bool) {
+// dynamicBlockContexts returns a context for each element of a dynamic block's for_each.
+func (s *scope) dynamicBlockContexts(b *hclsyntax.Block, names *hcl.EvalContext) (contexts []*hcl.EvalContext, known bool) {
 	forEach := b.Body.Attributes["for_each"]
 	if forEach == nil || len(b.Labels) != 1 {
 		return nil, false
 	}
-	collection := keyed(s.value(forEach.Expr, names))
+	collection := forIterationByKey(s.value(forEach.Expr, names))
 	if !iterable(collection) {
 		return nil, false
 	}
@@ -187,16 +188,16 @@ func (s *scope) turns(b *hclsyntax.Block, names *hcl.EvalContext) (turns []*hcl.
 		variable = hcl.ExprAsKeyword(a.Expr)
 	}
 	for key, value := range collection.Elements() {
-		turns = append(turns, bind(names, variable, iterator(key, value)))
+		contexts = append(contexts, bind(names, variable, iterator(key, value)))
 	}
-	return turns, true
+	return contexts, true
 }
 
 // attributes is what references see of the nth instance of a resource.
 func (s *scope) attributes(r *Resource, n int) cty.Value {
 	fields := map[string]cty.Value{}
 	if r.Declared.Mode == module.Managed {
-		fields["id"] = cty.StringVal(Gap)
+		fields["id"] = cty.StringVal(UnknownMark)
 		// A provider may reorder and complete collections, so only scalars come back as they were written.
 		for _, a := range r.Arguments {
 			if a.Value.Type().IsPrimitiveType() && !strings.Contains(a.Path, ".") {
@@ -212,7 +213,7 @@ func (s *scope) attributes(r *Resource, n int) cty.Value {
 	case "template_file":
 		fields["rendered"] = s.templateFile(r)
 	default:
-		maps.Copy(fields, s.observe(r, n))
+		maps.Copy(fields, s.cloudAttributes(r, n))
 	}
 	return openObject(fields)
 }

@@ -8,47 +8,51 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// reads is a set of the things that a value was made from.
-type reads uint64
+// dependencySet is a bit set of the things that a value was computed from. A later run can reuse the
+// value if it has the same state of all of them.
+type dependencySet uint64
 
 const (
-	ownVariables reads = 1 << iota
+	// userVariables are the module's variables that are not part of the contract.
+	userVariables dependencySet = 1 << iota
 	cloudDesired
 	cloudMembers
-	// guessedMembers is a query whose filters were taken to select the members.
+	// guessedMembers is a query whose filters were assumed to select the members.
 	guessedMembers
-	// openCondition is a choice that a run with assumptions may make differently.
+	// openCondition is a condition that a run with assumptions may decide differently.
 	openCondition
-	// firstInput is followed by one bit for each further input.
+	// firstInput is the bit of the first contract input. The others follow.
 	firstInput
 )
 
-// bitOf is 0 for a name that is no input of the contract.
-func (e *Evaluator) bitOf(input string) reads {
+// inputBit returns the bit of a contract input, or 0 for any other name.
+func (e *Evaluator) inputBit(input string) dependencySet {
 	if n := slices.Index(e.inputs, input); n >= 0 {
 		return firstInput << n
 	}
 	return 0
 }
 
-// aspect tells apart the results of one block.
+// aspect distinguishes the cached results of one block.
 type aspect int
 
 const (
-	itsValue aspect = iota
-	itsInstances
-	itsValidations
-	itsText
+	valueAspect aspect = iota
+	instancesAspect
+	validationsAspect
+	textAspect
 )
 
-// declaration is a block or argument in one instance of a module. The scaling group has no node.
+// declaration is the cache key of a block or argument in one module instance. node is nil for the
+// result of GroupType.
 type declaration struct {
 	scope  string
 	node   hclsyntax.Node
 	aspect aspect
 }
 
-// history has the results of a declaration in all runs. index is its place among the results of one run.
+// history holds the results of a declaration in all runs. index is the declaration's position in
+// Run.results.
 type history struct {
 	index   int
 	results []*result
@@ -58,29 +62,30 @@ type history struct {
 type result struct {
 	run     *Run
 	subject string
-	reads   reads
+	reads   dependencySet
 
 	value     cty.Value
 	failures  []Failure
 	resources []*Resource
 }
 
-// declare evaluates a declaration, unless this run or a like one has. In a cycle it is unknown.
-func (s *scope) declare(node hclsyntax.Node, address string, a aspect, evaluate func() cty.Value) *result {
+// evaluateCached returns the result of a declaration. It calls evaluate only if no run with the same
+// dependencies has done so. In a reference cycle, the value is unknown.
+func (s *scope) evaluateCached(node hclsyntax.Node, address string, a aspect, evaluate func() cty.Value) *result {
 	r := s.run
-	h := r.evaluator.historyOf(declaration{s.path, node, a})
+	h := r.evaluator.historyOf(declaration{s.instancePath, node, a})
 	if h.index >= len(r.results) {
 		r.results = append(r.results, make([]*result, len(r.evaluator.histories)-len(r.results))...)
 	}
 
 	out := r.results[h.index]
 	if out == nil {
-		out = r.reusable(h)
+		out = r.reusableResult(h)
 		r.results[h.index] = out
 	}
 	if out == nil {
-		// The copy lets callers build the address on their stack, which counts as they mostly find a result.
-		out = &result{run: r, subject: s.prefix + strings.Clone(address), value: cty.DynamicVal}
+		// Cloning address keeps it from escaping to the heap on the common, cached path.
+		out = &result{run: r, subject: s.addressPrefix + strings.Clone(address), value: cty.DynamicVal}
 		r.results[h.index] = out
 
 		caller := r.current
@@ -103,7 +108,7 @@ func (e *Evaluator) historyOf(d declaration) *history {
 	return h
 }
 
-func (r *Run) reusable(h *history) *result {
+func (r *Run) reusableResult(h *history) *result {
 	for _, earlier := range h.results {
 		if !r.differsIn(earlier.reads, earlier.run) {
 			return earlier
@@ -113,9 +118,9 @@ func (r *Run) reusable(h *history) *result {
 }
 
 // differsIn reports whether two runs differ in any of the things that were read.
-func (r *Run) differsIn(read reads, other *Run) bool {
-	for n := range r.choices {
-		if read&(firstInput<<n) != 0 && r.choice(n) != other.choice(n) {
+func (r *Run) differsIn(read dependencySet, other *Run) bool {
+	for n := range r.inputValueIDs {
+		if read&(firstInput<<n) != 0 && r.inputValueID(n) != other.inputValueID(n) {
 			return true
 		}
 	}
@@ -128,28 +133,29 @@ func (r *Run) differsIn(read reads, other *Run) bool {
 	return read&cloudMembers != 0 && !slices.Equal(r.Cloud.Members, other.Cloud.Members)
 }
 
-// choice numbers the value of the nth input from 1. That is slow, so it waits until the input matters.
-func (r *Run) choice(n int) int {
-	if *r.choices[n] == 0 {
+// inputValueID returns a number above 0 that identifies the value of the nth input. It is computed on
+// first use, as that is slow.
+func (r *Run) inputValueID(n int) int {
+	if *r.inputValueIDs[n] == 0 {
 		name := r.evaluator.inputs[n]
-		*r.choices[n] = r.evaluator.number(name, r.input(name))
+		*r.inputValueIDs[n] = r.evaluator.internValue(name, r.input(name))
 	}
-	return *r.choices[n]
+	return *r.inputValueIDs[n]
 }
 
-func (e *Evaluator) number(input string, v cty.Value) int {
-	for n, earlier := range e.values[input] {
-		if same(v, earlier) {
+func (e *Evaluator) internValue(input string, v cty.Value) int {
+	for n, earlier := range e.distinctInputValues[input] {
+		if valuesEqual(v, earlier) {
 			return n + 1
 		}
 	}
-	e.values[input] = append(e.values[input], v)
-	return len(e.values[input])
+	e.distinctInputValues[input] = append(e.distinctInputValues[input], v)
+	return len(e.distinctInputValues[input])
 }
 
-// same is RawEquals, which formats numbers to compare them.
-func same(a, b cty.Value) bool {
-	if !present(a) || !present(b) || !a.Type().Equals(b.Type()) {
+// valuesEqual is a faster RawEquals, which formats numbers to compare them.
+func valuesEqual(a, b cty.Value) bool {
+	if !isKnownNonNull(a) || !isKnownNonNull(b) || !a.Type().Equals(b.Type()) {
 		return a.RawEquals(b)
 	}
 	if a.Type() == cty.Number {
@@ -160,7 +166,7 @@ func same(a, b cty.Value) bool {
 	}
 
 	for name := range a.Type().AttributeTypes() {
-		if !same(a.GetAttr(name), b.GetAttr(name)) {
+		if !valuesEqual(a.GetAttr(name), b.GetAttr(name)) {
 			return false
 		}
 	}
@@ -174,21 +180,21 @@ func (r *Run) input(name string) cty.Value {
 	return cty.DynamicVal
 }
 
-// read is input for the declaration that is being evaluated.
-func (r *Run) read(name string) cty.Value {
-	r.current.reads |= r.evaluator.bitOf(name)
+// readInput returns an input, and records that the current declaration depends on it.
+func (r *Run) readInput(name string) cty.Value {
+	r.current.reads |= r.evaluator.inputBit(name)
 	return r.input(name)
 }
 
-// beginReading sets aside what the declaration has read so far, to see what one expression reads.
-func (r *Run) beginReading() (outer reads) {
+// beginTracking starts to record the dependencies of one expression. Pass its result to endTracking.
+func (r *Run) beginTracking() (outer dependencySet) {
 	outer = r.current.reads
 	r.current.reads = 0
 	return outer
 }
 
-// endReading returns what was read since beginReading.
-func (r *Run) endReading(outer reads) reads {
+// endTracking returns the dependencies since beginTracking, which the declaration keeps too.
+func (r *Run) endTracking(outer dependencySet) dependencySet {
 	inner := r.current.reads
 	r.current.reads |= outer
 	return inner

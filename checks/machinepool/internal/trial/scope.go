@@ -15,13 +15,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
-// scope is one instance of a module. Only run and module are set for the root.
+// scope evaluates the declarations of one module instance in a run. Only run and module are set for the
+// root module.
 type scope struct {
 	run    *Run
 	module *module.Module
-	// path has the instance keys of the calls that lead here, and prefix does not.
-	path, prefix string
-	// position is the number of instances of those calls that come first.
+	// instancePath identifies the module calls that lead here, with their instance keys. addressPrefix
+	// has no keys.
+	instancePath, addressPrefix string
+	// position is the sum of the instance indexes of those calls.
 	position int
 
 	parent *scope
@@ -30,8 +32,7 @@ type scope struct {
 	names *hcl.EvalContext
 }
 
-// noNames is the context outside of any loop.
-func noNames() *hcl.EvalContext { return &hcl.EvalContext{} }
+func emptyContext() *hcl.EvalContext { return &hcl.EvalContext{} }
 
 func bind(outer *hcl.EvalContext, name string, v cty.Value) *hcl.EvalContext {
 	inner := outer.NewChild()
@@ -39,8 +40,8 @@ func bind(outer *hcl.EvalContext, name string, v cty.Value) *hcl.EvalContext {
 	return inner
 }
 
-// apply evaluates everything in the module.
-func (s *scope) apply() {
+// evaluateAll evaluates every declaration, and adds its failures and resources to the run.
+func (s *scope) evaluateAll() {
 	for _, v := range s.module.Variables {
 		if len(v.Validations) > 0 {
 			s.run.collect(s.validations(v))
@@ -62,46 +63,48 @@ func (s *scope) apply() {
 	}
 }
 
-// value evaluates a whole argument. One that fails is unknown, so that a fault is told once.
+// value evaluates a whole argument. If that fails, it records the failure and returns an unknown value,
+// so that its users do not fail too.
 func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Value {
-	outer := s.run.beginReading()
+	outer := s.run.beginTracking()
 	v, diags := s.evaluate(expr, names)
-	read := s.run.endReading(outer)
+	read := s.run.endTracking(outer)
 	if !diags.HasErrors() {
 		return v
 	}
 
-	// An error in a template file is told at the call, where a comment can accept it.
+	// An error in a template file is reported at the call, where a comment can suppress it.
 	at := expr.Range()
 	if inner := diags[0].Subject; inner != nil && inner.Filename == at.Filename {
 		at = *inner
 	}
-	s.fail(Broken, at, strings.ToLower(diags[0].Summary), read)
+	s.recordFailure(EvaluationError, at, strings.ToLower(diags[0].Summary), read)
 	return cty.DynamicVal
 }
 
-// fail records a failure of an expression, which itself read what read has.
-func (s *scope) fail(cause Cause, at hcl.Range, reason string, read reads) {
+// recordFailure adds a failure to the current declaration. read holds the dependencies of the failing
+// expression.
+func (s *scope) recordFailure(cause Cause, at hcl.Range, reason string, read dependencySet) {
 	c := s.run.current
-	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, reads: c.reads, ownReads: read})
+	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, reads: c.reads, exprReads: read})
 }
 
-func (s *scope) check(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
+func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
 	for _, condition := range conditions {
-		// A condition is judged by what it reads itself, not by the rest of its block.
-		outer := s.run.beginReading()
-		v := Exact(s.value(condition, names))
+		// Track the condition's dependencies apart from those of its block.
+		outer := s.run.beginTracking()
+		v := PartialToUnknown(s.value(condition, names))
 		switch {
 		case !v.IsKnown():
-			s.fail(Undecided, condition.Range(), "", s.run.current.reads)
+			s.recordFailure(ConditionUnknown, condition.Range(), "", s.run.current.reads)
 		case v.RawEquals(cty.False):
-			s.fail(Rejected, condition.Range(), "", s.run.current.reads)
+			s.recordFailure(ConditionFalse, condition.Range(), "", s.run.current.reads)
 		}
-		s.run.endReading(outer)
+		s.run.endTracking(outer)
 	}
 }
 
-// localOf is nil unless a reference begins with a local.
+// localOf returns the local that a reference begins with, or nil.
 func (s *scope) localOf(t hcl.Traversal) *module.Local {
 	if t.RootName() != "local" {
 		return nil
@@ -110,59 +113,60 @@ func (s *scope) localOf(t hcl.Traversal) *module.Local {
 }
 
 func (s *scope) local(l *module.Local) *result {
-	return s.declare(l.Attribute, "local."+l.Name, itsValue, func() cty.Value { return s.value(l.Expr, noNames()) })
+	return s.evaluateCached(l.Attribute, "local."+l.Name, valueAspect, func() cty.Value { return s.value(l.Expr, emptyContext()) })
 }
 
 func (s *scope) output(o *module.Output) *result {
-	return s.declare(o.Block, "output."+o.Name, itsValue, func() cty.Value {
-		s.check(o.Preconditions, noNames())
+	return s.evaluateCached(o.Block, "output."+o.Name, valueAspect, func() cty.Value {
+		s.checkConditions(o.Preconditions, emptyContext())
 		if o.Value == nil {
 			return cty.DynamicVal
 		}
-		return s.value(o.Value.Expr, noNames())
+		return s.value(o.Value.Expr, emptyContext())
 	})
 }
 
 func (s *scope) validations(v *module.Variable) *result {
-	return s.declare(v.Block, "var."+v.Name, itsValidations, func() cty.Value {
-		s.check(v.Validations, noNames())
+	return s.evaluateCached(v.Block, "var."+v.Name, validationsAspect, func() cty.Value {
+		s.checkConditions(v.Validations, emptyContext())
 		return cty.DynamicVal
 	})
 }
 
 func (s *scope) variable(v *module.Variable) *result {
-	return s.declare(v.Block, "var."+v.Name, itsValue, func() cty.Value {
-		given := s.given(v)
+	return s.evaluateCached(v.Block, "var."+v.Name, valueAspect, func() cty.Value {
+		given := s.rawVariableValue(v)
 		if exportOf(given) != nil {
-			return given // it takes any shape
+			return given // The simulated cluster exports fit any type.
 		}
 		return module.NewScope(s.module, map[string]cty.Value{v.Name: withoutExports(given)}).Input(v.Name)
 	})
 }
 
-// given is the value of a variable before it is converted to its type.
-func (s *scope) given(v *module.Variable) cty.Value {
+// rawVariableValue returns the value of a variable before it is converted to its type.
+func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
 	switch {
-	case s.call == nil && s.run.evaluator.bitOf(v.Name) != 0:
-		return s.run.read(v.Name)
-	case s.call == nil && s.run.evaluator.anySettings:
+	case s.call == nil && s.run.evaluator.inputBit(v.Name) != 0:
+		return s.run.readInput(v.Name)
+	case s.call == nil && s.run.evaluator.userVariablesUnknown:
 		return cty.DynamicVal
 	case s.call == nil:
-		s.run.current.reads |= ownVariables
+		s.run.current.reads |= userVariables
 	case s.call.Arguments[v.Name] != nil:
-		s.parent.repetition("module."+s.call.Name, s.call.Repetition) // each.value has read what for_each has
+		// each.value has the dependencies of for_each, so record them.
+		s.parent.repetition("module."+s.call.Name, s.call.Repetition)
 		return s.parent.value(s.call.Arguments[v.Name].Expr, s.names)
 	}
 
 	if v.Default == nil {
 		return cty.DynamicVal
 	}
-	return s.value(v.Default.Expr, noNames())
+	return s.value(v.Default.Expr, emptyContext())
 }
 
-// callArguments finds the failures in a module block, a remote one too.
+// callArguments evaluates the arguments of a module call, also a remote one, to find their failures.
 func (s *scope) callArguments(c *module.Call) *result {
-	return s.declare(c.Block, "module."+c.Name, itsValidations, func() cty.Value {
+	return s.evaluateCached(c.Block, "module."+c.Name, validationsAspect, func() cty.Value {
 		instances, _ := s.instances("module."+c.Name, c.Repetition)
 		for _, i := range instances {
 			for _, name := range slices.Sorted(maps.Keys(c.Arguments)) {
@@ -174,10 +178,10 @@ func (s *scope) callArguments(c *module.Call) *result {
 }
 
 func (s *scope) child(c *module.Call, i instance) *scope {
-	s.run.spend(stepsPerBlock)
+	s.run.spendSteps(stepsPerBlock)
 	return &scope{
 		run: s.run, module: c.Module, parent: s, call: c, names: i.names, position: s.position + i.position,
-		path: s.path + c.Name + strconv.Quote(i.key), prefix: s.prefix + "module." + c.Name + ".",
+		instancePath: s.instancePath + c.Name + strconv.Quote(i.key), addressPrefix: s.addressPrefix + "module." + c.Name + ".",
 	}
 }
 
@@ -196,12 +200,12 @@ func (s *scope) withDescendants() []*scope {
 	return scopes
 }
 
-// outputs is the value of module.NAME. Only a wanted output is evaluated, if there is
-// one, because the others may depend on the caller.
+// outputs returns the value of module.NAME. If wanted is set, only that output is evaluated, because
+// the others may depend on the caller.
 func (s *scope) outputs(c *module.Call, wanted string) cty.Value {
 	instances, known := s.instances("module."+c.Name, c.Repetition)
 	if c.Module == nil {
-		return s.callArguments(c).value // unknown, but made from what these read
+		return s.callArguments(c).value // Unknown, but it depends on the arguments.
 	}
 	if !known {
 		return cty.DynamicVal
@@ -218,7 +222,7 @@ func (s *scope) outputs(c *module.Call, wanted string) cty.Value {
 		}
 		values = append(values, cty.ObjectVal(fields))
 	}
-	return gather(c.Repetition, instances, values)
+	return combineInstances(c.Repetition, instances, values)
 }
 
 // resolve returns the value that a reference begins with, and its remaining steps.
@@ -226,8 +230,8 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
-			if s.run.assumed != nil && names.Variables[settable+root] != cty.NilVal {
-				s.run.current.reads |= ownVariables
+			if s.run.assumed != nil && names.Variables[userSettablePrefix+root] != cty.NilVal {
+				s.run.current.reads |= userVariables
 			}
 			return v, t[1:]
 		}

@@ -11,39 +11,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// Site is a place of the module whose value may be user data.
+// Site is a local, output or argument whose value may be user data.
 type Site struct {
 	// Address is that of the local, output, resource or call, and Name that of the argument.
 	Address, Name string
 	At            hcl.Range
-	// Final is false where a later expression may still change the text.
-	Final bool
+	// IsArgument is false for a local or output, whose text a later expression may still change.
+	IsArgument bool
 
 	node     hclsyntax.Node
 	scope    *scope
 	evaluate func(*scope) cty.Value
 }
 
-// Sites lists the locals, outputs and arguments of the module and of the local modules that it calls,
-// whether their blocks have instances or not. They can be read in any run of the same evaluator.
+// Sites returns the sites of the module and of the local modules that it calls, even of blocks without
+// instances. They can be evaluated in any run of the same Evaluator.
 func (r *Run) Sites() []*Site { return r.root.sites() }
 
 func (s *scope) sites() []*Site {
 	var out []*Site
 	for _, l := range s.module.Locals {
 		evaluate := func(s *scope) cty.Value { return s.local(l).value }
-		out = append(out, &Site{Address: s.prefix + "local." + l.Name, At: l.NameRange, node: l.Attribute, scope: s, evaluate: evaluate})
+		out = append(out, &Site{Address: s.addressPrefix + "local." + l.Name, At: l.NameRange, node: l.Attribute, scope: s, evaluate: evaluate})
 	}
 	for _, o := range s.module.Outputs {
 		evaluate := func(s *scope) cty.Value { return s.output(o).value }
-		out = append(out, &Site{Address: s.prefix + "output." + o.Name, At: o.Block.DefRange(), node: o.Block, scope: s, evaluate: evaluate})
+		out = append(out, &Site{Address: s.addressPrefix + "output." + o.Name, At: o.Block.DefRange(), node: o.Block, scope: s, evaluate: evaluate})
 	}
 
 	for _, r := range slices.Concat(s.module.Resources, s.module.Data) {
 		switch {
 		case isCloudInitConfig(r):
 			message := func(s *scope, names *hcl.EvalContext) cty.Value { return s.cloudInitConfig(r, names) }
-			out = append(out, s.site(r.Address(), r.Repetition, "rendered", r.Block, r.Block.DefRange(), message))
+			out = append(out, s.newArgumentSite(r.Address(), r.Repetition, "rendered", r.Block, r.Block.DefRange(), message))
 		case r.Mode == module.Managed && r.Type != "terraform_data":
 			out = append(out, s.argumentSites(r.Address(), r.Repetition, r.Block.Body)...)
 		}
@@ -54,8 +54,8 @@ func (s *scope) sites() []*Site {
 			out = append(out, s.argumentSites("module."+c.Name, c.Repetition, c.Block.Body)...)
 			continue
 		}
-		for _, i := range s.someInstances("module."+c.Name, c.Repetition) {
-			if s.run.spend(stepsPerBlock) {
+		for _, i := range s.sampleInstances("module."+c.Name, c.Repetition) {
+			if s.run.spendSteps(stepsPerBlock) {
 				out = append(out, s.child(c, i).sites()...)
 			}
 		}
@@ -68,7 +68,7 @@ func (s *scope) argumentSites(address string, repetition module.Repetition, body
 	for _, a := range module.SortedAttributes(body) {
 		if !slices.Contains(metaArguments, a.Name) {
 			argument := func(s *scope, names *hcl.EvalContext) cty.Value { return s.value(a.Expr, names) }
-			out = append(out, s.site(address, repetition, a.Name, a, a.NameRange, argument))
+			out = append(out, s.newArgumentSite(address, repetition, a.Name, a, a.NameRange, argument))
 		}
 	}
 	for _, b := range body.Blocks {
@@ -79,95 +79,94 @@ func (s *scope) argumentSites(address string, repetition module.Repetition, body
 	return out
 }
 
-func (s *scope) site(address string, repetition module.Repetition, name string, node hclsyntax.Node, at hcl.Range, value func(*scope, *hcl.EvalContext) cty.Value) *Site {
+func (s *scope) newArgumentSite(address string, repetition module.Repetition, name string, node hclsyntax.Node, at hcl.Range, value func(*scope, *hcl.EvalContext) cty.Value) *Site {
 	evaluate := func(s *scope) cty.Value {
 		var values []cty.Value
-		for _, i := range s.someInstances(address, repetition) {
+		for _, i := range s.sampleInstances(address, repetition) {
 			values = append(values, value(s, i.names))
 		}
 		return cty.TupleVal(values)
 	}
-	return &Site{Address: s.prefix + address, Name: name, At: at, Final: true, node: node, scope: s, evaluate: evaluate}
+	return &Site{Address: s.addressPrefix + address, Name: name, At: at, IsArgument: true, node: node, scope: s, evaluate: evaluate}
 }
 
-// someInstances are those whose texts may differ. A block without known ones gets one with unknown keys.
-func (s *scope) someInstances(address string, r module.Repetition) []instance {
-	const most = 8
+// sampleInstances returns the first instance for count, and the first few for for_each. If none is
+// known, it returns one with an unknown key.
+func (s *scope) sampleInstances(address string, r module.Repetition) []instance {
+	const maxSamples = 8
 
 	instances, _ := s.instances(address, r)
 	switch {
 	case len(instances) == 0:
-		return []instance{{key: Gap, names: noNames()}}
+		return []instance{{key: UnknownMark, names: emptyContext()}}
 	case r.ForEach == nil:
 		return instances[:1]
 	}
-	return instances[:min(len(instances), most)]
+	return instances[:min(len(instances), maxSamples)]
 }
 
-// Form is the value of a site under one outcome of its conditions.
-type Form struct {
+// SiteValue is the value of a site for one outcome of its conditions.
+type SiteValue struct {
 	site   *Site
 	result *result
 }
 
-// In evaluates the site in a run.
-func (site *Site) In(r *Run) Form {
-	s := site.scope.in(r)
-	return Form{site, s.declare(site.node, site.Name, itsText, func() cty.Value { return withoutExports(site.evaluate(s)) })}
+// Evaluate returns the site's value in a run.
+func (site *Site) Evaluate(r *Run) SiteValue {
+	s := site.scope.inRun(r)
+	return SiteValue{site, s.evaluateCached(site.node, site.Name, textAspect, func() cty.Value { return withoutExports(site.evaluate(s)) })}
 }
 
-// in is the same instance of a module in another run.
-func (s *scope) in(r *Run) *scope {
+func (s *scope) inRun(r *Run) *scope {
 	if s.parent == nil {
 		return r.root
 	}
 	other := *s
 	other.run = r
-	other.parent = s.parent.in(r)
+	other.parent = s.parent.inRun(r)
 	return &other
 }
 
-// maxBranches bounds the forms of one site.
 const maxBranches = 200
 
-// Branches has a form for each outcome of the open conditions. All combinations would be too many, so it
-// takes the usual answers, their opposites, and each single deviation from these two. That covers
-// all outcomes of any two conditions.
-func (f Form) Branches() (forms []Form, complete bool) {
+// Branches returns the site's values for the outcomes of its open conditions (those that are unknown or
+// that users can change). Instead of all combinations it tries the default outcomes, their opposites,
+// and each single deviation from these two. That covers all outcomes of any two conditions.
+func (f SiteValue) Branches() (forms []SiteValue, complete bool) {
 	if f.result.reads&openCondition == 0 {
-		return []Form{f}, true
+		return []SiteValue{f}, true
 	}
 
-	for _, contrary := range []bool{false, true} {
+	for _, invertDefaults := range []bool{false, true} {
 		varied := map[string]bool{}
-		for queue := []*assumptions{{contrary: contrary}}; len(queue) > 0; queue = queue[1:] {
+		for queue := []*assumptions{{invertDefaults: invertDefaults}}; len(queue) > 0; queue = queue[1:] {
 			if len(forms) == maxBranches {
 				return forms, false
 			}
 			run := f.result.run.With(nil, f.result.run.Cloud)
 			run.assumed = queue[0]
-			forms = append(forms, f.site.In(run))
-			queue = append(queue, run.assumed.deviations(varied)...)
+			forms = append(forms, f.site.Evaluate(run))
+			queue = append(queue, run.assumed.variations(varied)...)
 		}
 	}
 	return forms, true
 }
 
-// Reads reports whether the value was made from an input of the contract.
-func (f Form) Reads(input string) bool {
-	return f.result.reads&f.result.run.evaluator.bitOf(input) != 0
+// Reads reports whether the value depends on an input of the contract.
+func (f SiteValue) Reads(input string) bool {
+	return f.result.reads&f.result.run.evaluator.inputBit(input) != 0
 }
 
-// Texts yields the strings in the value, each with its nearest key. An unknown value is a gap.
-func (f Form) Texts() iter.Seq2[string, string] {
+// Texts yields the strings in the value, each with its nearest key. An unknown value is UnknownMark.
+func (f SiteValue) Texts() iter.Seq2[string, string] {
 	return func(yield func(name, text string) bool) { eachText(f.site.Name, f.result.value, yield) }
 }
 
 func eachText(name string, v cty.Value, yield func(name, text string) bool) (goOn bool) {
 	if !v.IsKnown() {
-		return yield(name, Gap)
+		return yield(name, UnknownMark)
 	}
-	if text, isText := Text(v); isText {
+	if text, isText := AsString(v); isText {
 		return yield(name, text)
 	}
 	if !iterable(v) {
@@ -189,25 +188,26 @@ func eachText(name string, v cty.Value, yield func(name, text string) bool) (goO
 type Literal struct {
 	Text string
 	At   hcl.Range
-	// Block is set on the header that a part block of cloudinit_config gives.
+	// Block is set for the header that a part block of cloudinit_config generates.
 	Block *hclsyntax.Block
 }
 
-// Literals lists the texts that the value is made of, in the order of their use. It evaluates anew.
-func (f Form) Literals() []Literal {
+// Literals returns the literals that the value is built from, in order of use. It evaluates the site
+// again.
+func (f SiteValue) Literals() []Literal {
 	earlier := f.result.run
-	run := earlier.evaluator.fresh().Try(earlier.Inputs, earlier.Cloud)
+	run := earlier.evaluator.withEmptyCache().Start(earlier.Inputs, earlier.Cloud)
 	run.assumed = earlier.assumed
 	run.tracing = true
-	f.site.In(run)
+	f.site.Evaluate(run)
 	return run.literals
 }
 
-func (r *Run) trace(v cty.Value, at hcl.Range) {
+func (r *Run) recordLiteral(v cty.Value, at hcl.Range) {
 	if !r.tracing {
 		return
 	}
-	if text, isText := Text(v); isText && at.Filename != "" {
+	if text, isText := AsString(v); isText && at.Filename != "" {
 		r.literals = append(r.literals, Literal{Text: text, At: at})
 	}
 }

@@ -11,41 +11,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// WithStandIns repeats a run for a module whose groups or members are unknown, to show what holds
-// for any of them. Its failures mean nothing, and neither does the number of members that it lists:
+// WithStandIns repeats a run for a module whose groups or members are unknown, with these assumptions.
+// Its failures and the number of members that it lists are not reliable.
 //
-//   - A block whose count or for_each is unknown exists.
-//   - Each of several groups with like members is the whole pool.
-//   - The data sources of listedBy, from which the module makes its provider IDs, find all members.
+//   - A block whose count or for_each is unknown has one stand-in instance.
+//   - Each of several groups of the same platform holds the whole pool.
+//   - The data sources in listedBy, from which the module makes its provider IDs, find all members.
 func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
-	e := r.evaluator.fresh()
-	e.standIns = true
-	e.listedBy = listedBy
+	e := r.evaluator.withEmptyCache()
+	e.useStandIns = true
+	e.memberDataSources = listedBy
 	e.exhausted = r.evaluator.exhausted
-	return e.Try(r.Inputs, r.Cloud)
+	return e.Start(r.Inputs, r.Cloud)
 }
 
-// anyKey holds what an object has under every key that it lacks. It is made of gaps, so that it decides
-// nothing where a module reads the keys.
-const anyKey = Gap + Gap
+// wildcardKey is the key of a stand-in instance, which matches any lookup. It consists of unknown
+// marks, so it is unknown to a module that reads the keys.
+const wildcardKey = UnknownMark + UnknownMark
 
-// underAnyKey is unknown for a value that is no such object.
-func underAnyKey(v cty.Value) (element cty.Value, found bool) {
-	if !present(v) || !v.Type().IsObjectType() || !v.Type().HasAttribute(anyKey) {
+// wildcardElement returns the attribute of v under wildcardKey.
+func wildcardElement(v cty.Value) (element cty.Value, found bool) {
+	if !isKnownNonNull(v) || !v.Type().IsObjectType() || !v.Type().HasAttribute(wildcardKey) {
 		return cty.DynamicVal, false
 	}
-	return v.GetAttr(anyKey), true
+	return v.GetAttr(wildcardKey), true
 }
 
 // standIn is the instance of a block whose for_each is unknown.
 func standIn() instance {
 	each := iterator(cty.UnknownVal(cty.String), cty.DynamicVal)
-	return instance{key: anyKey, names: bind(noNames(), "each", each)}
+	return instance{key: wildcardKey, names: bind(emptyContext(), "each", each)}
 }
 
-// standInCount takes an unknown condition in a count to switch the block on.
+// standInCount evaluates a count, assuming that an unknown condition enables the block.
 func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
-	v := s.value(expr, noNames())
+	v := s.value(expr, emptyContext())
 	if v.IsKnown() {
 		return v
 	}
@@ -54,20 +54,20 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 	case *hclsyntax.ParenthesesExpr:
 		return s.standInCount(x.Expression)
 	case *hclsyntax.ConditionalExpr:
-		yes, _ := Int(s.standInCount(x.TrueResult))
-		no, _ := Int(s.standInCount(x.FalseResult))
+		yes, _ := AsInt(s.standInCount(x.TrueResult))
+		no, _ := AsInt(s.standInCount(x.FalseResult))
 		return cty.NumberIntVal(int64(max(yes, no)))
 	}
 	if !s.countsMachines(expr) {
-		return single.value
+		return singleInstance.value
 	}
 
-	// An unknown number of machines is taken to be right.
+	// An unknown number of machines is assumed to be the desired one.
 	s.run.current.reads |= cloudDesired
 	return cty.NumberIntVal(int64(s.run.Cloud.Desired))
 }
 
-// countsMachines reports a part of the count of single machines.
+// countsMachines reports whether expr is part of the count of a single-machine resource.
 func (s *scope) countsMachines(expr hclsyntax.Expression) bool {
 	for _, declared := range s.module.Resources {
 		if declared.Count != nil && declared.Count.Range().Overlaps(expr.Range()) {
@@ -77,14 +77,14 @@ func (s *scope) countsMachines(expr hclsyntax.Expression) bool {
 	return false
 }
 
-func haveLikeMembers(groupType, otherType string) bool {
+func haveSamePlatform(groupType, otherType string) bool {
 	p := table.PlatformOf(groupType)
 	return groupType == otherType || p != nil && p == table.PlatformOf(otherType)
 }
 
-// listsMembers reports a data source that is taken to find the members, whatever it asks for.
+// listsMembers reports whether a data source is assumed to find the members, whatever its filters are.
 func (r *Run) listsMembers(declared *module.Resource) bool {
-	return slices.Contains(r.evaluator.listedBy, declared)
+	return slices.Contains(r.evaluator.memberDataSources, declared)
 }
 
 // listingPlatform is that of the groups whose members a type of data source lists, or nil.

@@ -1,8 +1,11 @@
-// Package trial evaluates a module with concrete inputs and a made-up cloud, as an apply and
-// a refresh would. It runs nothing. HCL and cty do the arithmetic; this package resolves
-// references, and keeps unknown whatever only a provider could know. A known result
-// or a failure is therefore what Terraform and OpenTofu give too, for a cluster whose exports are like
-// the made-up ones.
+// Package trial evaluates a module with concrete inputs and a simulated cloud, as an apply and a
+// refresh would, without running Terraform. HCL and cty do the arithmetic. This package resolves
+// references, and keeps unknown whatever only a provider could know. A known result or a failure is
+// therefore what Terraform and OpenTofu give too, for a cluster whose exports (captf_cluster_outputs)
+// are like the simulated ones.
+//
+// A run is one such evaluation. A member is an instance of the pool. A user variable is one that is not
+// part of the contract.
 //
 // A precondition may reject autoscaling, labels, a size or a format. It may not reject 0 replicas,
 // empty failure domains or a valid version, unless users can meet it by setting a variable.
@@ -28,37 +31,35 @@ const (
 	maxInstances = 1_024
 )
 
-// Evaluator tries one module. It is not safe for concurrent use.
+// Evaluator starts the runs of one module, and caches results between them. It is not safe for
+// concurrent use.
 type Evaluator struct {
 	root *module.Module
 	// inputs are the names of the contract's inputs. The other variables have their defaults.
 	inputs []string
-	// histories let a run reuse a declaration that read nothing in which the runs differ.
-	histories map[declaration]*history
-	templates map[string]hclsyntax.Expression
-	// values has, for each input, the different ones that runs were given.
-	values    map[string][]cty.Value
-	exhausted bool
-	// anySettings makes the module's own variables unknown.
-	anySettings bool
-	// standIns is set by WithStandIns, and listedBy with it.
-	standIns       bool
-	listedBy       []*module.Resource
-	writesCapitals func() bool
+	// histories let a run reuse a result whose dependencies are the same as in an earlier run.
+	histories            map[declaration]*history
+	templates            map[string]hclsyntax.Expression
+	distinctInputValues  map[string][]cty.Value
+	exhausted            bool
+	userVariablesUnknown bool
+	// useStandIns and memberDataSources are set by WithStandIns.
+	useStandIns         bool
+	memberDataSources   []*module.Resource
+	usesUpperCaseStates func() bool
 }
 
-// New prepares the trials of a module.
+// New returns an Evaluator for a module.
 func New(m *module.Module, c contract.Contract) *Evaluator {
-	e := &Evaluator{root: m, values: map[string][]cty.Value{}, histories: map[declaration]*history{}, templates: map[string]hclsyntax.Expression{}}
-	e.writesCapitals = sync.OnceValue(func() bool { return mentionsRunning(m) })
+	e := &Evaluator{root: m, distinctInputValues: map[string][]cty.Value{}, histories: map[declaration]*history{}, templates: map[string]hclsyntax.Expression{}}
+	e.usesUpperCaseStates = sync.OnceValue(func() bool { return usesUpperCaseStates(m) })
 	for _, input := range c.Inputs {
 		e.inputs = append(e.inputs, input.Name)
 	}
 	return e
 }
 
-// fresh is an evaluator of the same module that shares no results.
-func (e *Evaluator) fresh() *Evaluator {
+func (e *Evaluator) withEmptyCache() *Evaluator {
 	other := New(e.root, contract.Contract{})
 	other.inputs = e.inputs
 	other.templates = e.templates
@@ -68,10 +69,11 @@ func (e *Evaluator) fresh() *Evaluator {
 // Exhausted reports that a run took too many steps. Later runs evaluate nothing.
 func (e *Evaluator) Exhausted() bool { return e.exhausted }
 
-// Exhausted is that of the run's evaluator.
+// Exhausted reports whether any run of r's Evaluator took too many steps.
 func (r *Run) Exhausted() bool { return r.evaluator.exhausted }
 
-// Run is the module in one situation. Values are evaluated when they are asked for.
+// Run is one evaluation of the module, with given inputs and a simulated cloud. Values are computed on
+// first use.
 type Run struct {
 	Inputs map[string]cty.Value
 	Cloud  Cloud
@@ -79,13 +81,14 @@ type Run struct {
 	evaluator *Evaluator
 	root      *scope
 	results   []*result
-	// choices number the value of each input, so that runs are quick to compare. A run shares those of
-	// the inputs that it takes over from another.
-	choices []*int
+	// inputValueIDs identify the value of each input, so that runs are quick to compare. With shares
+	// those of unchanged inputs.
+	inputValueIDs []*int
 	// current is the declaration that is being evaluated.
 	current      *result
 	steps, depth int
-	// assumed is nil in a run that leaves open conditions to their defaults.
+	// assumed fixes the outcome of conditions that are unknown or that users can change. It is usually
+	// nil.
 	assumed *assumptions
 	// literals are kept only while tracing.
 	tracing  bool
@@ -96,11 +99,11 @@ type Run struct {
 	resources []*Resource
 }
 
-// Try starts a run. An input of the contract that is not given is unknown.
-func (e *Evaluator) Try(inputs map[string]cty.Value, cloud Cloud) *Run {
+// Start returns a new run. An input of the contract that is not given is unknown.
+func (e *Evaluator) Start(inputs map[string]cty.Value, cloud Cloud) *Run {
 	r := e.newRun(inputs, cloud)
 	for range e.inputs {
-		r.choices = append(r.choices, new(int))
+		r.inputValueIDs = append(r.inputValueIDs, new(int))
 	}
 	return r
 }
@@ -109,17 +112,17 @@ func (e *Evaluator) Try(inputs map[string]cty.Value, cloud Cloud) *Run {
 func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
 	e := r.evaluator
 	next := e.newRun(r.Inputs, cloud)
-	next.choices = r.choices
+	next.inputValueIDs = r.inputValueIDs
 	if len(changes) == 0 {
 		return next
 	}
 
 	next.Inputs = maps.Clone(r.Inputs)
 	maps.Copy(next.Inputs, changes)
-	next.choices = slices.Clone(r.choices)
+	next.inputValueIDs = slices.Clone(r.inputValueIDs)
 	for n, name := range e.inputs {
 		if _, changed := changes[name]; changed {
-			next.choices[n] = new(int)
+			next.inputValueIDs[n] = new(int)
 		}
 	}
 	return next
@@ -136,12 +139,12 @@ type Cause int
 
 // The causes.
 const (
-	// Broken is an expression that cannot be evaluated.
-	Broken Cause = iota
-	// Rejected is a validation, precondition or postcondition that is false.
-	Rejected
-	// Undecided is such a condition whose value is unknown.
-	Undecided
+	// EvaluationError is an expression that cannot be evaluated.
+	EvaluationError Cause = iota
+	// ConditionFalse is a validation, precondition or postcondition that is false.
+	ConditionFalse
+	// ConditionUnknown is such a condition whose value is unknown.
+	ConditionUnknown
 )
 
 // Failure is a place at which an apply ends with an error.
@@ -153,39 +156,40 @@ type Failure struct {
 	// Reason quotes no value, since that could be a secret.
 	Reason string
 
-	// reads is what the declaration had read by then, and ownReads what the expression itself read.
-	reads, ownReads reads
+	// reads holds the dependencies of the declaration so far, and exprReads those of the failing
+	// expression.
+	reads, exprReads dependencySet
 }
 
-// Configurable reports a failure that other values of the module's own variables may avoid.
-func (f Failure) Configurable() bool { return f.reads&ownVariables != 0 }
+// DependsOnUserVariables reports whether other values of user variables may avoid the failure.
+func (f Failure) DependsOnUserVariables() bool { return f.reads&userVariables != 0 }
 
-// Unavoidable reports a failure of this run that no value of the module's own variables prevents.
+// Unavoidable reports whether f occurs whatever the values of user variables are.
 func (r *Run) Unavoidable(f Failure) bool {
-	if !f.Configurable() {
+	if !f.DependsOnUserVariables() {
 		return true
 	}
 
-	e := r.evaluator.fresh()
-	e.anySettings = true
-	return e.Try(r.Inputs, r.Cloud).has(f)
+	e := r.evaluator.withEmptyCache()
+	e.userVariablesUnknown = true
+	return e.Start(r.Inputs, r.Cloud).hasFailure(f)
 }
 
-// ReadsExports reports a failure of an expression that read the made-up exports.
+// ReadsExports reports whether the failing expression read the simulated exports of the cluster.
 func (r *Run) ReadsExports(f Failure) bool {
-	return f.ownReads&r.evaluator.bitOf(contract.ClusterOutputs) != 0
+	return f.exprReads&r.evaluator.inputBit(contract.ClusterOutputs) != 0
 }
 
-// MadeUp reports a failure that other exports may avoid. One that is due to the members is not: the
-// exports only serve to find those.
-func (r *Run) MadeUp(f Failure) bool {
-	if !r.ReadsExports(f) || f.ownReads&cloudMembers != 0 {
+// MayBeDueToExports reports whether real exports may avoid f. That is not so if f depends on the
+// members, which the exports only serve to find.
+func (r *Run) MayBeDueToExports(f Failure) bool {
+	if !r.ReadsExports(f) || f.exprReads&cloudMembers != 0 {
 		return false
 	}
-	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).has(f)
+	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
 }
 
-func (r *Run) has(f Failure) bool {
+func (r *Run) hasFailure(f Failure) bool {
 	for _, other := range r.Failures() {
 		if other.At == f.At && other.Cause == f.Cause {
 			return true
@@ -198,27 +202,29 @@ func (r *Run) has(f Failure) bool {
 func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
 	others := f.reads
 	for _, input := range inputs {
-		others &^= r.evaluator.bitOf(input)
+		others &^= r.evaluator.inputBit(input)
 	}
 	return f.reads != 0 && others == 0
 }
 
 // DependsOn reports whether the expression of a failure read an input.
-func (r *Run) DependsOn(f Failure, input string) bool { return f.reads&r.evaluator.bitOf(input) != 0 }
+func (r *Run) DependsOn(f Failure, input string) bool {
+	return f.reads&r.evaluator.inputBit(input) != 0
+}
 
 // Failures lists what fails anywhere in the module and in the local modules that it calls.
 func (r *Run) Failures() []Failure {
-	r.apply()
+	r.evaluateAll()
 	return r.failures
 }
 
 // Resources lists the instances of resources and data sources that certainly exist.
 func (r *Run) Resources() []*Resource {
-	r.apply()
+	r.evaluateAll()
 	return r.resources
 }
 
-// Output is unknown if the module lacks it.
+// Output returns the value of an output. It is unknown if the module lacks it.
 func (r *Run) Output(name string) cty.Value {
 	if o := r.root.module.Output(name); o != nil {
 		return withoutExports(r.root.output(o).value)
@@ -232,7 +238,7 @@ func (r *Run) SharesOutput(name string, other *Run) bool {
 	return o == nil || r.root.output(o) == other.root.output(o)
 }
 
-// ObservesMembers reports whether an output is made from what the cloud says of its instances.
+// ObservesMembers reports whether an output depends on the instances that the cloud reports.
 func (r *Run) ObservesMembers(name string) bool {
 	o := r.root.module.Output(name)
 	return o != nil && r.root.output(o).reads&cloudMembers != 0
@@ -244,14 +250,14 @@ func (r *Run) GuessesMembers(name string) bool {
 	return o != nil && r.root.output(o).reads&guessedMembers != 0
 }
 
-func (r *Run) apply() {
+func (r *Run) evaluateAll() {
 	if r.applied {
 		return
 	}
 	r.applied = true
 
 	for _, s := range r.root.withDescendants() {
-		s.apply()
+		s.evaluateAll()
 	}
 }
 

@@ -10,32 +10,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// unknownListing answers for the only data source that can have the members, if the table does not
-// describe them: an attribute that the module reads as a list has an unknown element for each.
-// It is nil for other sources.
+// unknownListing simulates a data source that must be the one that lists the members, but whose
+// attributes are not known. Each attribute that the module uses as a list gets one unknown element per
+// member. It returns nil for any other data source.
 func (s *scope) unknownListing(declared *module.Resource) map[string]cty.Value {
 	r := s.run
-	if !r.listsMembers(declared) || !mayList(declared) || declared.Repeated() {
+	if !r.listsMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
 		return nil
 	}
-	for _, other := range r.evaluator.listedBy {
-		if other != declared && mayList(other) {
+	for _, other := range r.evaluator.memberDataSources {
+		if other != declared && mayListMembers(other) {
 			return nil
 		}
 	}
 
-	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(r.members()))
+	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(r.readMembers()))
 	fields := map[string]cty.Value{}
 	for _, expr := range listOperands(s.module) {
-		if name := s.attributeIn(expr, declared); name != "" {
+		if name := s.referencedAttribute(expr, declared); name != "" {
 			fields[name] = cty.TupleVal(unknown)
 		}
 	}
 	return fields
 }
 
-// mayList is false for a data source that is known to read something else, or is read for each member.
-func mayList(declared *module.Resource) bool {
+// mayListMembers is false for a data source that is known to read something else, or that is read once
+// per member.
+func mayListMembers(declared *module.Resource) bool {
 	row := rowOf(declared)
 	return row.Members != nil || row == noRow && !declared.Repeated()
 }
@@ -71,9 +72,9 @@ func listOperands(m *module.Module) []hclsyntax.Expression {
 	return out
 }
 
-// attributeIn names the attribute of a data source that an expression is, directly or through locals
-// and fallbacks. It is empty for any other expression.
-func (s *scope) attributeIn(expr hclsyntax.Expression, declared *module.Resource) string {
+// referencedAttribute returns the attribute of the data source that expr refers to, directly or through
+// locals, try and coalesce. It returns "" for any other expression.
+func (s *scope) referencedAttribute(expr hclsyntax.Expression, declared *module.Resource) string {
 	const maxHops = 8 // locals may form a cycle
 
 	for range maxHops {
@@ -102,12 +103,12 @@ func attributeOf(reference hcl.Traversal, declared *module.Resource) string {
 		return ""
 	}
 
-	sourceType, _ := Text(keyOf(reference[1]))
-	name, _ := Text(keyOf(reference[2]))
+	sourceType, _ := AsString(keyOf(reference[1]))
+	name, _ := AsString(keyOf(reference[2]))
 	if sourceType != declared.Type || name != declared.Name {
 		return ""
 	}
 
-	attribute, _ := Text(keyOf(reference[3]))
+	attribute, _ := AsString(keyOf(reference[3]))
 	return attribute
 }

@@ -17,26 +17,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Unwrap decodes a text that is base64 as a whole, and drops the marks of its spelling. Gaps stay.
-func Unwrap(text string) string {
-	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, Gzipped+inexact))
+// DecodeText decodes a text that is entirely base64, and removes GzipMark and inexactMark. UnknownMark
+// stays.
+func DecodeText(text string) string {
+	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, GzipMark+inexactMark))
 	if err == nil && utf8.Valid(decoded) {
 		text = string(decoded)
 	}
-	return strings.ReplaceAll(text, inexact, "")
+	return strings.ReplaceAll(text, inexactMark, "")
 }
 
 func encodeBase64(text string) string {
 	encoded := base64.StdEncoding.EncodeToString([]byte(text))
-	if partial(text) {
-		return inexact + encoded
+	if isPartlyKnown(text) {
+		return inexactMark + encoded
 	}
 	return encoded
 }
 
-func encodeGzip(text string) string { return Gzipped + base64.StdEncoding.EncodeToString([]byte(text)) }
+func encodeGzip(text string) string {
+	return GzipMark + base64.StdEncoding.EncodeToString([]byte(text))
+}
 
-// textFunction covers what builds user data, where the table's result would be unknown.
+// textFunction evaluates the functions that build user data, for which package language would return an
+// unknown value.
 func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled bool) {
 	switch name {
 	case "file", "filebase64":
@@ -44,26 +48,27 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	case "yamlencode":
 		return serialised(arg, yaml.Marshal), true
 	case "jsonencode":
-		if !Certain(arg) {
+		if !FullyKnown(arg) {
 			return serialised(arg, json.Marshal), true
 		}
 	}
 
-	text, isText := Text(arg)
+	text, isText := AsString(arg)
 	switch {
 	case !isText:
 	case name == "base64gzip":
 		return cty.StringVal(encodeGzip(text)), true
-	case !partial(text):
+	case !isPartlyKnown(text):
 	case name == "base64encode":
 		return cty.StringVal(encodeBase64(text)), true
-	case name == "base64decode" && strings.HasPrefix(text, inexact):
-		return cty.StringVal(Unwrap(text) + inexact), true
+	case name == "base64decode" && strings.HasPrefix(text, inexactMark):
+		return cty.StringVal(DecodeText(text) + inexactMark), true
 	case name == "length" && strings.Count(text, "\n")+len(text)/100 > 2:
-		// That decides the conditions by which modules keep user data below their cloud's limit.
-		const roomForGaps = 4096
-		most := cty.NumberIntVal(int64(len(text) + roomForGaps))
-		return cty.UnknownVal(cty.Number).Refine().NotNull().NumberRangeInclusive(cty.Zero, most).NewValue(), true
+		// Modules check the length of user data against their cloud's limit. An upper bound decides
+		// such conditions.
+		const roomForUnknownParts = 4096
+		maxLength := cty.NumberIntVal(int64(len(text) + roomForUnknownParts))
+		return cty.UnknownVal(cty.Number).Refine().NotNull().NumberRangeInclusive(cty.Zero, maxLength).NewValue(), true
 	}
 	return cty.NilVal, false
 }
@@ -76,7 +81,7 @@ func (s *scope) fileContent(function string, name cty.Value) (v cty.Value, found
 
 	v = cty.StringVal(string(content))
 	end := hcl.Pos{Line: len(content) + 1} // no file has more lines than that
-	s.run.trace(v, hcl.Range{Filename: s.module.Tree.DisplayPath(file), Start: hcl.InitialPos, End: end})
+	s.run.recordLiteral(v, hcl.Range{Filename: s.module.Tree.DisplayPath(file), Start: hcl.InitialPos, End: end})
 	if function == "filebase64" {
 		return cty.StringVal(base64.StdEncoding.EncodeToString(content)), true
 	}
@@ -88,64 +93,64 @@ func serialised(v cty.Value, marshal func(any) ([]byte, error)) cty.Value {
 	if !v.IsKnown() {
 		return cty.DynamicVal
 	}
-	text, err := marshal(native(v))
+	text, err := marshal(toGoValue(v))
 	if err != nil {
 		return cty.DynamicVal
 	}
-	return cty.StringVal(inexact + string(text))
+	return cty.StringVal(inexactMark + string(text))
 }
 
-// native is a value for an encoder, with gaps for what is unknown.
-func native(v cty.Value) any {
+// toGoValue converts v for a JSON or YAML encoder, with UnknownMark for what is unknown.
+func toGoValue(v cty.Value) any {
 	switch {
 	case v.IsNull():
 		return nil
 	case v.IsKnown() && v.Type().IsPrimitiveType():
-		return Sketch(v)
+		return KnownText(v)
 	case !iterable(v):
-		return Gap
+		return UnknownMark
 	case !hasFields(v):
-		return append([]any{}, lists.Map(v.AsValueSlice(), native)...)
+		return append([]any{}, lists.Map(v.AsValueSlice(), toGoValue)...)
 	}
 
 	fields := map[string]any{}
 	for name, field := range v.AsValueMap() {
-		fields[name] = native(field)
+		fields[name] = toGoValue(field)
 	}
 	return fields
 }
 
 func (s *scope) file(name cty.Value) (file string, content []byte, found bool) {
-	file, _ = Text(name)
+	file, _ = AsString(name)
 	file = path.Clean(file)
 	content, found = s.module.Tree.Files[file]
 	return file, content, found
 }
 
-// templateCall is templatefile or templatestring.
+// templateCall evaluates templatefile or templatestring.
 func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, args []cty.Value, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var template hclsyntax.Expression
-	if text, isText := Text(args[0]); isText && function == "templatestring" {
-		template = s.parse("", []byte(text))
+	if text, isText := AsString(args[0]); isText && function == "templatestring" {
+		template = s.parseTemplate("", []byte(text))
 	} else if file, content, found := s.file(args[0]); found {
-		template = s.parse(s.module.Tree.DisplayPath(file), content)
+		template = s.parseTemplate(s.module.Tree.DisplayPath(file), content)
 	}
 
 	variables, known := templateVariables(args[1])
 	if template == nil || !known {
 		return cty.DynamicVal, nil
 	}
-	if s.run.current.reads&ownVariables != 0 {
+	if s.run.current.reads&userVariables != 0 {
 		s.run.current.reads |= openCondition
 	}
-	s.noteSettable(variables, call.Args[len(call.Args)-1], names)
+	s.markUserSettable(variables, call.Args[len(call.Args)-1], names)
 	return s.evaluate(template, &hcl.EvalContext{Variables: variables})
 }
 
-// templateFile renders the data source of that name.
+// templateFile renders a template_file data source.
 func (s *scope) templateFile(r *Resource) cty.Value {
-	text, isText := Text(r.Value("template"))
-	template := s.parse("", []byte(text))
+	text, isText := AsString(r.Value("template"))
+	template := s.parseTemplate("", []byte(text))
 	if !isText || template == nil {
 		return cty.DynamicVal
 	}
@@ -164,8 +169,8 @@ func templateVariables(v cty.Value) (variables map[string]cty.Value, known bool)
 	return variables, true
 }
 
-// parse returns nil for what is no template. Only a file has a name.
-func (s *scope) parse(name string, content []byte) hclsyntax.Expression {
+// parseTemplate returns nil for an invalid template. name is empty unless it is a file.
+func (s *scope) parseTemplate(name string, content []byte) hclsyntax.Expression {
 	key := name
 	if name == "" {
 		key = string(content)
@@ -188,26 +193,27 @@ func isCloudInitConfig(r *module.Resource) bool {
 	return r.Type == "cloudinit_config" || r.Type == "template_cloudinit_config"
 }
 
-// cloudInitConfig writes the message of that data source, with the headers that matter.
+// cloudInitConfig renders a cloudinit_config as a MIME message, with only the headers that the rules
+// need.
 func (s *scope) cloudInitConfig(r *module.Resource, names *hcl.EvalContext) cty.Value {
 	body := r.Block.Body
 	boundary := "=" + r.Name
 	message := "Content-Type: multipart/mixed; boundary=\"" + boundary + "\"\nMIME-Version: 1.0\n"
-	s.run.trace(cty.StringVal(message), r.Block.TypeRange)
+	s.run.recordLiteral(cty.StringVal(message), r.Block.TypeRange)
 
 	for _, part := range module.Blocks(body, "part") {
-		turns := []*hcl.EvalContext{names}
+		contexts := []*hcl.EvalContext{names}
 		if part.Dynamic != nil {
 			var known bool
-			if turns, known = s.turns(part.Dynamic, names); !known {
-				turns = []*hcl.EvalContext{names}
+			if contexts, known = s.dynamicBlockContexts(part.Dynamic, names); !known {
+				contexts = []*hcl.EvalContext{names}
 			}
 		}
-		for _, turn := range turns {
-			message += s.configPart(writtenBlock(body, part), boundary, turn)
+		for _, context := range contexts {
+			message += s.configPart(blockOfPart(body, part), boundary, context)
 		}
 	}
-	message += "\n--" + boundary + "--\n" + inexact
+	message += "\n--" + boundary + "--\n" + inexactMark
 
 	gzip := s.argumentText(body, "gzip", names)
 	encode := s.argumentText(body, "base64_encode", names)
@@ -220,8 +226,8 @@ func (s *scope) cloudInitConfig(r *module.Resource, names *hcl.EvalContext) cty.
 	return cty.StringVal(message)
 }
 
-// writtenBlock makes up a block without a type if the part has none of its own, as in a dynamic block.
-func writtenBlock(parent *hclsyntax.Body, part module.Nested) *hclsyntax.Block {
+// blockOfPart returns the part's block or, for a dynamic one, a substitute without a type.
+func blockOfPart(parent *hclsyntax.Body, part module.Nested) *hclsyntax.Block {
 	for _, block := range parent.Blocks {
 		if block.Body == part.Body {
 			return block
@@ -251,5 +257,5 @@ func (s *scope) argumentText(body *hclsyntax.Body, name string, names *hcl.EvalC
 	if a == nil {
 		return ""
 	}
-	return Sketch(withoutExports(s.value(a.Expr, names)))
+	return KnownText(withoutExports(s.value(a.Expr, names)))
 }

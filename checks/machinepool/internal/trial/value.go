@@ -8,36 +8,38 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 )
 
-// To HCL, a text with one unknown part is unknown as a whole. That would hide nearly all user data
-// and provider IDs, so texts keep their known parts here, and private-use characters mark the rest.
-// Such a text counts as unknown wherever its characters could decide something.
+// In HCL, a string with one unknown part is unknown as a whole. That would hide nearly all user data
+// and provider IDs. Here a string keeps its known parts, and these private-use characters mark the
+// rest. Such a string counts as unknown wherever its characters could decide something.
 const (
-	// Gap stands for unknown characters.
-	Gap = "\ue001"
-	// inexact marks a text that has all its content, but not in the runtime's spelling.
-	inexact = "\ue002"
-	// Gzipped begins the base64 of a text that the runtime compresses first.
-	Gzipped = "\ue003"
+	// UnknownMark stands for unknown characters.
+	UnknownMark = "\ue001"
+	// inexactMark marks a text that has all its content, but may be formatted differently by Terraform.
+	inexactMark = "\ue002"
+	// GzipMark precedes the base64 of a text that Terraform would compress first.
+	GzipMark = "\ue003"
 )
 
-func partial(text string) bool {
+func isPartlyKnown(text string) bool {
 	const firstByte = 0xee // of every mark
-	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, Gap+inexact+Gzipped)
+	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, UnknownMark+inexactMark+GzipMark)
 }
 
-// openObject has further attributes, all unknown: no provider's schema is at hand.
+// openObject returns an object whose other attributes are unknown, as no provider schema is available.
 func openObject(fields map[string]cty.Value) cty.Value {
-	fields[Gap] = cty.DynamicVal
+	fields[UnknownMark] = cty.DynamicVal
 	return cty.ObjectVal(fields)
 }
 
-func isOpen(v cty.Value) bool { return v.Type().IsObjectType() && v.Type().HasAttribute(Gap) }
+func isOpenObject(v cty.Value) bool {
+	return v.Type().IsObjectType() && v.Type().HasAttribute(UnknownMark)
+}
 
-func present(v cty.Value) bool { return v.IsKnown() && !v.IsNull() }
+func isKnownNonNull(v cty.Value) bool { return v.IsKnown() && !v.IsNull() }
 
-// iterable reports a collection whose keys are all known.
+// iterable reports whether v is a collection whose keys are all known.
 func iterable(v cty.Value) bool {
-	if !present(v) || isOpen(v) {
+	if !isKnownNonNull(v) || isOpenObject(v) {
 		return false
 	}
 	if v.Type().IsSetType() {
@@ -46,17 +48,17 @@ func iterable(v cty.Value) bool {
 	return v.CanIterateElements()
 }
 
-// Certain reports a value that is known to the last character.
-func Certain(v cty.Value) bool {
-	if !present(v) {
+// FullyKnown reports whether v has no unknown value and no partly known string.
+func FullyKnown(v cty.Value) bool {
+	if !isKnownNonNull(v) {
 		return v.IsKnown()
 	}
 	if v.Type() == cty.String {
-		return !partial(v.AsString())
+		return !isPartlyKnown(v.AsString())
 	}
 	if v.CanIterateElements() {
 		for key, element := range v.Elements() {
-			if !Certain(key) || !Certain(element) {
+			if !FullyKnown(key) || !FullyKnown(element) {
 				return false
 			}
 		}
@@ -64,17 +66,17 @@ func Certain(v cty.Value) bool {
 	return true
 }
 
-// Exact turns the partly known texts of a value into unknown ones.
-func Exact(v cty.Value) cty.Value {
-	if !v.IsKnown() || Certain(v) {
+// PartialToUnknown replaces the partly known strings in v by unknown values.
+func PartialToUnknown(v cty.Value) cty.Value {
+	if !v.IsKnown() || FullyKnown(v) {
 		return v
 	}
 	if e := exportOf(v); e != nil {
-		return Exact(e.asText())
+		return PartialToUnknown(e.asText())
 	}
 
 	out, _ := cty.Transform(withoutExports(v), func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
-		if text, _ := Text(v); partial(text) {
+		if text, _ := AsString(v); isPartlyKnown(text) {
 			return cty.UnknownVal(cty.String).RefineNotNull(), nil
 		}
 		if hasPartialKey(v) {
@@ -86,29 +88,29 @@ func Exact(v cty.Value) cty.Value {
 }
 
 func hasPartialKey(v cty.Value) bool {
-	if !v.Type().IsObjectType() || isOpen(v) {
+	if !v.Type().IsObjectType() || isOpenObject(v) {
 		return false
 	}
 	for name := range v.Type().AttributeTypes() {
-		if partial(name) {
+		if isPartlyKnown(name) {
 			return true
 		}
 	}
 	return false
 }
 
-// Text returns a string, which may have gaps.
-func Text(v cty.Value) (text string, ok bool) {
-	if !present(v) || v.Type() != cty.String {
+// AsString returns the value of a string, which may contain marks.
+func AsString(v cty.Value) (text string, ok bool) {
+	if !isKnownNonNull(v) || v.Type() != cty.String {
 		return "", false
 	}
 	return v.AsString(), true
 }
 
-// Int returns a whole number, which may be written as a string.
-func Int(v cty.Value) (n int, ok bool) {
-	number, err := converted(v, cty.Number)
-	if err != nil || !present(number) {
+// AsInt returns a whole number, which may be written as a string.
+func AsInt(v cty.Value) (n int, ok bool) {
+	number, err := convertIfNeeded(v, cty.Number)
+	if err != nil || !isKnownNonNull(number) {
 		return 0, false
 	}
 	exact := number.AsBigFloat()
@@ -116,8 +118,7 @@ func Int(v cty.Value) (n int, ok bool) {
 	return int(whole), exact.IsInt()
 }
 
-// converted spares a value of the wanted type the search for a conversion.
-func converted(v cty.Value, want cty.Type) (cty.Value, error) {
+func convertIfNeeded(v cty.Value, want cty.Type) (cty.Value, error) {
 	if v.Type() == want {
 		return v, nil
 	}
@@ -126,52 +127,53 @@ func converted(v cty.Value, want cty.Type) (cty.Value, error) {
 
 func hasFields(v cty.Value) bool { return v.Type().IsObjectType() || v.Type().IsMapType() }
 
-// List returns the elements of a list, set or tuple whose length is known.
-func List(v cty.Value) (items []cty.Value, ok bool) {
+// AsList returns the elements of a list, set or tuple whose length is known.
+func AsList(v cty.Value) (items []cty.Value, ok bool) {
 	if !iterable(v) || hasFields(v) {
 		return nil, false
 	}
 	return v.AsValueSlice(), true
 }
 
-// Length is that of List, which takes long to list the elements.
-func Length(v cty.Value) (n int, ok bool) {
+// ListLength returns the length of AsList without building the list.
+func ListLength(v cty.Value) (n int, ok bool) {
 	if !iterable(v) || hasFields(v) {
 		return 0, false
 	}
 	return v.LengthInt(), true
 }
 
-// Field is null where an object or map lacks the key, and unknown for other values.
+// Field returns an attribute of an object or map, or null if it is missing. For any other v it is
+// unknown.
 func Field(v cty.Value, name string) cty.Value {
-	if !present(v) || !hasFields(v) {
+	if !isKnownNonNull(v) || !hasFields(v) {
 		return cty.DynamicVal
 	}
-	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !isOpen(v) {
-		return cty.NullVal(cty.DynamicPseudoType) // HCL would first look for a similar name
+	if v.Type().IsObjectType() && !v.Type().HasAttribute(name) && !isOpenObject(v) {
+		return cty.NullVal(cty.DynamicPseudoType) // Skip HCL's slow search for a similar name.
 	}
 	field, diags := hcl.GetAttr(v, name, nil)
-	if diags.HasErrors() && !isOpen(v) {
+	if diags.HasErrors() && !isOpenObject(v) {
 		return cty.NullVal(cty.DynamicPseudoType)
 	}
 	return field
 }
 
-// Sketch writes down what is known of a value, with a line for each scalar.
-func Sketch(v cty.Value) string {
+// KnownText formats a value with one line for each scalar, and UnknownMark for what is unknown.
+func KnownText(v cty.Value) string {
 	switch {
 	case !v.IsKnown():
-		return Gap
+		return UnknownMark
 	case v.IsNull():
 		return ""
 	case v.Type().IsPrimitiveType():
-		text, _ := converted(v, cty.String) // every scalar converts
+		text, _ := convertIfNeeded(v, cty.String) // every scalar converts
 		return text.AsString()
 	}
 
 	var lines []string
 	for key, element := range v.Elements() {
-		line := Sketch(element)
+		line := KnownText(element)
 		if hasFields(v) {
 			line = key.AsString() + ": " + line
 		}
@@ -180,17 +182,16 @@ func Sketch(v cty.Value) string {
 	return strings.Join(lines, "\n")
 }
 
-// weight measures a value in steps.
-func weight(v cty.Value) int {
-	if text, ok := Text(v); ok {
+func costInSteps(v cty.Value) int {
+	if text, ok := AsString(v); ok {
 		return len(text) / bytesPerStep
 	}
-	if !present(v) || !v.CanIterateElements() {
+	if !isKnownNonNull(v) || !v.CanIterateElements() {
 		return 0
 	}
 	total := 0
 	for _, element := range v.Elements() {
-		total += 1 + weight(element)
+		total += 1 + costInSteps(element)
 		if total > maxSteps {
 			break
 		}

@@ -22,7 +22,8 @@ func LabelFlags(text string) []string {
 	return values
 }
 
-// RegisteredKeys lists the keys of the labels that a text visibly gives to the kubelet.
+// RegisteredKeys returns the keys of the Node labels that a text passes to the kubelet, by a flag or by
+// the configuration of RKE2 or K3s.
 func RegisteredKeys(text string) []string {
 	values := LabelFlags(text)
 	for _, match := range labelsSetting.FindAllStringSubmatch(text, -1) {
@@ -36,7 +37,8 @@ func RegisteredKeys(text string) []string {
 	return keys
 }
 
-// kubeletLabels are those outside its own namespaces that a kubelet may set.
+// kubeletLabels are the labels under kubernetes.io that a kubelet may set, in addition to those under
+// kubelet.kubernetes.io and node.kubernetes.io.
 var kubeletLabels = []string{
 	"kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
 	"beta.kubernetes.io/instance-type", "beta.kubernetes.io/os", "beta.kubernetes.io/arch",
@@ -44,16 +46,16 @@ var kubeletLabels = []string{
 	"failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
 }
 
-// Restricted reports a label with which a kubelet refuses to start.
+// Restricted reports whether a kubelet refuses to start when it is given this label.
 func Restricted(key string) bool {
 	namespace, _, qualified := strings.Cut(key, "/")
 	if !qualified || slices.Contains(kubeletLabels, key) {
 		return false
 	}
 
-	within := func(domain string) bool { return strings.HasSuffix("."+namespace, "."+domain) }
-	if within("kubelet.kubernetes.io") || within("node.kubernetes.io") {
+	inDomain := func(domain string) bool { return strings.HasSuffix("."+namespace, "."+domain) }
+	if inDomain("kubelet.kubernetes.io") || inDomain("node.kubernetes.io") {
 		return false
 	}
-	return within("kubernetes.io") || within("k8s.io")
+	return inDomain("kubernetes.io") || inDomain("k8s.io")
 }

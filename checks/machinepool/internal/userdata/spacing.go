@@ -6,7 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// CutPrefixSkippingSpace returns what follows a prefix, into which white space may have been added.
+// CutPrefixSkippingSpace is like strings.CutPrefix, but ignores white space that was inserted into the
+// prefix, as by indenting or wrapping.
 func CutPrefixSkippingSpace(text, prefix string) (rest string, found bool) {
 	for _, wanted := range prefix {
 		at := strings.IndexFunc(text, func(r rune) bool { return r == wanted || !unicode.IsSpace(r) })
@@ -22,7 +23,8 @@ func CutPrefixSkippingSpace(text, prefix string) (rest string, found bool) {
 	return text, true
 }
 
-// CutSkippingSpace is strings.Cut for a part into which white space may have been added after its first bytes.
+// CutSkippingSpace is like strings.Cut, but ignores white space that was inserted into part after its
+// first 8 bytes.
 func CutSkippingSpace(text, part string) (before, after string, found bool) {
 	head := part[:min(len(part), 8)]
 	for at := 0; head != ""; at++ {

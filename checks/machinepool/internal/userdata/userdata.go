@@ -8,13 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// maxLayers bounds base64 inside base64.
+// maxLayers limits how often nested base64 is decoded.
 const maxLayers = 4
 
-// minEncoded is the length below which a word is not taken for base64.
-const minEncoded = 8
+const minBase64Length = 8
 
-// Decode returns a text, followed by everything that it holds in base64.
+// Decode returns text, followed by the decoded content of every base64 word in it.
 func Decode(text string) string {
 	all := text
 	for range maxLayers {
@@ -28,13 +27,13 @@ func outsideBase64(r rune) bool {
 	return !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/", r)
 }
 
-// wrapWidth is the least length of a line of base64 that goes on in the next.
+// wrapWidth is the shortest line of base64 that is assumed to continue on the next line.
 const wrapWidth = 60
 
 func decodeWords(text string) string {
 	var out strings.Builder
 	for word := range strings.FieldsFuncSeq(text, outsideBase64) {
-		if len(word) < minEncoded {
+		if len(word) < minBase64Length {
 			continue
 		}
 		decoded, err := base64.RawStdEncoding.DecodeString(word)
@@ -49,7 +48,7 @@ func decodeWords(text string) string {
 	return out.String()
 }
 
-// WithoutComments leaves out the lines that a shell, systemd and YAML all skip.
+// WithoutComments removes the lines that start with #, which a shell, systemd and YAML all skip.
 func WithoutComments(text string) string {
 	var out strings.Builder
 	for line := range strings.Lines(text) {
@@ -72,7 +71,8 @@ var (
 	base64Header      = regexp.MustCompile(`(?im)^content-transfer-encoding: *base64`)
 )
 
-// Parts cuts a message at its boundary, as leniently as cloud-init does. ok is false for another text.
+// Parts splits a MIME multipart message at its boundary, as leniently as cloud-init does. ok is false
+// if the message is not multipart.
 func Parts(message string) (parts []Part, ok bool) {
 	message = strings.ReplaceAll(message, "\r\n", "\n")
 	header, _, _ := strings.Cut(message, "\n\n")

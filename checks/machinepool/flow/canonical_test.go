@@ -32,8 +32,8 @@ resource "acme_thing" "x" {
 Hello ${a}
 `).Of("s").Node("acme_thing.x")
 		arguments := n.resource.Block.Body.Attributes
-		a, _ := n.instance.spell(arguments["a"].Expr)
-		b, _ := n.instance.spell(arguments["b"].Expr)
+		a, _ := n.instance.canonicalText(arguments["a"].Expr)
+		b, _ := n.instance.canonicalText(arguments["b"].Expr)
 		assert.Equal(t, v.same, a == b, "%q %q", a, b)
 	}
 }
@@ -50,7 +50,7 @@ resource "acme_thing" "b" {
   for_each = toset([for x in var.other : x if !`+condition+`])
 }
 `).Of("s")
-		_, got := possible(func(q *question) bool {
+		_, got := findCase(func(q *caseEvaluator) bool {
 			return q.exists(view.Node("acme_thing.a")) && q.exists(view.Node("acme_thing.b"))
 		})
 		assert.Equal(t, both, got == Yes, condition)

@@ -13,56 +13,56 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// cuts reports a call that takes text apart, or puts white space into it, without
-// a look at what the text says: into lines of a length, into characters.
-func (i *instance) cuts(e *env, name string, x *hclsyntax.FunctionCallExpr) bool {
-	arguments := map[string]int{"regexall": 2, "split": 2, "trim": 2, "trimprefix": 2, "trimsuffix": 2, "substr": 3, "replace": 3}
-	if len(x.Args) != arguments[name] {
+// splitsRegardlessOfContent reports whether a call only splits text or changes its white space,
+// whatever the text contains, as when wrapping lines. The bootstrap payload can survive such a call.
+func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsyntax.FunctionCallExpr) bool {
+	argumentCounts := map[string]int{"regexall": 2, "split": 2, "trim": 2, "trimprefix": 2, "trimsuffix": 2, "substr": 3, "replace": 3}
+	if len(x.Args) != argumentCounts[name] {
 		return false
 	}
 
-	text := func(n int) string { return textOf(e.evaluate(i.strict, x.Args[n])) }
+	argumentText := func(n int) string { return textOf(e.evaluate(i.givenScope, x.Args[n])) }
 	switch name {
 	case "regexall":
-		return matchesAnyPayload(text(0))
+		return matchesAnyPayload(argumentText(0))
 	case "split":
-		return blank(text(0))
+		return isBlank(argumentText(0))
 	case "trim", "trimprefix", "trimsuffix":
-		return text(1) != "" && blank(text(1))
+		return argumentText(1) != "" && isBlank(argumentText(1))
 	case "substr":
-		return text(1) == "" // a place that moves
+		return argumentText(1) == "" // The offset is not constant, as in a loop over chunks.
 	case "replace":
-		old := text(1)
-		if pattern, ok := regularExpression(old); ok {
+		old := argumentText(1)
+		if pattern, ok := cutRegexpSlashes(old); ok {
 			return matchesAnyPayload(pattern)
 		}
-		return old != "" && blank(old) && blank(text(2))
+		return old != "" && isBlank(old) && isBlank(argumentText(2))
 	}
 	return false
 }
 
-func blank(s string) bool { return strings.TrimSpace(s) == "" }
+func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
 
-// matchesAnyPayload reports a pattern that fits any text alike.
+// matchesAnyPayload reports whether a regular expression treats all base64 text alike.
 func matchesAnyPayload(pattern string) bool {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	return err == nil && pattern != "" && ignoresContent(re)
 }
 
-// regularExpression takes the slashes off a pattern of replace.
-func regularExpression(old string) (pattern string, ok bool) {
+// cutRegexpSlashes returns the pattern if old has the form /pattern/, which replace treats as a regular
+// expression.
+func cutRegexpSlashes(old string) (pattern string, ok bool) {
 	pattern, opens := strings.CutPrefix(old, "/")
 	pattern, closes := strings.CutSuffix(pattern, "/")
 	return pattern, opens && closes
 }
 
-// base64Alphabet are the characters of a payload as it comes.
 const base64Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="
 
 func ignoresContent(re *syntax.Regexp) bool {
 	switch re.Op {
 	case syntax.OpLiteral:
-		return blank(string(re.Rune))
+		return isBlank(string(re.Rune))
 	case syntax.OpCharClass:
 		takesAll := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return !inClass(re.Rune, r) })
 		takesNone := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return inClass(re.Rune, r) })
@@ -72,7 +72,7 @@ func ignoresContent(re *syntax.Regexp) bool {
 	return !slices.ContainsFunc(re.Sub, func(s *syntax.Regexp) bool { return !ignoresContent(s) })
 }
 
-// inClass looks a character up in pairs of bounds.
+// inClass reports whether r is in a character class, given as pairs of bounds.
 func inClass(bounds []rune, r rune) bool {
 	for n := 0; n+1 < len(bounds); n += 2 {
 		if bounds[n] <= r && r <= bounds[n+1] {
@@ -82,41 +82,41 @@ func inClass(bounds []rune, r rune) bool {
 	return false
 }
 
-// assembled looks at how a text holds the payload by trying one out. A payload in
-// pieces is whole again where all its characters arrive in their order with
-// nothing but white space between them, and edited where they do not.
-func (i *instance) assembled(e *env, expr hclsyntax.Expression, v *Value) *Value {
-	forms := v.taint.forms
+// refinePayloadForm corrects the form in which a text holds the bootstrap payload, by evaluating it
+// with a sample payload. A payload that was cut is intact if all its characters arrive in order with
+// only white space between them. Otherwise it counts as edited.
+func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v *Value) *Value {
+	forms := v.taint.payloadForms
 	mayBeWhole := forms != 0 && forms&(Edited|Hashed) == 0
 	if !mayBeWhole || !v.isScalar() {
 		return v
 	}
 
-	payload, got := i.tried(e, expr)
+	payload, got := i.evalWithSample(e, expr)
 	if got == "" {
 		return v
 	}
-	switch held := formOfPayload(payload, got); {
-	case held != 0:
-		forms = held
+	switch observed := formOfPayload(payload, got); {
+	case observed != 0:
+		forms = observed
 	case forms&Cut != 0:
 		forms = Mixed | Edited
 	}
-	if forms == v.taint.forms {
+	if forms == v.taint.payloadForms {
 		return v
 	}
 
 	out := *v
-	out.taint.forms = forms
+	out.taint.payloadForms = forms
 	return &out
 }
 
-// tried evaluates a text with a known payload; both are empty when the text is
-// not known.
-func (i *instance) tried(e *env, expr hclsyntax.Expression) (payload, text string) {
-	for _, s := range []*module.Scope{i.pairs[0].strict[0], i.pairs[0].likely[0]} {
+// evalWithSample returns the source's sample value, and the text of expr for it. Both are empty if the
+// text is unknown.
+func (i *moduleInstance) evalWithSample(e *env, expr hclsyntax.Expression) (payload, text string) {
+	for _, s := range []*module.Scope{i.samples[0].givenScopes[0], i.samples[0].defaultsScopes[0]} {
 		if v := e.evaluate(s, expr); v.IsWhollyKnown() && !v.IsNull() && v.Type() == cty.String {
-			return textOf(i.run.single.Pairs[0][0]), v.AsString()
+			return textOf(i.run.soleSource.Pairs[0][0]), v.AsString()
 		}
 	}
 	return "", ""
@@ -155,7 +155,7 @@ func decodeBase64(text string) (plain string, ok bool) {
 
 func equalButForAddedSpace(wanted, text string) bool {
 	rest, found := userdata.CutPrefixSkippingSpace(text, strings.TrimSpace(wanted))
-	return wanted != "" && found && blank(rest)
+	return wanted != "" && found && isBlank(rest)
 }
 
 func containsButForAddedSpace(wanted, text string) bool {

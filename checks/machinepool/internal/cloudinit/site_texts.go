@@ -10,25 +10,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 )
 
-// Module is a module with the runs in which its user data is read.
+// Module is a Terraform module with the runs (evaluations with sample inputs) in which its user data is
+// checked.
 type Module struct {
 	// Files are those of the module's folder.
 	Files map[string][]byte
+	// Sites returns the arguments, locals and outputs that may hold user data.
 	Sites func() []*trial.Site
 	Runs  []*trial.Run
 }
 
-// computed is one text of a site.
-type computed struct {
+// siteText is one text that a site evaluates to.
+type siteText struct {
 	site *trial.Site
-	form trial.Form
-	// name is that of the argument or key, and raw the text as trial has it.
+	form trial.SiteValue
+	// name is the argument or map key. raw is the text before any decoding.
 	name, raw string
 	// payload is var.bootstrap_data.
 	payload string
 }
 
-// isUserData reports the arguments and metadata keys that clouds take user data in.
+// isUserData reports whether an argument or metadata key is user data, such as user_data_base64 or
+// customData.
 func isUserData(name string) bool {
 	name = strings.TrimSuffix(strings.ToLower(name), "_base64")
 	kind, found := strings.CutSuffix(name, "data")
@@ -36,26 +39,28 @@ func isUserData(name string) bool {
 	return found && (strings.HasSuffix(kind, "user") || strings.HasSuffix(kind, "custom"))
 }
 
-// texts lists the different texts of a site, in all runs and branches. It is empty unless one is wanted as it is.
-func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (texts []computed, complete bool) {
+// texts returns the distinct texts of a site in all runs and conditional branches. It skips a run
+// unless wanted accepts a text of the branch that the run takes. complete is false if not all branches
+// were evaluated.
+func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (texts []siteText, complete bool) {
 	complete = true
-	var seen []trial.Form
+	var seen []trial.SiteValue
 	for _, run := range m.Runs {
-		usual := site.In(run)
-		if slices.Contains(seen, usual) {
+		taken := site.Evaluate(run)
+		if slices.Contains(seen, taken) {
 			continue
 		}
-		seen = append(seen, usual)
-		if !anyText(usual, wanted) {
+		seen = append(seen, taken)
+		if !anyText(taken, wanted) {
 			continue
 		}
 
-		forms, all := usual.Branches()
+		forms, all := taken.Branches()
 		complete = complete && all
 		for _, form := range forms {
 			for name, raw := range form.Texts() {
-				if !slices.ContainsFunc(texts, func(t computed) bool { return t.name == name && t.raw == raw }) {
-					texts = append(texts, computed{site, form, name, raw, run.Inputs[contract.BootstrapData].AsString()})
+				if !slices.ContainsFunc(texts, func(t siteText) bool { return t.name == name && t.raw == raw }) {
+					texts = append(texts, siteText{site, form, name, raw, run.Inputs[contract.BootstrapData].AsString()})
 				}
 			}
 		}
@@ -63,7 +68,7 @@ func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (te
 	return texts, complete
 }
 
-func anyText(form trial.Form, wanted func(name, text string) bool) bool {
+func anyText(form trial.SiteValue, wanted func(name, text string) bool) bool {
 	for name, text := range form.Texts() {
 		if wanted(name, text) {
 			return true
@@ -72,18 +77,19 @@ func anyText(form trial.Form, wanted func(name, text string) bool) bool {
 	return false
 }
 
-// marked is the text without its encodings, and with a mark for the payload. cloud-init undoes base64
-// and gzip, and other rules check that they fit.
-func (t computed) marked() string {
-	chars := t.withPayloadMark(decodeBodies(trial.Unwrap(t.raw), 0))
+// decodedWithMarks returns the text without base64 and gzip, which cloud-init undoes, and with
+// payloadMark in place of the bootstrap payload. If the payload is used but not found, unknown values
+// get derivedMark, as they may contain it.
+func (t siteText) decodedWithMarks() string {
+	chars := t.withPayloadMark(decodeBodies(trial.DecodeText(t.raw), 0))
 	if t.form.Reads(contract.BootstrapData) && !strings.Contains(chars, payloadMark) {
 		return strings.ReplaceAll(chars, unknownMark, derivedMark)
 	}
 	return chars
 }
 
-func (t computed) withPayloadMark(chars string) string {
-	plain := trial.Unwrap(t.payload)
+func (t siteText) withPayloadMark(chars string) string {
+	plain := trial.DecodeText(t.payload)
 	quoted, _ := json.Marshal(plain) // a string always encodes
 	for _, form := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
 		chars = userdata.ReplaceSkippingSpace(chars, form, payloadMark)
@@ -91,7 +97,7 @@ func (t computed) withPayloadMark(chars string) string {
 	return chars
 }
 
-// decodeBodies decodes each paragraph that is base64 up to the next boundary.
+// decodeBodies decodes the base64 bodies of MIME parts, each up to the next boundary.
 func decodeBodies(chars string, depth int) string {
 	const shortest = 16
 	if depth > maxNesting {
@@ -102,7 +108,7 @@ func decodeBodies(chars string, depth int) string {
 	for n, paragraph := range paragraphs {
 		body, _, _ := strings.Cut(paragraph, "--")
 		word := strings.Join(strings.Fields(body), "")
-		if decoded := trial.Unwrap(word); len(word) >= shortest && decoded != word {
+		if decoded := trial.DecodeText(word); len(word) >= shortest && decoded != word {
 			paragraphs[n] = decodeBodies(decoded, depth+1) + "\n" + paragraph[len(body):]
 		}
 	}

@@ -222,11 +222,11 @@ func TestProviderIDsAsKeys(t *testing.T) {
 
 // TestReuse compares runs that share their results with runs that do not.
 func TestReuse(t *testing.T) {
-	for _, files := range []string{observant(), machines(), published(t, "aws"), published(t, "google"), published(t, "azure"), published(t, "oci")} {
+	for _, files := range []string{observant(), singleMachinesPool(), published(t, "aws"), published(t, "google"), published(t, "azure"), published(t, "oci")} {
 		in := input(t, files, module.Terraform)
-		for _, s := range in.trials().all {
-			alone := trial.New(in.Module, in.Contract).Try(s.Inputs, s.Cloud)
-			assert.Equal(t, everything(alone), everything(s.Run), s.with)
+		for _, s := range in.scenarios().all {
+			alone := trial.New(in.Module, in.Contract).Start(s.Inputs, s.Cloud)
+			assert.Equal(t, everything(alone), everything(s.Run), s.description)
 		}
 	}
 }
@@ -234,11 +234,11 @@ func TestReuse(t *testing.T) {
 func everything(run *trial.Run) []string {
 	out := []string{fmt.Sprint(run.Failures())}
 	for _, o := range contract.V1Alpha1().Outputs {
-		out = append(out, trial.Sketch(run.Output(o.Name)))
+		out = append(out, trial.KnownText(run.Output(o.Name)))
 	}
 	for _, r := range run.Resources() {
 		for _, a := range r.Arguments {
-			out = append(out, r.Address, a.Path, trial.Sketch(a.Value))
+			out = append(out, r.Address, a.Path, trial.KnownText(a.Value))
 		}
 	}
 	return out
@@ -250,7 +250,7 @@ func TestTrialsEnd(t *testing.T) {
 		"a template that renders itself": `templatefile("${path.module}/self.tftpl", {})`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			files := skeleton + "locals { large = " + expr + " }\n-- module/self.tftpl --\n${templatefile(\"self.tftpl\", {})}\n"
+			files := minimalModule + "locals { large = " + expr + " }\n-- module/self.tftpl --\n${templatefile(\"self.tftpl\", {})}\n"
 			result := model.Run([]Rule{poolApplyFails()}, input(t, files, module.Terraform))
 			assert.Empty(t, result.Findings)
 			require.Len(t, result.NotEvaluated, 1)
@@ -280,25 +280,25 @@ func TestAnInfoHidesNoOtherMistake(t *testing.T) {
 func TestReuseChangesNoResult(t *testing.T) {
 	for name, files := range map[string]string{"aws": awsPool(), "google": googlePool(), "hcloud": hetznerPool()} {
 		in := input(t, files, module.Terraform)
-		for _, s := range in.trials().all {
-			alone := &situation{Run: trial.New(in.Module, in.Contract).Try(s.Inputs, s.Cloud)}
-			assert.Equal(t, sketchResults(in, alone), sketchResults(in, s), "%s with %s", name, s.with)
+		for _, s := range in.scenarios().all {
+			alone := &scenario{Run: trial.New(in.Module, in.Contract).Start(s.Inputs, s.Cloud)}
+			assert.Equal(t, sketchResults(in, alone), sketchResults(in, s), "%s with %s", name, s.description)
 		}
 	}
 }
 
-func sketchResults(in *Input, s *situation) []string {
+func sketchResults(in *Input, s *scenario) []string {
 	var lines []string
 	for _, f := range s.Failures() {
 		lines = append(lines, fmt.Sprint(f.Cause, f.At))
 	}
 	for _, r := range s.Resources() {
 		for _, a := range r.Arguments {
-			lines = append(lines, r.Address+"."+a.Path+" = "+trial.Sketch(a.Value))
+			lines = append(lines, r.Address+"."+a.Path+" = "+trial.KnownText(a.Value))
 		}
 	}
 	for _, o := range in.Module.Outputs {
-		lines = append(lines, o.Name+" = "+trial.Sketch(s.Output(o.Name)))
+		lines = append(lines, o.Name+" = "+trial.KnownText(s.Output(o.Name)))
 	}
 	return lines
 }
@@ -308,6 +308,6 @@ func TestNumbersInTemplatesAreSpelledAsByHCL(t *testing.T) {
 		in := input(t, "-- module/main.tf --\noutput \"x\" { value = \"n${"+number+"}\" }\n", module.Terraform)
 		want, diags := in.Module.Output("x").Value.Expr.Value(nil)
 		require.Empty(t, diags)
-		assert.Equal(t, want.AsString(), trial.Sketch(in.trials().usual.Output("x")))
+		assert.Equal(t, want.AsString(), trial.KnownText(in.scenarios().usual.Output("x")))
 	}
 }

@@ -1,0 +1,221 @@
+package machinepool
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// aspect is a part of the contract that is checked by evaluating the module with sample inputs.
+type aspect string
+
+const (
+	membersAspect     aspect = "the members"
+	providerIDsAspect aspect = "the provider IDs"
+	sizeAspect        aspect = "the size"
+	labelsAspect      aspect = "the labels"
+	payloadAspect     aspect = "the payload"
+)
+
+var aspects = []aspect{membersAspect, providerIDsAspect, sizeAspect, labelsAspect, payloadAspect}
+
+// blindSpot says why an aspect cannot be checked, and what the user can do. The zero value means that
+// it can.
+type blindSpot struct{ cause, remedy string }
+
+// notingBlindSpot wraps a rule's Check function, and adds a not-evaluated note if its aspect cannot be
+// checked. Aspects with the same cause share one note.
+func notingBlindSpot(a aspect, check func(*Input, *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
+		check(in, out)
+
+		spots := in.blindSpots()
+		spot := spots[a]
+		if spot.cause == "" {
+			return
+		}
+		hidden := lists.Pick(aspects, func(other aspect) (string, bool) { return string(other), spots[other] == spot })
+		out.Skip(model.NotEvaluated{ID: "unknown-value", Because: spot.cause + ", so " + joinWithAnd(hidden) + " cannot be judged", How: spot.remedy})
+	}
+}
+
+func joinWithAnd(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
+
+func (in *Input) blindSpots() map[aspect]blindSpot {
+	if in.cachedBlindSpots == nil {
+		in.cachedBlindSpots = in.findBlindSpots()
+	}
+	return in.cachedBlindSpots
+}
+
+func (in *Input) findBlindSpots() map[aspect]blindSpot {
+	spots := map[aspect]blindSpot{}
+	scenarios := in.scenarios()
+	if len(in.poolResources()) == 0 || scenarios.evaluator.Exhausted() {
+		return spots // Other rules add the notes for these cases.
+	}
+
+	var forAll blindSpot
+	if f := scenarios.blockingFailure(scenarios.usual); f != nil {
+		forAll = blindSpot{"the condition at " + fileAndLine(f.At) + " rejects the pool that lint tries", testManuallyAdvice}
+	} else if pool := in.poolWithUnknownCount(scenarios.usual); pool != nil {
+		forAll = scenarios.usual.unknownCountBlindSpot(pool)
+	}
+	if forAll.cause != "" {
+		for _, a := range aspects {
+			spots[a] = forAll
+		}
+		return spots
+	}
+
+	spots[membersAspect] = in.membersBlindSpot()
+	spots[providerIDsAspect] = in.idsBlindSpot()
+	spots[sizeAspect] = in.sizeBlindSpot()
+	spots[labelsAspect] = in.userDataBlindSpot(withTopic(scenarios.all, someLabels)[0], contract.NodeLabels)
+	spots[payloadAspect] = in.userDataBlindSpot(scenarios.usual, contract.BootstrapData)
+	return spots
+}
+
+const testManuallyAdvice = "check it with terraform test, or on a running pool"
+
+func fileAndLine(at hcl.Range) string { return fmt.Sprintf("%s:%d", at.Filename, at.Start.Line) }
+
+// unknownValueBlindSpot names the reference because of which expr, in the resource at address, is
+// unknown.
+func (s *scenario) unknownValueBlindSpot(address string, expr hclsyntax.Expression) blindSpot {
+	unknown := s.CauseOfUnknown(address, expr)
+	return blindSpot{unknown.Text + " at " + fileAndLine(unknown.At) + " is unknown", testManuallyAdvice}
+}
+
+func (s *scenario) unknownCountBlindSpot(n *flow.Node) blindSpot {
+	r := n.Resource()
+	if expr := cmp.Or(r.Count, r.ForEach, r.Enabled); expr != nil {
+		return s.unknownValueBlindSpot(n.Address(), expr)
+	}
+	return blindSpot{"the instances of " + n.Address() + " at " + fileAndLine(r.Block.DefRange()) + " are unknown", testManuallyAdvice}
+}
+
+func (in *Input) membersBlindSpot() blindSpot {
+	scenarios := in.scenarios()
+	list, declared := in.outputExpr(contract.ProviderIDList)
+	if !declared {
+		return blindSpot{}
+	}
+	if spot := in.listBlindSpot(list.Expr); spot.cause != "" {
+		return spot
+	}
+
+	for _, s := range withTopic(scenarios.succeeding, cloudChanged) {
+		if !s.Output(contract.ProviderIDList).IsKnown() {
+			return s.unknownValueBlindSpot("", list.Expr)
+		}
+	}
+	if query := in.memberQuery(list); query != nil && scenarios.usual.GuessesMembers(contract.ProviderIDList) {
+		return blindSpot{
+			"it is unknown which instances the filters of " + query.Address() + " at " + fileAndLine(query.Resource().Block.DefRange()) + " select",
+			"select them by the tag aws:autoscaling:groupName",
+		}
+	}
+	return blindSpot{}
+}
+
+// listBlindSpot covers a provider_id_list that cannot be compared with the instances at all.
+func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
+	s := in.scenarios().usual
+	if _, known := in.simulatedNodes(s); !known {
+		pool := in.poolResources()[0]
+		if table.PlatformOf(pool.Resource().Type) == nil {
+			return blindSpot{"lint cannot make up the instances of " + pool.Resource().Type, testManuallyAdvice}
+		}
+		return blindSpot{"it is unknown how the instances are divided among the groups such as " + pool.Address(), testManuallyAdvice}
+	}
+	if !s.Output(contract.ProviderIDList).IsKnown() {
+		return s.unknownValueBlindSpot("", list)
+	}
+	return blindSpot{}
+}
+
+func (in *Input) idsBlindSpot() blindSpot {
+	list, declared := in.outputExpr(contract.ProviderIDList)
+	if !declared {
+		return blindSpot{}
+	}
+	if spot := in.listBlindSpot(list.Expr); spot.cause != "" {
+		return spot
+	}
+
+	s := in.scenarios().usual
+	nodes, _ := in.simulatedNodes(s)
+	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
+		hasKnownSuffix := slices.ContainsFunc(nodes, func(n trial.Node) bool { return strings.HasSuffix(id, in.expectedIDSuffix(s, n)) })
+		if strings.HasPrefix(id, trial.UnknownMark) || strings.Contains(id, trial.UnknownMark) && !hasKnownSuffix {
+			return s.unknownValueBlindSpot("", list.Expr)
+		}
+	}
+	return blindSpot{}
+}
+
+func (in *Input) sizeBlindSpot() blindSpot {
+	scenarios := in.scenarios()
+	scaled := withTopic(scenarios.succeeding, autoscaled)
+	for _, s := range append([]*scenario{scenarios.usual}, scaled[:min(1, len(scaled))]...) {
+		for _, group := range lists.Filter(in.poolResources(), hasDesiredCount) {
+			for _, r := range in.groupAndEnabledScalers(s, group) {
+				for _, a := range r.Find(desiredArgument(r.Row), minArgument(r.Row), maxArgument(r.Row)) {
+					if !a.Value.IsKnown() {
+						return s.unknownValueBlindSpot(r.Address, a.Expr)
+					}
+				}
+			}
+		}
+	}
+	return blindSpot{}
+}
+
+// userDataBlindSpot covers an input that reaches the instances, but only through an unknown part of the
+// user data.
+func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
+	scenarios := in.scenarios()
+	if in.Module.Variable(input) == nil || !scenarios.applySucceeds(s) {
+		return blindSpot{}
+	}
+
+	for _, pool := range in.poolResources() {
+		data := scenarios.userData(s, pool)
+		if isManagedNodePool(pool) || len(s.instancesOf(pool)) == 0 || data.containsInput(s, input) {
+			continue
+		}
+		if missing, undecided := in.findMissingDelivery(pool, input); missing != nil || undecided {
+			continue // pool/bootstrap-stale and pool/labels-not-rendered say that
+		}
+
+		for _, a := range data.arguments {
+			if strings.Contains(scenarios.decode(trial.KnownText(a.Value)).text, trial.UnknownMark) {
+				return s.unknownValueBlindSpot(a.address, a.Expr)
+			}
+		}
+		for _, store := range scenarios.stores {
+			if s.HasUnknownCount(store.Address()) {
+				return s.unknownCountBlindSpot(store)
+			}
+		}
+	}
+	return blindSpot{}
+}

@@ -1,0 +1,144 @@
+package flow
+
+import (
+	"math/big"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// argumentSite is one place where an argument is written. An argument in a repeated block has several.
+type argumentSite struct {
+	instance *moduleInstance
+	env      *env
+	expr     hclsyntax.Expression
+	// subpath holds the keys that lead from expr, if it is an object, to the argument.
+	subpath []string
+	// attribute is where the argument or the object with it is written.
+	attribute *hclsyntax.Attribute
+	// blockExists is how certain it is that the enclosing block is generated.
+	blockExists Certainty
+}
+
+// givenValue evaluates the argument with only the given inputs.
+func (site argumentSite) givenValue() cty.Value { return site.valueIn(site.instance.givenScope) }
+
+// valueWithDefaults also assumes the defaults of user variables.
+func (site argumentSite) valueWithDefaults() cty.Value {
+	return site.valueIn(site.instance.defaultsScope)
+}
+
+// isUnset reports whether the argument is null, or null by default, which is the same as absent.
+func (site argumentSite) isUnset() bool {
+	v := site.likelyValue()
+	return v.IsKnown() && v.IsNull()
+}
+
+// likelyValue returns givenValue if that is known, or else valueWithDefaults.
+func (site argumentSite) likelyValue() cty.Value {
+	if v := site.givenValue(); v.IsWhollyKnown() {
+		return v
+	}
+	return site.valueWithDefaults()
+}
+
+func (site argumentSite) valueIn(s *module.Scope) cty.Value {
+	v := site.env.evaluate(s, site.expr)
+	for _, name := range site.subpath {
+		v = attributeValue(v, name)
+	}
+	return v
+}
+
+func isListOfOne(v cty.Value) bool {
+	if !v.IsKnown() || v.IsNull() {
+		return false
+	}
+	isList := v.Type().IsTupleType() || v.Type().IsListType()
+	return isList && v.LengthInt() == 1
+}
+
+// attributeValue returns an attribute of v, or null if v lacks it. It first unwraps a list of one
+// element, which is how a nested block appears.
+func attributeValue(v cty.Value, name string) cty.Value {
+	for isListOfOne(v) {
+		v = v.Index(cty.NumberIntVal(0))
+	}
+	switch {
+	case v.IsNull():
+		return cty.NullVal(cty.DynamicPseudoType)
+	case !v.IsKnown():
+		return cty.DynamicVal
+	case v.Type().IsObjectType() && v.Type().HasAttribute(name):
+		return v.GetAttr(name)
+	case v.Type().IsMapType():
+		if has := v.HasIndex(cty.StringVal(name)); has.IsKnown() && has.True() {
+			return v.Index(cty.StringVal(name))
+		}
+	case !v.Type().IsObjectType():
+		return cty.DynamicVal
+	}
+	return cty.NullVal(cty.DynamicPseudoType)
+}
+
+func (n *Node) nonNullSites(path string) []argumentSite {
+	return slices.DeleteFunc(n.argumentSites(path), argumentSite.isUnset)
+}
+
+// argumentSites returns every place where the argument at a dotted path is written.
+func (n *Node) argumentSites(path string) []argumentSite {
+	return findArgumentSites(n.instance, n.iteratorEnv(), n.resource.Block.Body, strings.Split(path, "."), Yes)
+}
+
+func findArgumentSites(i *moduleInstance, e *env, b *hclsyntax.Body, path []string, blockExists Certainty) []argumentSite {
+	name := path[0]
+	if a := b.Attributes[name]; a != nil {
+		return []argumentSite{{instance: i, env: e, expr: a.Expr, subpath: path[1:], attribute: a, blockExists: blockExists}}
+	}
+	var out []argumentSite
+	for _, block := range module.Blocks(b, name) {
+		if len(path) == 1 {
+			break
+		}
+		for _, generated := range i.blockInstances(e, block.Dynamic) {
+			out = append(out, findArgumentSites(i, generated.env, block.Body, path[1:], min(blockExists, generated.exists))...)
+		}
+	}
+	return out
+}
+
+// textOf returns a known scalar as text, or "" for any other value.
+func textOf(v cty.Value) string {
+	if v.Type() == cty.Number && v.IsKnown() && !v.IsNull() {
+		// This is faster than convert.Convert, which supports any precision.
+		if n, exact := v.AsBigFloat().Int64(); exact == big.Exact {
+			return strconv.FormatInt(n, 10)
+		}
+	}
+	s, err := convert.Convert(v, cty.String)
+	if err != nil || s.IsNull() || !s.IsKnown() {
+		return ""
+	}
+	return s.AsString()
+}
+
+func splitPath(path string) []string { return strings.Split(path, ".") }
+
+func indexKey(n int) string { return strconv.Itoa(n) }
+
+// Argument returns the taint of an argument (the inputs that it depends on), without the parts in
+// ignore_changes. "*" means all arguments.
+func (n *Node) Argument(path string) Taint { return taintAtPath(n.effectiveArguments(), path) }
+
+func taintAtPath(v *Value, path string) Taint {
+	if path == "*" {
+		return v.totalTaint()
+	}
+	return v.atPath(strings.Split(path, ".")...).totalTaint()
+}

@@ -1,0 +1,143 @@
+package flow
+
+import (
+	"cmp"
+	"strconv"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// blockInstance is one block that a nested or dynamic block generates, with its iterator bound.
+type blockInstance struct {
+	*env
+	exists Certainty
+}
+
+// iterationLimit is the most iterations of a block or list that are analyzed separately.
+const iterationLimit = 20
+
+// blockInstances returns one instance for a static block (dynamic is nil), and one for each element of
+// a dynamic block. If their number is unknown or too large, one instance stands for all.
+func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []blockInstance {
+	if dynamic == nil {
+		return []blockInstance{{e, Yes}}
+	}
+
+	forEach := argumentExpr(dynamic.Body, "for_each")
+	count, exists := i.countElements(e, forEach)
+	if exists == No {
+		return nil
+	}
+
+	list := i.eval(e, forEach)
+	name := iteratorName(dynamic)
+	if count == 0 || count > iterationLimit {
+		return []blockInstance{{e.bind(name, iteratorValue(list, list.element())), exists}}
+	}
+
+	out := make([]blockInstance, count)
+	for k := range out {
+		bound := e.bind(name, iteratorValue(list, list.nth(k)))
+		bound.concreteValue = func(s *module.Scope) cty.Value { return nthIterator(e.evaluate(s, forEach), k) }
+		out[k] = blockInstance{bound, exists}
+	}
+	return out
+}
+
+func iteratorName(b *hclsyntax.Block) string {
+	if x := argumentExpr(b.Body, "iterator"); x != nil {
+		if k := hcl.ExprAsKeyword(x); k != "" {
+			return k
+		}
+	}
+	return b.Labels[0]
+}
+
+// iteratorValue returns the taints of a dynamic block's iterator, which has a key and a value.
+func iteratorValue(list, item *Value) *Value {
+	return &Value{fields: map[string]*Value{"key": valueWithTaint(list.taint), "value": item.withTaint(list.taint)}}
+}
+
+// nth returns the k-th element in Terraform's iteration order.
+func (v *Value) nth(k int) *Value {
+	if f := v.fields[strconv.Itoa(k)]; f != nil && v.isList {
+		return f
+	}
+	if keys := sortedKeys(v.fields); !v.isList && v.anyElement == nil && k < len(keys) {
+		return v.fields[keys[k]]
+	}
+	return v.element()
+}
+
+// nthIterator returns the key and value of the k-th element, or an unknown value.
+func nthIterator(v cty.Value, k int) cty.Value {
+	if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
+		return cty.DynamicVal
+	}
+	for it := v.ElementIterator(); it.Next(); k-- {
+		if key, value := it.Element(); k == 0 {
+			return cty.ObjectVal(map[string]cty.Value{"key": key, "value": value})
+		}
+	}
+	return cty.DynamicVal
+}
+
+// countElements returns the length of a for_each, or 0 if it is unknown, and how certain it is that
+// there are elements. The defaults of user variables can prove that there are elements, but not that
+// there are none.
+func (i *moduleInstance) countElements(e *env, forEach hclsyntax.Expression) (count int, nonEmpty Certainty) {
+	if n, known := lengthOf(e.evaluate(i.givenScope, forEach)); known {
+		return n, ifElse(n == 0, No, Yes)
+	}
+	if n, known := lengthOf(e.evaluate(i.defaultsScope, forEach)); known && n > 0 {
+		return n, Yes
+	}
+	return 0, Maybe
+}
+
+func lengthOf(v cty.Value) (n int, known bool) {
+	if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
+		return 0, false
+	}
+	return v.LengthInt(), true
+}
+
+func (i *moduleInstance) hasElements(e *env, forEach hclsyntax.Expression) Certainty {
+	_, nonEmpty := i.countElements(e, forEach)
+	return nonEmpty
+}
+
+// Exists returns how certain it is that the resource and all module calls around it have instances.
+func (n *Node) Exists() Certainty {
+	out := Yes
+	for i, r := n.instance, n.resource.Repetition; ; {
+		out = min(out, i.hasInstances(r))
+		if i.parent == nil {
+			return out
+		}
+		r = i.call.Repetition
+		i = i.parent
+	}
+}
+
+func (i *moduleInstance) hasInstances(r module.Repetition) Certainty {
+	if r.ForEach != nil {
+		return i.hasElements(nil, r.ForEach)
+	}
+	countOrEnabled := cmp.Or(r.Count, r.Enabled)
+	if countOrEnabled == nil {
+		return Yes
+	}
+	v := i.givenScope.Value(countOrEnabled, nil)
+	if !v.IsKnown() {
+		return Maybe
+	}
+	if text := textOf(v); text == "0" || text == "" || text == "false" {
+		return No
+	}
+	return Yes
+}

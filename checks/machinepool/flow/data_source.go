@@ -1,0 +1,115 @@
+package flow
+
+import (
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// dataSourceTaint returns the inputs on which a data source's result depends: through its arguments,
+// and through depends_on, which defers the read until a changed dependency is applied.
+func (n *Node) dataSourceTaint() Taint {
+	maxCertainty := Maybe
+	if n.factsCertainty == Yes && n.typeFacts.Reads {
+		maxCertainty = Yes
+	}
+	t := n.effectiveArguments().totalTaint().atMost(maxCertainty)
+	for _, e := range n.resource.DependsOn {
+		t = join(t, n.dependsOnTaint(n.instance, e))
+	}
+	for i := n.instance; i.parent != nil; i = i.parent {
+		for _, e := range i.call.DependsOn {
+			t = join(t, n.dependsOnTaint(i.parent, e))
+		}
+	}
+	return t
+}
+
+// dependsOnTaint returns the taint of any change to one entry of depends_on.
+func (n *Node) dependsOnTaint(i *moduleInstance, e hclsyntax.Expression) Taint {
+	ref, diags := hcl.AbsTraversalForExpr(e)
+	if diags.HasErrors() || ref.RootName() == "data" {
+		return Taint{}
+	}
+	t := i.evalReference(nil, ref).totalTaint()
+	if c := i.module.Call(stepName(ref, 1)); ref.RootName() == "module" && c != nil && c.Module != nil {
+		for _, r := range c.Module.Resources {
+			t = join(t, i.child(c).node(r).anyChangeTaint())
+		}
+	}
+	return withoutPayloadForms(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
+}
+
+func (n *Node) dataSourceAttribute(name string) *Value {
+	if written, ok := n.writtenArguments().fields[name]; ok {
+		return written
+	}
+	t := n.dataSourceTaint()
+	if target := n.resourceReadByDataSource(); target != nil {
+		return target.attribute(name).withTaint(t)
+	}
+	if n.typeFacts != nil && n.typeFacts.Renders != nil && n.typeFacts.Renders.Attribute == name {
+		t.payloadForms = n.renderedForms(t.payloadForms)
+	}
+	out := *valueWithTaint(t)
+	out.listOrigins = []listOrigin{{sources: []*Node{n}}}
+	return &out
+}
+
+// resourceReadByDataSource returns the module's own resource that the data source n reads, or nil.
+func (n *Node) resourceReadByDataSource() *Node {
+	if !n.readResourceLoaded {
+		n.readResourceLoaded = true
+		n.readResource = n.findReadResource()
+	}
+	return n.readResource
+}
+
+// findReadResource looks for a managed resource of the same type that n refers to, or that has the same
+// name argument.
+func (n *Node) findReadResource() *Node {
+	for _, a := range module.SortedAttributes(n.resource.Block.Body) {
+		for _, o := range n.instance.eval(n.iteratorEnv(), a.Expr).copiedFrom {
+			if o.node.Managed() && o.node.resource.Type == n.resource.Type {
+				return o.node
+			}
+		}
+	}
+
+	name := n.resource.Block.Body.Attributes["name"]
+	if name == nil {
+		return nil
+	}
+	wanted, complete := n.instance.canonicalText(name.Expr)
+	for _, r := range n.instance.module.Resources {
+		if a := r.Block.Body.Attributes["name"]; r.Type == n.resource.Type && a != nil && complete {
+			if text, _ := n.instance.canonicalText(a.Expr); text == wanted {
+				return n.instance.node(r)
+			}
+		}
+	}
+	return nil
+}
+
+// renderedForms returns the encodings in which the rendered text of a data source such as
+// cloudinit_config holds the bootstrap payload.
+func (n *Node) renderedForms(forms Form) Form {
+	r := n.typeFacts.Renders
+	forms = afterEmbed.apply(forms)
+	if r.Base64 == "" {
+		return forms
+	}
+	encoded := r.Default
+	if sites := n.argumentSites(r.Base64); len(sites) > 0 {
+		v, ok := asBool(sites[0].givenValue())
+		if !ok {
+			return 0
+		}
+		encoded = v
+	}
+	if encoded {
+		return afterEncode.apply(forms)
+	}
+	return forms
+}

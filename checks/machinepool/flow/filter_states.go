@@ -1,0 +1,78 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+)
+
+// letterCases are the capitalizations in which a module may write a cloud's state names.
+var letterCases = []func(string) string{
+	func(s string) string { return s },
+	strings.ToLower,
+	strings.ToUpper,
+	func(s string) string { return strings.ToUpper(s[:1]) + strings.ToLower(s[1:]) },
+}
+
+// rejectedStates returns the states of existing instances that the filter drops when it reads them at
+// path. The result is empty unless the filter keeps the running state in the same capitalization.
+func (f *filter) rejectedStates(path []string, s provider.States) []string {
+	for _, toCase := range letterCases {
+		passes := func(state string) (bool, bool) { return f.keepsElementWith(path, cty.StringVal(toCase(state))) }
+		if passed, known := passes(s.Running); !known || !passed {
+			continue
+		}
+		var out []string
+		for _, state := range s.Live {
+			if passed, known := passes(state); known && !passed {
+				out = append(out, state)
+			}
+		}
+		if len(out) > 0 {
+			return out
+		}
+	}
+	return nil
+}
+
+var healthFlagNames = []string{"healthy", "ready", "running", "is_running", "is_healthy", "in_service", "active"}
+
+// dropsUnhealthy reports whether the attribute at path is a health flag, and the filter drops instances
+// for which it is false.
+func (f *filter) dropsUnhealthy(path []string) bool {
+	if !slices.Contains(healthFlagNames, path[len(path)-1]) {
+		return false
+	}
+	if kept, known := f.keepsElementWith(path, cty.True); !known || !kept {
+		return false
+	}
+	kept, known := f.keepsElementWith(path, cty.False)
+	return known && !kept
+}
+
+// statesMissingFromContainsList handles the condition contains(list, ...). It returns the states that
+// every origin of that list omits.
+func (f *filter) statesMissingFromContainsList() []string {
+	call, ok := stripParentheses(f.cond).(*hclsyntax.FunctionCallExpr)
+	if !ok || call.Name != "contains" || len(call.Args) != 2 {
+		return nil
+	}
+	origins := f.instance.eval(f.env, call.Args[0]).listOrigins
+	if len(origins) == 0 {
+		return nil
+	}
+	var out []string
+	for n, origin := range origins {
+		omitted, _ := origin.excludedStates()
+		if n == 0 {
+			out = omitted
+			continue
+		}
+		out = slices.DeleteFunc(out, func(w string) bool { return !slices.Contains(omitted, w) })
+	}
+	return out
+}

@@ -1,0 +1,95 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+)
+
+// stateRestriction returns the instance states that a data source omits from its list of members, or
+// nil. known is false if that depends on an unknown value.
+func (n *Node) stateRestriction() (r *Restriction, known bool) {
+	if n.typeFacts == nil || n.typeFacts.Members == nil {
+		return nil, true
+	}
+	members := n.typeFacts.Members
+	known = true
+	for _, s := range n.stateSelectors(members) {
+		if !s.known {
+			known = false
+			continue
+		}
+		missing := slices.DeleteFunc(slices.Clone(members.Live), func(live string) bool {
+			return slices.ContainsFunc(s.states, func(w string) bool { return strings.EqualFold(w, live) })
+		})
+		switch {
+		case len(missing) == 0:
+		case r == nil:
+			r = &Restriction{Source: n, Default: s.byDefault, Missing: missing, At: s.at}
+		default:
+			r.Missing = appendNew(r.Missing, missing...)
+		}
+	}
+	return r, known || r != nil
+}
+
+// stateSelector is an argument or filter block that selects instances by state. An instance must pass
+// all selectors.
+type stateSelector struct {
+	states           []string
+	at               hcl.Range
+	byDefault, known bool
+}
+
+// stateSelectors returns the state argument, or its default, and the filter blocks on the state. A
+// filter block does not replace the default.
+func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
+	var out []stateSelector
+	if members.States != "" {
+		for _, p := range n.nonNullSites(members.States) {
+			states, known := stringsOf(p.likelyValue())
+			out = append(out, stateSelector{states: states, at: p.attribute.NameRange, known: known})
+		}
+	}
+
+	emptyList := len(out) > 0 && out[0].known && len(out[0].states) == 0
+	selectsNothing := len(out) == 0 || emptyList
+	if len(members.Default) > 0 && selectsNothing {
+		out = []stateSelector{{states: members.Default, at: n.resource.Block.DefRange(), byDefault: true, known: true}}
+	}
+	if members.Filter == "" {
+		return out
+	}
+	for _, b := range module.Blocks(n.resource.Block.Body, members.Filter) {
+		for _, t := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
+			if name := textOf(t.evaluate(n.instance.defaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
+				states, known := stringsOf(t.evaluate(n.instance.defaultsScope, argumentExpr(b.Body, "values")))
+				out = append(out, stateSelector{states: states, at: b.Range, known: known})
+			}
+		}
+	}
+	return out
+}
+
+// stringsOf returns the strings of a known list or a single known string.
+func stringsOf(v cty.Value) (out []string, known bool) {
+	if !v.IsWhollyKnown() || v.IsNull() {
+		return nil, false
+	}
+	if v.Type() == cty.String {
+		return []string{v.AsString()}, true
+	}
+	if !v.CanIterateElements() {
+		return nil, false
+	}
+	for it := v.ElementIterator(); it.Next(); {
+		_, e := it.Element()
+		out = append(out, textOf(e))
+	}
+	return out, true
+}

@@ -1,0 +1,52 @@
+package flow
+
+// mapTaints returns a copy of v with f applied to its taint and to those of all its parts.
+func (v *Value) mapTaints(f func(Taint) Taint) *Value {
+	out := *v
+	out.taint = f(v.taint)
+	if v.fields != nil {
+		out.fields = make(map[string]*Value, len(v.fields))
+		for k, x := range v.fields {
+			out.fields[k] = x.mapTaints(f)
+		}
+	}
+	if v.anyElement != nil {
+		out.anyElement = v.anyElement.mapTaints(f)
+	}
+	return &out
+}
+
+// atMost returns v with no taint more certain than c.
+func (v *Value) atMost(c Certainty) *Value {
+	if c == Yes || v == untainted {
+		return v
+	}
+	if c == No {
+		return &Value{listOrigins: v.listOrigins, isDigest: v.isDigest}
+	}
+	out := v.mapTaints(func(t Taint) Taint { return t.atMost(c) })
+	return out.markUncertain()
+}
+
+func (v *Value) markUncertain() *Value {
+	out := *v
+	out.uncertain = true
+	if v.anyElement != nil {
+		out.anyElement = v.anyElement.markUncertain()
+	}
+	if v.fields != nil {
+		out.fields = make(map[string]*Value, len(v.fields))
+		for k, x := range v.fields {
+			out.fields[k] = x.markUncertain()
+		}
+	}
+	return &out
+}
+
+// withStep adds a step to every proof in the value.
+func (v *Value) withStep(keepProofs bool, step func() Step) *Value {
+	if !keepProofs || v == untainted {
+		return v
+	}
+	return v.mapTaints(func(t Taint) Taint { return t.withStep(step) })
+}

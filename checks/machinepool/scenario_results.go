@@ -1,0 +1,295 @@
+package machinepool
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// scenarioSet holds a module's scenarios (sample inputs with a simulated cloud) and their results.
+type scenarioSet struct {
+	sampleValues
+	evaluator *trial.Evaluator
+	// baseRun has the usual inputs, of which each scenario changes some.
+	baseRun *trial.Run
+	// standInRun is baseRun with stand-ins for unknown blocks. It is created on first use.
+	standInRun    *trial.Run
+	outputSchemas map[string]valueSchema
+	all           []*scenario
+	// usual is the scenario of a typical pool.
+	usual *scenario
+	// succeeding are the scenarios in which the apply is not known to fail.
+	succeeding     []*scenario
+	violationCache map[*[]scenarioCheck]*violation
+
+	// stores are the resources that hold objects which instances may fetch.
+	stores  []*flow.Node
+	decoded map[string]*decodedText
+	sites   func() []*trial.Site
+}
+
+func (in *Input) scenarios() *scenarioSet {
+	if in.cachedScenarios != nil {
+		return in.cachedScenarios
+	}
+
+	set := &scenarioSet{sampleValues: in.chooseSampleValues(), outputSchemas: outputSchemas(in.Contract), decoded: map[string]*decodedText{}}
+	set.violationCache = map[*[]scenarioCheck]*violation{}
+	set.evaluator = trial.New(in.Module, in.Contract)
+	set.baseRun = set.evaluator.Start(set.usualInputs(in.Module), trial.Cloud{})
+	set.stores = lists.Filter(in.managedResources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
+	set.hardcodedZones = in.hardcodedZones(set)
+	set.all = set.newScenarios()
+	set.usual = set.all[0]
+	for _, s := range set.all {
+		set.start(s)
+	}
+	set.sites = sync.OnceValue(set.usual.Sites)
+	set.succeeding = lists.Filter(set.all, set.applySucceeds)
+
+	in.cachedScenarios = set
+	return set
+}
+
+func (set *scenarioSet) start(s *scenario) {
+	set.fillDefaults(s)
+	s.Run = set.baseRun.With(s.changes, moveToZones(*s.cloud, set.hardcodedZones))
+}
+
+// moveToZones moves the instances that are in other zones into these. An empty list changes nothing.
+func moveToZones(cloud trial.Cloud, zones []string) trial.Cloud {
+	if len(zones) == 0 {
+		return cloud
+	}
+
+	cloud.Members = slices.Clone(cloud.Members)
+	for n, m := range cloud.Members {
+		if !slices.Contains(zones, m.Zone) {
+			cloud.Members[n].Zone = zones[n%len(zones)]
+		}
+	}
+	return cloud
+}
+
+func knownStrings(list cty.Value) []string {
+	items, _ := trial.AsList(list)
+	return lists.Map(items, trial.KnownText)
+}
+
+func withTopic(list []*scenario, topics ...topic) []*scenario {
+	return lists.Filter(list, func(s *scenario) bool { return slices.Contains(topics, s.topic) })
+}
+
+// failsInUsualScenario reports whether f also occurs for the usual pool. Its cause is then a sample
+// name, or a variable that users must set.
+func (set *scenarioSet) failsInUsualScenario(f trial.Failure) bool {
+	return slices.ContainsFunc(set.usual.Failures(), func(usual trial.Failure) bool { return usual.At == f.At && usual.Cause == f.Cause })
+}
+
+// failuresCausedBy returns the failures of one kind that the scenario's inputs cause.
+func (set *scenarioSet) failuresCausedBy(s *scenario, cause trial.Cause) []trial.Failure {
+	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && set.isCausedBy(s, f) })
+}
+
+func (set *scenarioSet) isCausedBy(s *scenario, f trial.Failure) bool {
+	if !set.failsInUsualScenario(f) {
+		return !s.MayBeDueToExports(f)
+	}
+	if s.topic != noDomains || s.MayBeDueToExports(f) {
+		return false
+	}
+
+	// The module may need another number of zones than the usual pool has.
+	return slices.ContainsFunc(withTopic(set.all, otherDomains), func(other *scenario) bool { return !other.failsAt(f.At) })
+}
+
+// sampleNameInputs have arbitrary sample values. A module may reject those, which says nothing about a
+// scenario.
+var sampleNameInputs = []string{"machinepool_name", "captf_cluster", "captf_object", contract.Tags}
+
+func (set *scenarioSet) applySucceeds(s *scenario) bool { return set.blockingFailure(s) == nil }
+
+// blockingFailure returns the failure that ends the apply in a scenario, or nil.
+func (set *scenarioSet) blockingFailure(s *scenario) *trial.Failure {
+	for _, f := range s.Failures() {
+		switch {
+		case f.Cause == trial.ConditionUnknown, s.DependsOnlyOn(f, sampleNameInputs...):
+			// It may not fail with real inputs.
+		case !set.failsInUsualScenario(f):
+			return &f
+		case f.DependsOnUserVariables(), s.ReadsExports(f):
+			// The user's settings or the real cluster may avoid it.
+		case f.Cause == trial.ConditionFalse:
+			return &f
+		}
+	}
+	return nil
+}
+
+// rejectsScenario reports whether the scenario has a failure that the usual pool does not have.
+func (set *scenarioSet) rejectsScenario(s *scenario) bool {
+	for _, f := range s.Failures() {
+		if f.Cause != trial.ConditionUnknown && !s.DependsOnlyOn(f, sampleNameInputs...) && !set.failsInUsualScenario(f) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayReject reports whether a condition on the input has an unknown value.
+func (s *scenario) mayReject(input string) bool {
+	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) })
+}
+
+// forbiddenFailures returns the failures in a scenario that the contract forbids. If a condition is
+// false, evaluation errors do not count. That condition is allowed if the module may reject the topic,
+// or if users can meet it by setting a variable.
+func (set *scenarioSet) forbiddenFailures(s *scenario) []trial.Failure {
+	rejected := set.failuresCausedBy(s, trial.ConditionFalse)
+	if len(rejected) == 0 {
+		return set.failuresCausedBy(s, trial.EvaluationError)
+	}
+	if !slices.Contains(mandatoryTopics, s.topic) {
+		return nil
+	}
+	if s.topic == cloudChanged {
+		return rejected // no variable keeps instances from starting and stopping
+	}
+	return lists.Filter(rejected, s.Unavoidable)
+}
+
+// mandatoryTopics are those that a module may not reject.
+var mandatoryTopics = []topic{zeroReplicas, noDomains, nullVersion, suffixedVersion, cloudChanged}
+
+// newFinding returns a finding whose message begins with the scenario's inputs.
+func (s *scenario) newFinding(at hcl.Range, subject, format string, args ...any) model.Finding {
+	return newFinding(at, subject, "with %s, %s", s.description, fmt.Sprintf(format, args...))
+}
+
+func (s *scenario) failureFinding(f trial.Failure) model.Finding {
+	place := fmt.Sprintf("%s:%d", path.Base(f.At.Filename), f.At.Start.Line)
+	if f.Cause == trial.ConditionFalse {
+		return s.newFinding(f.At, f.Subject, "%s fails: the condition is false", place)
+	}
+	return s.newFinding(f.At, f.Subject, "%s fails: %s", place, f.Reason)
+}
+
+func (s *scenario) instancesOf(nodes ...*flow.Node) []*trial.Resource {
+	var out []*trial.Resource
+	for _, r := range s.Resources() {
+		if slices.ContainsFunc(nodes, func(n *flow.Node) bool { return n.Address() == r.Address }) {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// violation is a result of a scenario that the contract forbids.
+type violation struct {
+	at      hcl.Range
+	subject string
+	// result is the part of the message that follows the inputs.
+	result string
+	// inputDescription replaces the scenario's description, if it is set.
+	inputDescription string
+	advice           string
+	// uncertain lowers the finding to a warning.
+	uncertain bool
+}
+
+func (v *violation) withAdvice(format string, args ...any) *violation {
+	v.advice = fmt.Sprintf(format, args...)
+	return v
+}
+
+func (v *violation) asWarningIf(uncertain bool) *violation {
+	v.uncertain = uncertain
+	return v
+}
+
+func newViolation(at hcl.Range, subject, format string, args ...any) *violation {
+	return &violation{at: at, subject: subject, result: fmt.Sprintf(format, args...)}
+}
+
+func (in *Input) outputViolation(name, format string, args ...any) *violation {
+	return newViolation(in.Module.Output(name).Value.Expr.Range(), "output."+name, format, args...)
+}
+
+// scenarioCheck checks the results of one scenario. It returns nil if they are right or unknown.
+type scenarioCheck func(in *Input, s *scenario) *violation
+
+// reportFirstViolation returns a rule's Check function that reports one violation, since one mistake
+// shows in many scenarios. It caches the result, because rules run a second time to find the findings
+// that were hidden as symptoms.
+func reportFirstViolation(checks ...scenarioCheck) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
+		scenarios := in.scenarios()
+		v, searched := scenarios.violationCache[&checks]
+		if !searched {
+			v = in.findViolation(checks)
+			scenarios.violationCache[&checks] = v
+		}
+
+		switch {
+		case v == nil:
+		case v.uncertain:
+			out.Report(withSeverity(v.finding(), model.Warning))
+		default:
+			out.Report(v.finding())
+		}
+	}
+}
+
+// findViolation runs the checks in each succeeding scenario. It prefers a certain violation to an
+// uncertain one.
+func (in *Input) findViolation(checks []scenarioCheck) *violation {
+	var firstUncertain *violation
+	for _, s := range in.scenarios().succeeding {
+		for _, check := range checks {
+			v := check(in, s)
+			if v == nil {
+				continue
+			}
+			v.inputDescription = cmp.Or(v.inputDescription, s.description)
+			if !v.uncertain {
+				return v
+			}
+			firstUncertain = cmp.Or(firstUncertain, v)
+		}
+	}
+	return firstUncertain
+}
+
+func (v *violation) finding() model.Finding {
+	return withAdvice(newFinding(v.at, v.subject, "with %s, %s", v.inputDescription, v.result), v.advice)
+}
+
+// quoteOutputValue quotes a value for a message. Outputs are not secret, as the controller publishes
+// them.
+func quoteOutputValue(text string) string {
+	return fmt.Sprintf("%.200q", strings.ReplaceAll(text, trial.UnknownMark, "..."))
+}
+
+// argumentText joins the values of some arguments in all instances of a resource.
+func (s *scenario) argumentText(address string, paths ...string) string {
+	var values []string
+	for _, r := range s.Resources() {
+		if r.Address == address {
+			values = append(values, lists.Map(r.Find(paths...), func(a trial.Argument) string { return trial.KnownText(a.Value) })...)
+		}
+	}
+	return strings.Join(values, "\n")
+}

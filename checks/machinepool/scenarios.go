@@ -1,0 +1,289 @@
+package machinepool
+
+import (
+	"cmp"
+	"encoding/base64"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// inputs are values of variables by name.
+type inputs = map[string]cty.Value
+
+// topic is what a scenario tests. It decides which rule reports a failure.
+type topic int
+
+const (
+	usualPool topic = iota
+	zeroReplicas
+	otherSize
+	autoscaled
+	noDomains
+	otherDomains
+	nullVersion
+	suffixedVersion
+	otherVersion
+	someLabels
+	restrictedLabel
+	gzipPayload
+	ignitionPayload
+	// cloudChanged means that instances started, stopped or were scaled since the last apply.
+	cloudChanged
+)
+
+func (t topic) appliesToEveryPool() bool {
+	return !slices.Contains([]topic{nullVersion, suffixedVersion, restrictedLabel, gzipPayload, ignitionPayload}, t)
+}
+
+// scenario is a set of sample inputs that the contract allows, with a simulated cloud. The module is
+// evaluated in each scenario.
+type scenario struct {
+	topic topic
+	// description follows "with" in a finding.
+	description string
+	// changes are the inputs that differ from the usual ones.
+	changes inputs
+	// cloud and size are derived from changes by fillDefaults, unless they are set.
+	cloud *trial.Cloud
+	size  *poolSize
+	// hasStandIns is true for a result of withStandIns.
+	hasStandIns bool
+
+	*trial.Run
+	// userData caches the user data of each pool resource.
+	userData map[*flow.Node]*userData
+}
+
+const usualReplicas = 3
+
+// sampleValues are the zones and the Kubernetes version that suit a module's cloud and images.
+type sampleValues struct {
+	// zones are those of the cluster. The pool usually has the first two.
+	zones        []string
+	region       string
+	minor, patch int
+	// hardcodedZones are set for a module that ignores failure_domains and uses fixed zones.
+	hardcodedZones []string
+}
+
+var sampleZones = map[string][]string{
+	"aws":    {"ap-south-1a", "ap-south-1b", "ap-south-1c"},
+	"google": {"asia-south1-a", "asia-south1-b", "asia-south1-c"},
+}
+
+var sampleRegions = map[string]string{"aws": "ap-south-1", "google": "asia-south1"}
+
+// namedVersion matches a release that a module looks up or compares with.
+var namedVersion = regexp.MustCompile(`"v?1\.([2-9]\d)\.(\d\d?)"`)
+
+func (in *Input) chooseSampleValues() sampleValues {
+	s := sampleValues{zones: []string{"1", "2", "3"}, minor: 31, patch: 4}
+	for _, pool := range in.poolResources() {
+		if zones := sampleZones[pool.File().Provider]; zones != nil {
+			s.zones = zones
+			s.region = sampleRegions[pool.File().Provider]
+		}
+	}
+
+	// Prefer a version that the module mentions, as in a map of images.
+	for _, f := range in.Module.Files {
+		if match := namedVersion.FindSubmatch(f.Source); match != nil {
+			s.minor, _ = strconv.Atoi(string(match[1])) // the pattern has only digits
+			s.patch, _ = strconv.Atoi(string(match[2]))
+		}
+	}
+	return s
+}
+
+func (s sampleValues) usualInputs(m *module.Module) inputs {
+	name := cty.StringVal(samplePool)
+	namespace := cty.StringVal("sample-ns")
+	return inputs{
+		"captf_contract":         cty.StringVal("v1alpha1"),
+		"captf_cluster":          cty.ObjectVal(inputs{"name": cty.StringVal(sampleCluster), "namespace": namespace}),
+		"captf_object":           cty.ObjectVal(inputs{"kind": cty.StringVal("TerraformMachinePool"), "name": name, "namespace": namespace}),
+		"machinepool_name":       name,
+		contract.ClusterOutputs:  trial.Exports(m, s.region, s.zones),
+		contract.Tags:            tagValues("a"),
+		contract.Replicas:        numberValue(usualReplicas),
+		contract.Autoscaling:     autoscalingValue(false, cty.Zero, cty.Zero),
+		contract.BootstrapData:   samplePayload(),
+		contract.BootstrapFormat: cty.StringVal("cloud-config"),
+		contract.Version:         cty.StringVal(fmt.Sprintf("v1.%d.%d", s.minor, s.patch)),
+		contract.NodeLabels:      cty.MapValEmpty(cty.String),
+		failureDomains:           trial.StringList(s.zones[:2]...),
+		clusterFailureDomains:    trial.StringList(s.zones...),
+	}
+}
+
+const (
+	samplePool     = "sample-pool"
+	sampleCluster  = "sample-cluster"
+	sampleToken    = "aaaaaa.0000000000000000"
+	ignitionSample = `{"ignition":{"version":"3.0.0"},"systemd":{"units":[{"name":"kubeadm.service"}]}}`
+	// gzipSample is "#cloud-config\n", compressed and in base64.
+	gzipSample = "H4sIAAAAAAAAA1NOzskvTdFNzs9Ly0znAgAFVrO4DgAAAA=="
+)
+
+var samplePayload = sync.OnceValue(func() cty.Value { return payloadWithToken(sampleToken) })
+
+// sampleLabels are keys and values that a kubelet accepts.
+var sampleLabels = []string{sampleLabelKey, sampleLabelValue, "example.com/tier", "gold-1.2", "preferred", "", "squad", "otters"}
+
+const (
+	sampleLabelKey   = "costCenter"
+	sampleLabelValue = "Blue_7"
+)
+
+// scenarioTableCache holds the scenarios for each sampleValues, which most modules of a cloud share.
+var scenarioTableCache sync.Map
+
+// newScenarios returns fresh copies of all scenarios, not yet started. The usual pool comes first.
+func (s sampleValues) newScenarios() []*scenario {
+	key := fmt.Sprint(s.zones, s.minor, s.patch)
+	shared, _ := scenarioTableCache.LoadOrStore(key, sync.OnceValue(s.buildScenarioTable))
+
+	var out []*scenario
+	for _, row := range shared.(func() []*scenario)() {
+		clone := *row
+		out = append(out, &clone)
+	}
+	return out
+}
+
+func (s sampleValues) buildScenarioTable() []*scenario {
+	labels := stringMap(sampleLabels...)
+	compressed := cty.StringVal(gzipSample)
+	ignition := cty.StringVal(base64.StdEncoding.EncodeToString([]byte(ignitionSample)))
+	format := cty.StringVal(ignitionFormat)
+	scaling := autoscalingValue(true, numberValue(sampleMinSize), numberValue(sampleMaxSize))
+	null := cty.NullVal(cty.String)
+
+	table := []*scenario{
+		replicasScenario(usualPool, usualReplicas),
+		replicasScenario(zeroReplicas, 0),
+		replicasScenario(otherSize, 1),
+		replicasScenario(otherSize, 12),
+
+		autoscalingScenario(sampleMinSize, sampleMaxSize, usualReplicas),
+		autoscalingScenario(0, 500, usualReplicas),
+		autoscalingScenario(usualReplicas, usualReplicas, usualReplicas),
+		autoscalingScenario(0, sampleMaxSize, 0),
+		autoscalingScenario(0, 0, 0),
+
+		{topic: noDomains, description: "failure_domains = []", changes: inputs{failureDomains: trial.StringList()}},
+		{topic: otherDomains, description: "one failure domain", changes: inputs{failureDomains: trial.StringList(s.zones[1])}},
+		{topic: otherDomains, description: "three failure domains", changes: inputs{failureDomains: trial.StringList(s.zones...)}},
+
+		{topic: nullVersion, description: "kubernetes_version = null", changes: inputs{contract.Version: null}},
+		versionScenario(suffixedVersion, s.minor, s.patch, "+rke2r1"),
+		versionScenario(suffixedVersion, s.minor, s.patch, "+rke2r12"),
+		versionScenario(suffixedVersion, s.minor, s.patch, "+k3s1"),
+		versionScenario(otherVersion, s.minor, s.patch+10, ""),
+		versionScenario(otherVersion, s.minor+1, s.patch, ""),
+
+		{topic: gzipPayload, description: "a gzipped payload", changes: inputs{contract.BootstrapData: compressed}},
+		{topic: ignitionPayload, description: "an Ignition payload", changes: inputs{contract.BootstrapFormat: format, contract.BootstrapData: ignition}},
+
+		{topic: someLabels, description: "four node_labels", changes: inputs{contract.NodeLabels: labels}},
+		{topic: someLabels, description: "one entry in node_labels", changes: inputs{contract.NodeLabels: stringMap(sampleLabels[:2]...)}},
+		{topic: autoscaled, description: "node_labels and autoscaling", changes: inputs{contract.NodeLabels: labels, contract.Autoscaling: scaling}},
+		{
+			topic: ignitionPayload, description: "node_labels and an Ignition payload",
+			changes: inputs{contract.NodeLabels: labels, contract.BootstrapFormat: format, contract.BootstrapData: ignition},
+		},
+		{topic: gzipPayload, description: "node_labels and a gzipped payload", changes: inputs{contract.NodeLabels: labels, contract.BootstrapData: compressed}},
+
+		s.instanceCountScenario("no instance yet", 0),
+		s.instanceCountScenario("2 of 3 instances", 2),
+		s.instanceCountScenario("5 live instances and 3 desired", 5),
+		s.oneInstanceScenario("a starting instance", trial.Member{State: trial.Starting}),
+		s.oneInstanceScenario("a stopping instance", trial.Member{State: trial.Stopping}),
+		s.oneInstanceScenario("a stopped instance", trial.Member{State: trial.Stopped}),
+		s.oneInstanceScenario("a terminated instance", trial.Member{State: trial.Terminated}),
+		s.oneInstanceScenario("an instance of an earlier launch configuration", trial.Member{Outdated: true}),
+		s.oneInstanceScenario("an instance in a zone that failure_domains no longer lists", trial.Member{Zone: s.zones[2]}),
+		{topic: cloudChanged, description: "replicas = 0 and 2 instances still live", changes: inputs{contract.Replicas: cty.Zero}, cloud: runningCloud(0, 2, s.zones[:2])},
+		{topic: cloudChanged, description: "a group that was autoscaled from 3 to 5", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(5, 5, s.zones[:2])},
+		{topic: cloudChanged, description: "a desired capacity of 9 and autoscaling.max = 7", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(9, 9, s.zones[:2])},
+		{topic: cloudChanged, description: "a desired capacity of 0 and autoscaling.min = 2", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(0, 0, nil)},
+	}
+	for _, key := range restrictedLabels {
+		table = append(table, &scenario{topic: restrictedLabel, description: "the label " + key, changes: inputs{contract.NodeLabels: stringMap(key, restrictedValue)}})
+	}
+	for _, row := range table {
+		s.fillDefaults(row)
+	}
+	return table
+}
+
+func numberValue(n int) cty.Value { return cty.NumberIntVal(int64(n)) }
+
+func replicasScenario(t topic, n int) *scenario {
+	return &scenario{topic: t, description: fmt.Sprintf("replicas = %d", n), changes: inputs{contract.Replicas: numberValue(n)}}
+}
+
+func autoscalingScenario(low, high, replicas int) *scenario {
+	return &scenario{
+		topic: autoscaled, description: fmt.Sprintf("autoscaling from %d to %d and replicas = %d", low, high, replicas),
+		changes: inputs{contract.Autoscaling: autoscalingValue(true, numberValue(low), numberValue(high)), contract.Replicas: numberValue(replicas)},
+	}
+}
+
+func versionScenario(t topic, minor, patch int, suffix string) *scenario {
+	version := fmt.Sprintf("v1.%d.%d%s", minor, patch, suffix)
+	return &scenario{topic: t, description: fmt.Sprintf("kubernetes_version = %q", version), changes: inputs{contract.Version: cty.StringVal(version)}}
+}
+
+func (s sampleValues) instanceCountScenario(description string, n int) *scenario {
+	return &scenario{topic: cloudChanged, description: description, cloud: runningCloud(usualReplicas, n, s.zones[:2])}
+}
+
+// oneInstanceScenario replaces the middle instance by m, so that a module which reads only the first or
+// last misses it.
+func (s sampleValues) oneInstanceScenario(description string, m trial.Member) *scenario {
+	out := s.instanceCountScenario(description, usualReplicas)
+	m.Number = 1
+	m.Zone = cmp.Or(m.Zone, s.zones[1])
+	out.cloud.Members[1] = m
+	return out
+}
+
+// fillDefaults derives the size and, if it is not set, a cloud in which all replicas run.
+func (s sampleValues) fillDefaults(row *scenario) {
+	if row.size == nil {
+		row.size = requestedSize(row.changes)
+	}
+	if row.cloud != nil {
+		return
+	}
+
+	zones := s.zones[:2]
+	if changed, found := row.changes[failureDomains]; found {
+		zones = knownStrings(changed)
+	}
+	if len(zones) == 0 {
+		zones = s.zones[:1]
+	}
+	row.cloud = runningCloud(row.replicas(), row.replicas(), zones)
+}
+
+// runningCloud spreads running instances over zones. It starts with the second zone, as no cloud
+// promises to start with the first.
+func runningCloud(desired, members int, zones []string) *trial.Cloud {
+	cloud := &trial.Cloud{Desired: desired}
+	for n := range members {
+		cloud.Members = append(cloud.Members, trial.Member{Number: n, Zone: zones[(n+1)%len(zones)]})
+	}
+	return cloud
+}
