@@ -16,33 +16,33 @@ type catalogKey struct {
 	kind  model.GroupKind
 }
 
-// catalog renders the revision once more for the objects of one kind. The graph itself drops
-// the kinds that no rule reads, and is not finished when a chart asks. It is nil if no file
-// mentions the kind.
-func (g *Graph) catalog(kind model.GroupKind) *Graph {
-	if g.cataloging || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
+// catalogOf returns a catalog: a second graph of the revision, which answers Helm's `lookup` for one
+// kind. The main graph cannot, since it drops the kinds that no rule reads and is unfinished when a
+// chart asks. The result is nil if no file mentions the kind.
+func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
+	if g.isCatalog || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
 		return nil
 	}
 	return g.catalogs.Get(catalogKey{g, kind}, func() *Graph {
-		mentions := map[string]bool{}
+		filesWithKind := map[string]bool{}
 		for _, name := range g.ManifestsWith(kind.Kind, kind.Group) {
-			mentions[name] = true
+			filesWithKind[name] = true
 		}
 		// Kustomize generates ConfigMaps without naming the kind.
 		generated := kind == manifest.ConfigMap
-		if len(mentions) == 0 && !generated {
+		if len(filesWithKind) == 0 && !generated {
 			return nil
 		}
-		r := &Renderer{Planner: g.Planner, Parse: g.Remote.Cluster.ParserFor(kind), Namespace: g.Namespace, Remote: g.Remote, GitDir: g.GitDir, RemoteURLs: g.RemoteURLs, cataloging: true}
-		c, err := r.Graph(g.ctx, g.Input)
+		r := &Renderer{Planner: g.Planner, Parse: g.Remote.Cluster.ParserFor(kind), Namespace: g.Namespace, Remote: g.Remote, GitDir: g.GitDir, RemoteURLs: g.RemoteURLs, isCatalog: true}
+		catalog, err := r.Graph(g.ctx, g.Input)
 		if err != nil {
 			return nil
 		}
-		c.run(c.active(), func(n *node) bool {
-			mayHold := generated || slices.ContainsFunc(n.inputs, func(name string) bool { return mentions[name] })
-			return mayHold && !n.Remote
+		catalog.renderNodes(catalog.activeNodes(), func(n *node) bool {
+			mayDeliverKind := generated || slices.ContainsFunc(n.inputs, func(name string) bool { return filesWithKind[name] })
+			return mayDeliverKind && !n.Remote
 		})
-		return c
+		return catalog
 	})
 }
 
@@ -67,33 +67,35 @@ func (g *Graph) manifestFiles() []string {
 	return lists.Set(lists.Filter(files, discover.IsManifest))
 }
 
-// EveryManifest changes with any manifest of the revision, and with the dumps.
+// EveryManifest returns a digest of all manifests of the revision and of the dumps for `lookup`.
 func (g *Graph) EveryManifest() string {
-	return g.manifestIDs.Get(g, func() string {
+	return g.manifestDigests.Get(g, func() string {
 		ids := lists.Map(g.manifestFiles(), g.Tree.ID)
 		return manifest.Hash(append(ids, lists.Map(g.Lookup, func(f File) string { return string(f.Text) })...)...)
 	})
 }
 
 // IsCatalog reports whether the graph only serves another one's `lookup`.
-func (g *Graph) IsCatalog() bool { return g.cataloging }
+func (g *Graph) IsCatalog() bool { return g.isCatalog }
 
 // DeliveredObject finds an object of any kind that another unit delivers to the cluster of this
 // one. It returns nil if there is none. An empty namespace, here or in the object, matches any.
 func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	n := r.node
-	if n.def == nil || ref.Name == "" {
+	if n.definition == nil || ref.Name == "" {
 		return nil
 	}
-	c := r.Graph.catalog(ref.GroupKind)
-	if c == nil {
+	catalog := r.Graph.catalogOf(ref.GroupKind)
+	if catalog == nil {
 		return nil
 	}
-	i := slices.IndexFunc(c.delivered, func(other *node) bool { return other.id == n.id && other.root.candidate.File == n.root.candidate.File })
+	i := slices.IndexFunc(catalog.defined, func(other *node) bool {
+		return other.id == n.id && other.layoutRoot.candidate.File == n.layoutRoot.candidate.File
+	})
 	if i < 0 {
 		return nil
 	}
-	switch best := c.nearest(c.delivered[i], ref); len(best) {
+	switch best := catalog.findInCatalog(catalog.defined[i], ref); len(best) {
 	case 0:
 		return nil
 	case 1:
@@ -103,28 +105,29 @@ func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	}
 }
 
-// nearest is find for an object of a catalog.
-func (g *Graph) nearest(asker *node, ref model.Reference) []*Object {
+// findInCatalog returns the objects of that name that rank highest for the requester; several if they
+// differ.
+func (g *Graph) findInCatalog(requester *node, ref model.Reference) []*Object {
 	var best []*Object
-	most := 0
-	for _, by := range g.active() {
+	bestScore := 0
+	for _, provider := range g.activeNodes() {
 		switch {
-		case by == asker, by.destination != asker.destination:
+		case provider == requester, provider.destination != requester.destination:
 			continue
-		case by.def == nil && asker.parent.def != nil:
-			continue // a loose file is not delivered, unless the release is in one too
+		case provider.definition == nil && requester.parent.definition != nil:
+			continue // a file that no definition delivers counts only if the requester is in one too
 		}
-		for _, o := range by.objects() {
+		for _, o := range provider.objects() {
 			if o.GroupKind() != ref.GroupKind || o.Name != ref.Name {
 				continue
 			}
 			if ref.Namespace != "" && o.Namespace != "" && ref.Namespace != o.Namespace {
 				continue
 			}
-			switch score := g.nearness(asker, provided{o, by}); {
-			case score > most:
-				best, most = []*Object{o}, score
-			case score == 0, score < most:
+			switch score := g.rankProvider(requester, providedObject{o, provider}); {
+			case score > bestScore:
+				best, bestScore = []*Object{o}, score
+			case score == 0, score < bestScore:
 			case !manifest.Equal(best[0].Object, o.Object):
 				best = append(best, o)
 			}

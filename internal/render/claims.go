@@ -8,70 +8,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// claims say which seeds read a file or name a folder, themselves or through units below them.
-type claims struct{ readers, namers map[string][]*node }
+// claimIndex says which top units (Flux or Argo CD objects that no other unit delivers) deliver a file
+// or build from a folder, either directly or through the units below them.
+type claimIndex struct{ byFile, byFolder map[string][]*node }
 
-func newClaims(delivered []*node) claims {
-	c := claims{make(map[string][]*node, 2*len(delivered)), make(map[string][]*node, len(delivered))}
-	add := func(into map[string][]*node, names []string, seed *node) {
+func newClaimIndex(delivered []*node) claimIndex {
+	c := claimIndex{make(map[string][]*node, 2*len(delivered)), make(map[string][]*node, len(delivered))}
+	add := func(index map[string][]*node, names []string, top *node) {
 		for _, name := range names {
-			if list := into[name]; len(list) == 0 || list[len(list)-1] != seed {
-				into[name] = append(list, seed)
+			if list := index[name]; len(list) == 0 || list[len(list)-1] != top {
+				index[name] = append(list, top)
 			}
 		}
 	}
 	for _, n := range delivered {
-		add(c.readers, n.claimed(), n.seed)
-		add(c.namers, n.folders, n.seed)
+		add(c.byFile, n.allDeliveredFiles(), n.top)
+		add(c.byFolder, n.claimedFolders, n.top)
 	}
 	return c
 }
 
-// around lists the seeds that name a folder above a file.
-func (c claims) around(file string) []*node {
+// claimingFolderOf lists the top units that build from a folder above a file.
+func (c claimIndex) claimingFolderOf(file string) []*node {
 	var out []*node
 	for dir := range revision.Ancestors(file) {
-		out = append(out, c.namers[dir]...)
+		out = append(out, c.byFolder[dir]...)
 	}
 	return out
 }
 
-// of lists the seeds that decide whether the file of a definition is applied. An Argo CD
-// Application is often applied by hand from inside a delivered folder, so only reading
-// its file counts.
-func (c claims) of(seed *node) []*node {
-	if seed.def.GroupKind() == manifest.Release {
+// claimantsOf lists the top units that decide whether the file with top's definition is applied. An
+// Argo CD Application is often applied by hand from inside a delivered folder, so only units that read
+// its file count.
+func (c claimIndex) claimantsOf(top *node) []*node {
+	if top.definition.GroupKind() == manifest.Release {
 		return nil
 	}
-	file := seed.root.candidate.File
-	if readers := c.readers[file]; len(readers) > 0 || seed.def.Group() == manifest.Application.Group {
+	file := top.layoutRoot.candidate.File
+	if readers := c.byFile[file]; len(readers) > 0 || top.definition.Group() == manifest.Application.Group {
 		return readers
 	}
-	return c.around(file)
+	return c.claimingFolderOf(file)
 }
 
-// seeds keeps the definitions that no other one delivers. Of several that deliver each
+// selectTopUnits keeps the candidates that no other candidate delivers. Of several that deliver each
 // other, the first stays.
-func (c claims) seeds(candidates []*node) []*node {
+func (c claimIndex) selectTopUnits(candidates []*node) []*node {
 	order := map[*node]int{}
 	for i, n := range candidates {
 		order[n] = i
 	}
 	return lists.Filter(candidates, func(n *node) bool {
-		return !slices.ContainsFunc(c.of(n), func(other *node) bool {
+		return !slices.ContainsFunc(c.claimantsOf(n), func(other *node) bool {
 			if other == n {
 				return false
 			}
-			return order[other] < order[n] || !slices.Contains(c.of(other), n)
+			return order[other] < order[n] || !slices.Contains(c.claimantsOf(other), n)
 		})
 	})
 }
 
-// bootstrap reports whether a seed is a Flux installation: a Kustomization that delivers
-// itself, or a FluxInstance that syncs a source.
-func (c claims) bootstrap(seed *node) bool {
-	if seed != nil && seed.id.Kind == manifest.FluxInstance.Kind {
-		return seed.def.Find("spec", "sync").Exists()
+// isBootstrap reports whether a top unit is a Flux installation: a Kustomization that delivers itself,
+// or a FluxInstance that syncs a source.
+func (c claimIndex) isBootstrap(top *node) bool {
+	if top != nil && top.id.Kind == manifest.FluxInstance.Kind {
+		return top.definition.Find("spec", "sync").Exists()
 	}
-	return seed != nil && seed.id.Kind == manifest.Kustomization.Kind && slices.Contains(c.readers[seed.root.candidate.File], seed)
+	return top != nil && top.id.Kind == manifest.Kustomization.Kind && slices.Contains(c.byFile[top.layoutRoot.candidate.File], top)
 }

@@ -1,8 +1,16 @@
 // Package render produces the objects that Flux, Argo CD, kustomize and Helm would apply
 // for a revision, unit by unit, and records what each unit read.
 //
-// This package has the graph of units and the Recipe of one. The packages flux, argocd, chart
+// This package has the Graph of units and the Recipe of a unit. The packages flux, argocd, chart
 // and kustomization fill recipes in, and package units says which of them plans what.
+//
+// # Terms
+//
+//   - A unit is rendered and applied as a whole. A gap is a part that could not be rendered.
+//   - A definition is the Flux or Argo CD object of a unit. A layout unit has none: it is a chart,
+//     kustomization or manifest that discovery found among the files.
+//   - A top unit is defined in a layout unit, and no other definition delivers it.
+//   - The real tool is what delivers a unit in production: Flux, Argo CD, kustomize or Helm.
 //
 // # Design
 //
@@ -10,10 +18,10 @@
 //     recipes are built once for both revisions. For the changes that internal/pipeline/shortcut.go
 //     lists, --changed-only builds only those that it needs. Kustomize sees only the planned files, so
 //     no input can go unrecorded.
-//   - A unit that is not rendered owns files. The graph records the files that its definition names and
-//     the folder that it builds from, so a planner cannot forget them. See internal/render/owned.go,
-//     and reached.go for files that name others.
-//   - A file that no unit reads is judged by its own evidence. internal/render/valuesfile compares its
+//   - A unit that is not fully rendered owns files: those that its definition names, and those in
+//     the folder that it builds from. The graph records them, so a planner cannot forget them. See
+//     owned.go, and referenced_files.go for files that name others.
+//   - A file that no unit reads is checked by its content. internal/render/valuesfile compares its
 //     keys with those of charts, and plugin/internal/gate/evaluate/unread.go decides.
 //   - Add-ons stay pending. The cache has a summary of each release that held nothing machine-related,
 //     under its digest. Without one, the text of a chart can show the same.

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// prefetch downloads what units are about to need. Rendering has one worker per processor,
-// which is too few to wait for servers. Failures are left to the steps, which ask again.
+// prefetch starts the downloads of some units before they are rendered, since rendering has only one
+// worker per processor. Errors are ignored: the render steps download again and report them.
 func (g *Graph) prefetch(nodes []*node) {
 	if g.Remote == nil {
 		return
@@ -25,10 +25,10 @@ func (g *Graph) prefetch(nodes []*node) {
 		}
 		downloads = append(downloads, n.downloads...)
 	}
-	inParallel(downloads)
+	downloadInParallel(downloads)
 }
 
-func inParallel(downloads []func()) {
+func downloadInParallel(downloads []func()) {
 	parallel.Each(fetch.ParallelDownloads, downloads, func(_ int, download func()) { download() })
 }
 
@@ -44,7 +44,7 @@ func IsOCI(url string) bool { return strings.HasPrefix(url, "oci://") }
 // LayerSelection is how an OCIRepository selects content, beside its URL and version.
 type LayerSelection struct{ TagFilter, MediaType string }
 
-// Artifact names what to download for a version.
+// Artifact returns the download request for a version of an OCI artifact.
 func (s LayerSelection) Artifact(url, version string) fetch.Artifact {
 	return fetch.Artifact{URL: url, Version: version, TagFilter: s.TagFilter, MediaType: s.MediaType}
 }
@@ -73,7 +73,7 @@ func (g *Graph) DownloadSource(src GitSource) (*revision.Tree, error) {
 	}
 	key := [2]string{src.URL, manifest.Hash(src.Ref, src.Layer.TagFilter, src.Layer.MediaType)}
 	t := g.commits.Get(key, func() *revision.Tree {
-		t, _ := revision.Archive(archive) // the download was tested
+		t, _ := revision.Archive(archive) // a failure gives nil, which is reported below
 		return t
 	})
 	if t == nil {
@@ -87,8 +87,8 @@ func (g *Graph) DownloadCommit(url, ref string) (*revision.Tree, error) {
 	return g.getCommit(g.ctx, url, ref)
 }
 
-// CommitAtHand is DownloadCommit with only local copies and the cache.
-func CommitAtHand(g *Graph, url, ref string) (*revision.Tree, error) {
+// OfflineCommit is DownloadCommit with only local copies and the cache.
+func OfflineCommit(g *Graph, url, ref string) (*revision.Tree, error) {
 	return g.getCommit(fetch.Offline(g.ctx), url, ref)
 }
 
@@ -100,7 +100,7 @@ func (g *Graph) getCommit(ctx context.Context, url, ref string) (*revision.Tree,
 	if err != nil {
 		return nil, err
 	}
-	t := g.commit(dir, commit)
+	t := g.treeAtCommit(dir, commit)
 	if t == nil {
 		return nil, errors.New("its commit cannot be read")
 	}
@@ -110,8 +110,8 @@ func (g *Graph) getCommit(ctx context.Context, url, ref string) (*revision.Tree,
 // DownloadText gets a file by its URL.
 func (g *Graph) DownloadText(url string) ([]byte, error) { return g.getText(g.ctx, url) }
 
-// TextAtHand is DownloadText with only local copies and the cache.
-func TextAtHand(g *Graph, url string) ([]byte, error) { return g.getText(fetch.Offline(g.ctx), url) }
+// OfflineText is DownloadText with only local copies and the cache.
+func OfflineText(g *Graph, url string) ([]byte, error) { return g.getText(fetch.Offline(g.ctx), url) }
 
 func (g *Graph) getText(ctx context.Context, url string) ([]byte, error) {
 	if g.Remote == nil || g.Remote.File == nil {
@@ -120,7 +120,8 @@ func (g *Graph) getText(ctx context.Context, url string) ([]byte, error) {
 	return g.Remote.File(ctx, url)
 }
 
-// WillDownload announces a download of the steps, unless --unrelated has its name.
+// WillDownload registers a download that the render steps need, so that it can be prefetched. It does
+// nothing if --unrelated matches the name.
 func (r *Recipe) WillDownload(name string, download func()) {
 	if !r.Graph.IsUnrelated(name) {
 		r.downloads = append(r.downloads, download)

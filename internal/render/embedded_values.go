@@ -7,26 +7,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Helm values that a definition, ConfigMap or Secret holds as text are unchanged if they parse equal.
+// Helm values that are embedded as text count as unchanged if they parse to the same values.
 
-// withParsedValues identifies a source of Argo CD or the spec of a HelmChart, with its values
-// however they are written. It returns nil if there are no values as text.
-func (g *Graph) withParsedValues(v model.Value, except []string) []string {
+// digestPartsWithValues returns the digest inputs for an Argo CD source or a HelmChart's spec, ignoring
+// how its embedded values are formatted. It returns nil if there are no values as text.
+func (g *Graph) digestPartsWithValues(v model.Value, except []string) []string {
 	without := func(key string) string { return manifest.Canonical(v, append([]string{key}, except...)...) }
 	if text := v.Find("helm", "values").Text(); text != "" {
-		return []string{without("helm"), manifest.Canonical(v.Find("helm"), "values"), g.valuesIdentity(text)}
+		return []string{without("helm"), manifest.Canonical(v.Find("helm"), "values"), g.valuesDigest(text)}
 	}
 	if text := v.Find("valuesContent").Text(); text != "" {
-		return []string{without("valuesContent"), g.valuesIdentity(text)}
+		return []string{without("valuesContent"), g.valuesDigest(text)}
 	}
 	return nil
 }
 
 type valuesTextKey string
 
-// valuesIdentity is the same for texts that give the same values. A text stands for itself if ytt or
-// a substitution may act on it first, or if it is not one mapping.
-func (g *Graph) valuesIdentity(text string) string {
+// valuesDigest is the same for texts that give the same values. It returns the text itself if ytt or
+// variable substitution may change it first, or if it is not a single YAML mapping.
+func (g *Graph) valuesDigest(text string) string {
 	if strings.Contains(text, manifest.YttMarker) || strings.Contains(text, "${") {
 		return text
 	}

@@ -11,73 +11,84 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// External begins the name of a file that is not in the revision, so that it is shown as it is.
+// External is the prefix of a file name that is not in the revision. Such a name is shown unchanged.
 const External = "\x00"
 
-func (g *Graph) position(name string) string {
+// positionFile returns a file name as positions show it to the user.
+func (g *Graph) positionFile(name string) string {
 	if shown, ok := strings.CutPrefix(name, External); ok || name == "" {
 		return shown
 	}
 	return g.Prefix + g.Display(name)
 }
 
-// Units lists the units as far as they are rendered, parents before their children.
+// Units lists the units (what is rendered and applied as a whole), parents before their children. Some
+// may still be pending.
 func (g *Graph) Units() []*Unit {
-	nodes := g.active()
+	nodes := g.activeNodes()
 	byNode := make(map[*node]*Unit, len(nodes))
 	units := lists.Map(nodes, func(n *node) *Unit {
 		u := g.exported[n]
 		outdated := u != nil && u.Pending && n.output != nil
 		if u == nil || outdated {
-			u = g.export(n, byNode[n.parent])
+			u = g.newUnit(n, byNode[n.parent])
 		}
-		u.Providers, byNode[n] = nil, u
+		u.Providers = nil
+		byNode[n] = u
 		return u
 	})
+
 	if g.Other != nil { // a comparison of revisions asks again after each render
 		g.exported = byNode
 	}
+
 	for _, u := range units {
 		for _, l := range u.node.lookups {
-			u.Providers = append(u.Providers, lists.Pick(g.find(u.node, l.ref), func(p provided) (*Unit, bool) { return byNode[p.by], byNode[p.by] != nil })...)
+			u.Providers = append(u.Providers, lists.Pick(g.findNearest(u.node, l.ref), func(p providedObject) (*Unit, bool) { return byNode[p.provider], byNode[p.provider] != nil })...)
 		}
 	}
 	return units
 }
 
-func (g *Graph) export(n *node, parent *Unit) *Unit {
+// newUnit converts a node of the graph to a Unit, whose paths are as the user would name them.
+func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	u := &Unit{
-		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.home(n)), Bootstrap: g.claims.bootstrap(n.seed),
-		Inputs: lists.Map(n.inputs, g.Display), Revisions: n.revisions, Digest: n.digest + g.given, Approval: n.approval,
+		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.homePath(n)), Bootstrap: g.claims.isBootstrap(n.top),
+		Inputs: lists.Map(n.inputs, g.Display), Revisions: n.revisions, Digest: n.digest + g.variablesKey, Approval: n.approval,
 		Incidental: n.incidental, Content: n.Content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.OwnPolicy,
-		Pending: n.output == nil, Selected: g.selects(n), node: n,
+		Pending: n.output == nil, Selected: g.isSelected(n), node: n,
 	}
 	u.Reads = lists.Map(n.lookups, func(l lookup) model.Reference { return l.ref })
-	if n.def != nil {
-		u.Definition = n.def.Relabel(n.parent.outputGraph().position)
+	if n.definition != nil {
+		u.Definition = n.definition.Relabel(n.parent.outputGraph().positionFile)
 	} else if n.candidate.File != "" {
 		u.File, u.Name = g.Display(n.candidate.File), g.Display(n.id.Name)
 	}
+
 	if n.candidate.Kind == discover.Chart {
 		u.Inputs = append(u.Inputs, lists.Map(g.Values, func(f File) string { return f.Name })...)
 	}
 	u.Bundles = lists.Map(n.Bundles, func(b Bundle) Bundle { return Bundle{Folder: g.Display(b.Folder), Name: b.Name} })
-	g.exclude(u)
-	if n.def == nil && g.exportIdle(n, u) {
+
+	g.setExclusion(u)
+	if n.definition == nil && g.exportUndelivered(n, u) {
 		return u
 	}
 	if n.lastBuilt != nil {
 		u.exportRestored()
 		return u
 	}
+
 	if u.Excluded && u.Pending && n.Remote {
-		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: errNotDownloaded.Error(), Err: errNotDownloaded, Digest: n.digest, Excluded: true}}
+		u.Pending = false
+		u.Gaps = []Gap{{Position: u.Position(), Reason: errNotDownloaded.Error(), Err: errNotDownloaded, Digest: n.digest, Excluded: true}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
 	}
 	return u
 }
 
+// exportOutput copies the rendered objects and the gaps (unrendered parts) into a Unit.
 func (g *Graph) exportOutput(out *Output, u *Unit) {
 	u.Complete, u.Chart, u.ChartVersion = out.Complete, out.Chart, out.ChartVersion
 	for _, o := range out.Objects {
@@ -85,21 +96,21 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		if template != "" && template == o.Origin.File {
 			template = g.Display(template)
 		}
-		o = o.Relabel(g.position)
+		o = o.Relabel(g.positionFile)
 		o.Origin.Template = template
 		if u.Definition != nil {
 			o.Origin.By, o.Origin.Unit = u.Home, u.Key()
 		} else if v := u.node.variant; v != nil {
-			o.Origin.Unit = g.approvedWith(v)
+			o.Origin.Unit = g.approvalUnitKey(v)
 		}
 		u.Objects = append(u.Objects, o)
 	}
 	g.exportStops(out, u)
 	for _, gap := range out.Gaps {
-		g.excludeGap(u, &gap)
+		g.setGapExclusion(u, &gap)
 		g.addLostInputs(u, &gap)
 		g.exportOwned(u, &gap)
-		gap.File = g.position(gap.File)
+		gap.File = g.positionFile(gap.File)
 		if gap.File == "" {
 			gap.Position = u.Position()
 		}
@@ -107,13 +118,14 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 	}
 }
 
-// isIdle reports whether a unit of the layout is left out by a unit around it.
-func (g *Graph) isIdle(n *node) bool {
+// isUndelivered reports whether a manifest or kustomization lies in the folder of another unit, which
+// does not apply it.
+func (g *Graph) isUndelivered(n *node) bool {
 	file := n.candidate.File
 	switch {
 	case n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize:
 		return false
-	case len(g.claims.around(file)) == 0 && !n.candidate.Unlisted:
+	case len(g.claims.claimingFolderOf(file)) == 0 && !n.candidate.Unlisted:
 		return false
 	case file == "", slices.Contains(g.Paths, file), g.Kustomization != "": // the user gave it
 		return false
@@ -121,74 +133,77 @@ func (g *Graph) isIdle(n *node) bool {
 	return true
 }
 
-// exportIdle handles files that a unit around them leaves out. Somebody who edits one may
-// believe that it is applied, and beside a kustomization without a controller it may be.
-func (g *Graph) exportIdle(n *node, u *Unit) bool {
-	if !g.isIdle(n) {
+// exportUndelivered marks an undelivered unit as Idle, and reports whether it did. Machine-related
+// content gets a gap: whoever edits the file may believe that it is applied, and beside a kustomization
+// without a controller it may be.
+func (g *Graph) exportUndelivered(n *node, u *Unit) bool {
+	if !g.isUndelivered(n) {
 		return false
 	}
 	file := n.candidate.File
-	around := g.claims.around(file)
+	claimants := g.claims.claimingFolderOf(file)
 	gap := Gap{
-		Position: model.Position{File: g.position(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
+		Position: model.Position{File: g.positionFile(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
 		Reason: "not applied: the kustomization beside it does not list it", How: "list it under resources, or delete it, or check it by itself with -f",
 	}
-	if len(around) > 0 {
+	if len(claimants) > 0 {
 		gap.Extent = NothingApplied
 		gap.Reason = "not applied: the Flux or Argo CD object for its folder leaves it out"
 		gap.How = "if it is applied in another way, check it by itself with -f"
 	}
-	gap.ownRemedy = gap.How
+	gap.baseAdvice = gap.How
 	u.Idle, u.Pending = true, false
 	// A plugin that names the file may apply it.
-	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.users().named[file] {
+	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.fileUsage().named[file] {
 		u.Gaps = []Gap{gap}
 	}
 	return true
 }
 
-func (g *Graph) home(n *node) string {
-	file := n.root.candidate.File
+// homePath returns Unit.Home, the path that identifies the unit's management cluster.
+func (g *Graph) homePath(n *node) string {
+	file := n.layoutRoot.candidate.File
 	switch {
-	case n.def == nil:
+	case n.definition == nil:
 		return path.Dir(file)
-	case g.claims.bootstrap(n.seed) && len(n.seed.folders) > 0:
-		return n.seed.folders[0]
-	case n.root.candidate.Kind != discover.Manifests:
-	case n.seed.def.Group() == manifest.Application.Group, n.seed.destination != "":
+	case g.claims.isBootstrap(n.top) && len(n.top.claimedFolders) > 0:
+		return n.top.claimedFolders[0]
+	case n.layoutRoot.candidate.Kind != discover.Manifests: // its folder, below
+	case n.top.definition.Group() == manifest.Application.Group, n.top.destination != "":
 		return file // one folder often holds the root Applications of several clusters
 	}
 	return path.Dir(file)
 }
 
-// selects reports whether a unit delivers a selected path, or has its definition or its
-// values in one.
-func (g *Graph) selects(n *node) bool {
-	if n.def != nil && g.selectsAny(n.inputs) {
+// isSelected reports whether a unit delivers a path that the user selected, or has its definition or
+// its values in such a path.
+func (g *Graph) isSelected(n *node) bool {
+	if n.definition != nil && g.anySelected(n.inputs) {
 		return true
 	}
-	if g.selectsAny(n.owned.named) || g.selectsAny(n.owned.ofParts) {
+	if g.anySelected(n.owned.named) || g.anySelected(n.owned.namedByGaps) {
 		return true
 	}
-	if n.def != nil && g.selectsAny(n.folders) {
+	if n.definition != nil && g.anySelected(n.claimedFolders) {
 		return true
 	}
-	for ; n.def != nil; n = n.parent {
-		values := lists.Concat(lists.Filter(n.lookups, func(l lookup) bool { return l.ref.Group == "" }), func(l lookup) []provided { return l.found })
-		if slices.ContainsFunc(append(values, provided{n.def, n.parent}), g.madeFromSelection) {
+	for ; n.definition != nil; n = n.parent {
+		valueLookups := lists.Filter(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
+		values := lists.Concat(valueLookups, func(l lookup) []providedObject { return l.found })
+		if slices.ContainsFunc(append(values, providedObject{n.definition, n.parent}), g.isFromSelectedFile) {
 			return true
 		}
 	}
 	if n.candidate.File == "" || g.Selected(n.candidate.File) {
 		return true
 	}
-	return n.candidate.Kind == discover.Chart && g.selectsAny(n.inputs)
+	return n.candidate.Kind == discover.Chart && g.anySelected(n.inputs)
 }
 
-func (g *Graph) selectsAny(names []string) bool { return slices.ContainsFunc(names, g.Selected) }
+func (g *Graph) anySelected(names []string) bool { return slices.ContainsFunc(names, g.Selected) }
 
-func (g *Graph) madeFromSelection(p provided) bool {
-	if g.selectsAny(p.Files()) {
+func (g *Graph) isFromSelectedFile(p providedObject) bool {
+	if g.anySelected(p.Files()) {
 		return true
 	}
 	if len(p.Sources) > 0 {
@@ -196,17 +211,18 @@ func (g *Graph) madeFromSelection(p provided) bool {
 	}
 	// The output of a template or generator may come from any input of its unit.
 	generated := p.Origin.Template != "" || g.Tree.IsDir(p.Origin.File)
-	return generated && g.selectsAny(p.by.inputs)
+	return generated && g.anySelected(p.provider.inputs)
 }
 
 // Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.
 func (g *Graph) Approvals() []*model.Object {
-	objects, charts := lists.Concat(g.layout, (*node).objects), map[Chart]bool{nil: true}
-	for _, n := range slices.Concat(g.layout, g.delivered) { // a chart may not render
-		if charts[n.lastChart()] {
+	objects := lists.Concat(g.layout, (*node).objects)
+	visitedCharts := map[Chart]bool{nil: true}             // nil skips the units without a chart
+	for _, n := range slices.Concat(g.layout, g.defined) { // a chart may not render
+		if visitedCharts[n.lastChart()] {
 			continue
 		}
-		charts[n.lastChart()] = true
+		visitedCharts[n.lastChart()] = true
 		for _, name := range n.lastChart().Files() {
 			if g.IsApproval(g.Tree, name) {
 				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *model.Object) *Object { return &Object{Object: o} })...)
@@ -217,7 +233,7 @@ func (g *Graph) Approvals() []*model.Object {
 		if _, ok := o.Label(manifest.ApprovalLabel); !ok {
 			return nil, false
 		}
-		return o.Relabel(g.position).Object, true
+		return o.Relabel(g.positionFile).Object, true
 	})
 }
 

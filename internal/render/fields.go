@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
-// inPlaceFields are the fields that replace no machines, with all that is below them. Any other
-// field may: a key named `metadata` or `replicas` can also be a part of a variable or a file.
-// A star stands for the index of a list item.
+// inPlaceFields are the fields that can change, with all below them, without replacing machines. Full
+// paths are needed, since a key named `metadata` or `replicas` can also be part of a variable or a
+// file. A star stands for a list index.
 var inPlaceFields = func() (paths [][]string) {
 	withMetadata := []string{
 		"",

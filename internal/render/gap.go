@@ -10,32 +10,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Gap is a unit, or a part of one, that could not be rendered. A gap that states neither a
-// cause nor an extent fails the gate when it changes.
+// Gap is a unit, or a part of one, that could not be rendered. With the zero Cause and Extent, it fails
+// the gate when it changes.
 type Gap struct {
 	model.Position
 	Cause  Cause
 	Extent Extent
-	// Reason says why, and How what the user can do: the best step, then ", or " and the others.
+	// Reason says why the part is missing. How lists what the user can do, the best remedy first.
 	Reason, How string
-	// Missing names the chart or the values where Reason does not. Reasons are compared
-	// between revisions, and this is not.
+	// Missing names the missing chart or values if Reason does not. Unlike Reason, it is not compared
+	// between revisions.
 	Missing string
 	// Name is the chart or URL, for --unrelated.
 	Name string
-	// MayBeUnrelated is true if --unrelated is among the remedies. A planner leaves it out of How.
+	// MayBeUnrelated is true if --unrelated is a remedy. The graph, not the planner, adds it to How.
 	MayBeUnrelated bool
 	// Digest changes with everything that the missing part may depend on.
 	Digest string
-	// Effect, if set, covers what the inputs of Digest do to machines. The part changes only if
-	// both do. Digest cannot be narrowed, since stored approvals hold it.
+	// Effect, if set, is a digest of what the inputs do to machines. The part counts as changed only if
+	// both digests change. Digest itself cannot be narrowed, since stored approvals hold it.
 	Effect string
-	// Owned covers the files that the part owns; see owned.go. Stored approvals do not hold it.
+	// Owned is a digest of the files that the part may read; see owned.go. Approvals do not store it.
 	Owned string
-	// Unread covers those of them that are no inputs of the unit. An approval needs only these:
-	// its digest covers the others, and entries of earlier releases hold nothing else.
+	// Unread is a digest of the owned files that are not inputs of the unit. An approval needs only
+	// these: its own digest covers the inputs, and entries of earlier releases hold nothing else.
 	Unread string
-	// FormerUnread, if set, is what Unread was in releases that took the part to own more files.
+	// FormerUnread, if set, is Unread as earlier releases computed it, from more files.
 	FormerUnread string
 	// Named are the files of the revision that this part alone names.
 	Named []string
@@ -43,8 +43,8 @@ type Gap struct {
 	OwnsFiles bool
 	// Excluded is true if --ignore or --unrelated holds for the part; see unrelated.go.
 	Excluded bool
-	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
-	// to, and kinds that the setting machineKinds may name.
+	// Holds lists what a part with the extent OnlyListed may contain: ConfigMaps, Secrets and
+	// Namespaces that a pool may refer to, and kinds that the setting machineKinds may name.
 	Holds []kinds.Link
 	// Assumption, if set, is what must be true of hidden inputs for the extent to hold.
 	Assumption string
@@ -55,9 +55,10 @@ type Gap struct {
 	// Err is the underlying error, for errors.Is.
 	Err error
 
-	// offer, if set, replaces the usual words for --unrelated, and ownRemedy is How without them.
-	offer     Offer
-	ownRemedy string
+	// unrelatedAdvice, if set, replaces the default wording that proposes --unrelated.
+	unrelatedAdvice UnrelatedAdvice
+	// baseAdvice is How without that proposal.
+	baseAdvice string
 	// omitted is true if the rest of the unit is built without the part.
 	omitted bool
 }
@@ -71,7 +72,7 @@ func (g Gap) Equal(other Gap) bool {
 	return sameEffect || g.Digest == other.Digest
 }
 
-// Cause says why a part is missing.
+// Cause says why a part is missing. "The real tool" is Flux, Argo CD, kustomize or Helm in production.
 type Cause int
 
 // The causes of a gap.
@@ -83,11 +84,12 @@ const (
 	// RejectsValues means that a chart fails with its values, also in the real tool. That is
 	// a fault only in a unit that rendered before.
 	RejectsValues
-	// LacksValues means that a chart fails with the values that are known, and has others.
+	// LacksValues means that a chart fails with the known values, but also gets values that cannot be
+	// read.
 	LacksValues
 	// Nameless is an object without a name, such as a patch or a test assertion.
 	Nameless
-	// Latent means that nothing is missing unless the digest changes.
+	// Latent means that the output is usable, and the gap matters only if its digest changes.
 	Latent
 )
 
@@ -104,10 +106,10 @@ type Extent int
 const (
 	// AnyObjects is assumed unless more is known.
 	AnyObjects Extent = iota
-	// OnlyFields means that the rendered objects stand for the part: it may change them, but
-	// removing their unit removes nothing else.
+	// OnlyFields means that the part may change fields of the rendered objects, but adds no object.
 	OnlyFields
-	// OnlyListed means nothing machine-related and no unit, except for what Holds lists.
+	// OnlyListed means that the part has nothing machine-related and defines no unit, except as in
+	// Holds.
 	OnlyListed
 	// NothingApplied means that the part reaches no cluster.
 	NothingApplied
@@ -127,28 +129,28 @@ func BrokenGap(err *manifest.Error) Gap {
 
 // RemoteError says that something from outside the repository is not available.
 type RemoteError struct {
-	// what is the reason of the gap, and name is for --unrelated.
+	// What becomes the Reason of the gap. Name is the chart or URL, for --unrelated.
 	What, Name string
-	// Missing is that of the gap.
+	// Missing becomes Gap.Missing.
 	Missing string
 	// How replaces the advice about downloads where none was tried.
 	How string
 	Err error
 }
 
-// ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
+// ErrComponentOmitted marks the gap of a kustomize component, which may change any object of its unit.
 var ErrComponentOmitted = errors.New("a component is not applied")
 
-// ErrResourceOmitted is in the gap of a remote base or file. It may hold the templates of its unit's pools, or more pools.
+// ErrResourceOmitted marks the gap of a remote base or file, which may hold pools or their templates.
 var ErrResourceOmitted = errors.New("a remote resource is not read")
 
-// ErrTransformerOmitted is in the gap of a plugin that may change any object of its unit.
+// ErrTransformerOmitted marks the gap of a plugin that may change any object of its unit.
 var ErrTransformerOmitted = errors.New("a transformer is not run")
 
-// ErrChartAssumed is in a gap whose Assumption says which chart a unit has.
+// ErrChartAssumed marks a gap whose Assumption says which chart a unit has.
 var ErrChartAssumed = errors.New("the chart is known only by a name")
 
-// UnavailableGap describes a source or chart that could not be had.
+// UnavailableGap describes a source or chart that could not be downloaded.
 func UnavailableGap(err error) Gap {
 	remote, ok := errors.AsType[*RemoteError](err)
 	if !ok {
@@ -171,7 +173,7 @@ func UnavailableGap(err error) Gap {
 	return Gap{Reason: remote.Error(), Missing: remote.Missing, Name: remote.Name, Err: remote.Err, How: how, MayBeUnrelated: true}
 }
 
-// Malformed reports an object that no rule can look into, so that its content would pass unseen.
+// Malformed returns a gap for an object that no rule can inspect, so that it does not pass unseen.
 func Malformed(o *model.Object) (gap Gap, bad bool) {
 	switch {
 	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):

@@ -16,37 +16,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Graph is the units of one revision.
+// Graph holds the units of one revision. A unit is rendered and applied as a whole. It comes either
+// from a definition (a Flux or Argo CD object) or from the layout (a chart, kustomization or manifest
+// found among the files).
 //
-// Which definitions count depends on what is rendered: a Kustomization in a file that
-// another one delivers counts only as its parent patches it. What is rendered depends on
-// ConfigMaps and sources that other units deliver. The graph is therefore expanded in
-// rounds, each with the results of the one before, until nothing changes.
+// The graph is expanded in rounds until nothing changes: a parent may patch the definitions that it
+// delivers, and a unit may need ConfigMaps and sources that other units deliver.
 type Graph struct {
 	*Renderer
 	Input
 	Stats model.ReadStats
 
 	ctx context.Context
-	// layout are the roots by layout, and delivered the units that definitions make.
-	layout, delivered []*node
-	seeds             []*node
-	claims            claims
-	pool              pool
-	// nodes keeps a unit from round to round, by its definition and its parent.
-	nodes map[nodeKey]*node
+	// layout are the layout units, and defined are the units with a definition.
+	layout, defined []*node
+	// topUnits are the defined units that no other definition delivers.
+	topUnits []*node
+	claims   claimIndex
+	index    objectIndex
+	// nodesByKey keeps the node of a unit from round to round.
+	nodesByKey map[nodeKey]*node
 	// exported are the units that Units returned since the graph last changed.
 	exported map[*node]*Unit
 	// fileUsers is nil until it is needed.
-	fileUsers *fileUsers
+	fileUsers *usedFiles
 	// looseValues are the files outside of charts that may hold values.
 	looseValues []string
 	// parsed are the files that discovery read as manifests.
-	parsed []string
-	given  string
-	// ownURLs probably mean this repository, and knownURLs certainly do.
-	ownURLs, knownURLs []string
-	memo               manifest.Memo[any, any]
+	parsed       []string
+	variablesKey string
+	// These URLs mean this repository; see own_urls.go.
+	probableOwnURLs, certainOwnURLs []string
+	memo                            manifest.Memo[any, any]
 	// wantsAllSources is true after OpenSources.
 	wantsAllSources bool
 }
@@ -54,19 +55,19 @@ type Graph struct {
 // node is a unit in a graph.
 type node struct {
 	*Recipe
-	id        ID
-	candidate discover.Candidate
-	def       *Object
-	// root is the layout unit at the top, and seed the definition right below it.
-	parent, root, seed *node
-	destination        string
-	// sources is nil for a unit of the layout.
+	id         ID
+	candidate  discover.Candidate
+	definition *Object
+	// layoutRoot is the layout unit above this one, and top the defined unit right below layoutRoot.
+	parent, layoutRoot, top *node
+	destination             string
+	// sources is nil for a layout unit.
 	sources *remoteSources
-	// missingFolder is a path that the revision lacks, and that a plan of the unit has named.
+	// missingFolder is a folder that the definition names and the revision lacks.
 	missingFolder string
 	// partialSource is true if the real source has more files.
 	partialSource bool
-	// lastBuilt, if set, is the unit in an earlier commit, whose output stands for this one's.
+	// lastBuilt, if set, is the unit in an earlier commit, whose output replaces a failed build.
 	lastBuilt *node
 	// offline is true for a unit that is only examined, and so downloads nothing.
 	offline bool
@@ -79,7 +80,6 @@ type nodeKey struct {
 	parent *node
 }
 
-// Limits of a graph.
 const (
 	maxRounds = 16
 	maxDepth  = 16
@@ -107,70 +107,73 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 	if in.Roots == nil {
 		in.Roots = []string{"."}
 	}
-	g := &Graph{Renderer: r, Input: in, ctx: ctx, nodes: map[nodeKey]*node{}, given: fmt.Sprintf("%q", in.Variables)}
+
+	g := &Graph{Renderer: r, Input: in, ctx: ctx, nodesByKey: map[nodeKey]*node{}, variablesKey: fmt.Sprintf("%q", in.Variables)}
 	g.findLayout()
-	g.run(g.layout, (*node).defines)
-	g.pool = newPool(g)
+	g.renderNodes(g.layout, (*node).rendersEagerly)
+	g.index = newObjectIndex(g)
 	g.findOwnURLs()
-	// Most HelmReleases in files turn out to be delivered, so they wait a round.
-	g.seeds = lists.Filter(g.children(g.layout), func(n *node) bool { return n.id.Kind != manifest.HelmRelease.Kind })
-	return g, g.settle()
+	// Most HelmReleases in files turn out to be delivered by another unit, so they wait a round.
+	g.topUnits = lists.Filter(g.children(g.layout), func(n *node) bool { return n.id.Kind != manifest.HelmRelease.Kind })
+	return g, g.expandUntilStable()
 }
 
-// Context is that of the run.
+// Context returns the context with which the graph was created.
 func (g *Graph) Context() context.Context { return g.ctx }
 
-// Store parses files, each once for all revisions.
+// Store returns the cache of parsed files, which all revisions share.
 func (g *Graph) Store() *manifest.Store { return g.store }
 
 // Complete renders pending units of this graph. They may define new ones.
 func (g *Graph) Complete(units []*Unit) error {
 	nodes := lists.Pick(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
-	replanned := g.planWithSources(nodes)
-	g.run(nodes, func(*node) bool { return true })
-	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
+	replanned := g.replanPostponed(nodes)
+	g.renderNodes(nodes, func(*node) bool { return true })
+	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.defined, (*node).looksUpValues) {
 		return g.ctx.Err()
 	}
-	return g.settle()
+	return g.expandUntilStable()
 }
 
-// defines reports whether a unit is rendered at once. A download waits until the unit is
-// known to count.
-func (n *node) defines() bool {
+// rendersEagerly reports whether a unit is rendered while the graph is expanded: it is free to render,
+// or may define other units. A unit that downloads waits until it is needed.
+func (n *node) rendersEagerly() bool {
 	if n.Immediate {
 		return true
 	}
-	return n.Content.Has(manifest.Definitions) && !n.Remote && n.recall() == nil
+	return n.Content.Has(manifest.Definitions) && !n.Remote && n.loadSummary() == nil
 }
 
-// trialReleases is how many releases of a chart are rendered before the others. If all of
-// them exceed a limit, the others fail with them: a loop must not run once per Cluster.
-const trialReleases = 2
+// probeReleases is how many releases of a chart are rendered before the others. If all of them exceed a
+// limit, the others fail unrendered, so that an endless loop does not run once per Cluster.
+const probeReleases = 2
 
-func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
-	trials := map[Chart][]*node{}
-	var first, rest []*node
+// renderNodes renders, in parallel, the wanted nodes that have no output yet.
+func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
+	probes := map[Chart][]*node{}
+	var firstBatch, secondBatch []*node
 	for _, n := range nodes {
 		switch {
 		case n.output != nil, n.isPostponed(), !wanted(n):
 		case n.lastChart() == nil:
-			first = append(first, n)
-		case len(trials[n.lastChart()]) < trialReleases:
-			first = append(first, n)
-			trials[n.lastChart()] = append(trials[n.lastChart()], n)
+			firstBatch = append(firstBatch, n)
+		case len(probes[n.lastChart()]) < probeReleases:
+			firstBatch = append(firstBatch, n)
+			probes[n.lastChart()] = append(probes[n.lastChart()], n)
 		default:
-			rest = append(rest, n)
+			secondBatch = append(secondBatch, n)
 		}
 	}
+
 	build := func(n *node) {
 		if g.ctx.Err() == nil {
 			n.Run()
 		}
 	}
-	g.prefetch(first)
-	parallel.Each(parallel.Processors, first, func(_ int, n *node) { build(n) })
-	parallel.Each(parallel.Processors, rest, func(_ int, n *node) {
-		if gaps := lists.Pick(trials[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
+	g.prefetch(firstBatch)
+	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
+	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
+		if gaps := lists.Pick(probes[n.lastChart()], (*node).exceededLimit); len(gaps) == probeReleases {
 			gaps[0].Digest = n.digest
 			n.output = &Output{Gaps: gaps[:1]}
 		} else {
@@ -186,64 +189,66 @@ func (n *node) exceededLimit() (Gap, bool) {
 	return n.output.Gaps[0], errors.Is(n.output.Gaps[0].Err, tree.ErrLimit)
 }
 
-func (g *Graph) settle() error {
+// expandUntilStable repeats expand until the top units and the looked-up objects stay the same.
+func (g *Graph) expandUntilStable() error {
 	g.exported, g.fileUsers = nil, nil
 	for range maxRounds {
 		if err := g.expand(); err != nil {
 			return err
 		}
-		g.claims = newClaims(g.delivered)
-		if slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
-			g.runProviders()
+		g.claims = newClaimIndex(g.defined)
+		if slices.ContainsFunc(g.defined, (*node).looksUpValues) {
+			g.renderProviders()
 		}
-		g.pool = newPool(g)
-		seeds := g.claims.seeds(g.children(g.layout))
-		if slices.Equal(seeds, g.seeds) && !slices.ContainsFunc(g.delivered, g.stale) {
+		g.index = newObjectIndex(g)
+		topUnits := g.claims.selectTopUnits(g.children(g.layout))
+		if slices.Equal(topUnits, g.topUnits) && !slices.ContainsFunc(g.defined, g.needsPlanning) {
 			return g.ctx.Err()
 		}
-		g.seeds = seeds
+		g.topUnits = topUnits
 	}
 	return fmt.Errorf("the Flux and Argo CD objects still change each other after %d rounds: leave a part of the repository out with --ignore", maxRounds)
 }
 
-// runProviders renders the units that may deliver the ConfigMaps and Secrets of others.
-func (g *Graph) runProviders() {
+// renderProviders renders the units that may deliver the ConfigMaps and Secrets of others.
+func (g *Graph) renderProviders() {
 	lookedUp := sync.OnceValue(func() Names {
 		var refs []model.Reference
-		for _, n := range g.delivered {
+		for _, n := range g.defined {
 			for _, l := range n.lookups {
 				refs = append(refs, l.ref)
 			}
 		}
 		return NamesOf(refs)
 	})
-	g.run(g.active(), func(n *node) bool {
+	g.renderNodes(g.activeNodes(), func(n *node) bool {
 		if n.Remote || !n.Content.Has(manifest.Values) {
 			return false
 		}
-		s := n.recall()
-		return s == nil || s.holdsAny(lookedUp())
+		s := n.loadSummary()
+		return s == nil || s.containsAny(lookedUp())
 	})
 }
 
+// expand rebuilds the list of defined units, level by level from the top units.
 func (g *Graph) expand() error {
-	g.delivered = nil
-	level := g.seeds
+	g.defined = nil
+	level := g.topUnits
 	for depth := 0; len(level) > 0; depth++ {
-		g.delivered = append(g.delivered, level...)
-		if depth == maxDepth || len(g.delivered) > maxUnits {
-			at := level[0].def.At(level[0].def.Value)
-			at.File = g.position(at.File)
+		g.defined = append(g.defined, level...)
+		if depth == maxDepth || len(g.defined) > maxUnits {
+			at := level[0].definition.At(level[0].definition.Value)
+			at.File = g.positionFile(at.File)
 			return manifest.Errorf(at, "units are nested more than %d deep, or there are more than %d: check that %s does not generate itself", maxDepth, maxUnits, level[0].id)
 		}
-		g.planAll(lists.Filter(level, g.stale))
-		g.run(level, (*node).defines)
+		g.planAll(lists.Filter(level, g.needsPlanning))
+		g.renderNodes(level, (*node).rendersEagerly)
 		level = g.children(level)
 	}
 	return g.ctx.Err()
 }
 
-// children are the units that the output of some units defines.
+// children returns the units that the output of some units defines.
 func (g *Graph) children(parents []*node) []*node {
 	var out []*node
 	for _, parent := range parents {
@@ -252,30 +257,30 @@ func (g *Graph) children(parents []*node) []*node {
 				continue
 			}
 			id, key := ID{o.Kind, o.Namespace, o.Name}, nodeKey{o, parent}
-			if parent.repeats(id, o) {
+			if parent.isSelfOrAncestor(id, o) {
 				continue
 			}
-			if g.nodes[key] == nil {
-				n := &node{id: id, def: o, parent: parent, root: parent.root, sources: new(remoteSources)}
+			if g.nodesByKey[key] == nil {
+				n := &node{id: id, definition: o, parent: parent, layoutRoot: parent.layoutRoot, sources: new(remoteSources)}
 				n.destination = cmp.Or(DestinationOf(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
-				n.seed = cmp.Or(parent.seed, n)
-				g.nodes[key] = n
+				n.top = cmp.Or(parent.top, n)
+				g.nodesByKey[key] = n
 			}
-			out = append(out, g.nodes[key])
+			out = append(out, g.nodesByKey[key])
 		}
 	}
 	return out
 }
 
-// repeats reports whether a definition in n's output is that of n or of a unit above it.
-// A unit that redefines its own source is followed, since the controller will do so too.
-func (n *node) repeats(id ID, o *Object) bool {
+// isSelfOrAncestor reports whether a definition in n's output is that of n or of a unit above it. A
+// unit that redefines its own source counts as new, since the controller will follow it too.
+func (n *node) isSelfOrAncestor(id ID, o *Object) bool {
 	source := func(o *Object) string {
 		spec := o.Find("spec")
 		return manifest.Canonical(cmp.Or(spec.Find("path"), spec.Find("source"), spec.Find("sources"), spec))
 	}
-	for up := n; up.def != nil; up = up.parent {
-		if up.id == id && source(up.def) == source(o) {
+	for up := n; up.definition != nil; up = up.parent {
+		if up.id == id && source(up.definition) == source(o) {
 			return true
 		}
 	}
@@ -292,8 +297,8 @@ func (n *node) objects() []*Object {
 	return n.output.Objects
 }
 
-// active are the units that count: the layout that no definition reads, and the rest.
-func (g *Graph) active() []*node {
-	unread := lists.Filter(g.layout, func(n *node) bool { return len(g.claims.readers[n.candidate.File]) == 0 })
-	return withoutTakenVariants(append(unread, g.delivered...))
+// activeNodes returns the defined units, and the layout units whose file no defined unit reads.
+func (g *Graph) activeNodes() []*node {
+	unclaimed := lists.Filter(g.layout, func(n *node) bool { return len(g.claims.byFile[n.candidate.File]) == 0 })
+	return withoutClaimedVariants(append(unclaimed, g.defined...))
 }

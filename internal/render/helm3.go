@@ -14,33 +14,34 @@ import (
 // UsesHelm3 reports whether the steps of a recipe must render as Helm 3 would.
 func UsesHelm3(r *Recipe) bool { return r.node != nil && r.node.helm3 }
 
-// NoteHelmDifference records, in a step, that Helm 3 may give other objects.
+// NoteHelmDifference lets a render step record that Helm 3 may give other objects.
 func NoteHelmDifference(r *Recipe) { r.mayDifferInHelm3 = true }
 
-// MayDifferInHelm3 reports whether a rendered unit has the objects of Helm 4, and may get others from Helm 3.
+// MayDifferInHelm3 reports whether Helm 3 may give other objects than a unit got from Helm 4.
 func MayDifferInHelm3(u *Unit) bool {
-	n := u.node.origin()
+	n := u.node.outputNode()
 	if n == nil || n.output == nil {
 		return false
 	}
 	return n.output.mayDifferInHelm3 && !n.helm3
 }
 
-// origin is the node whose output a unit has.
-func (n *node) origin() *node {
+// outputNode returns the node that has the unit's output: n, or its last successful build.
+func (n *node) outputNode() *node {
 	if n != nil && n.lastBuilt != nil {
 		return n.lastBuilt
 	}
 	return n
 }
 
-// ObjectsOfHelm3 is not ok if the unit renders only with Helm 4. It may be called for several units at once.
+// ObjectsOfHelm3 returns the objects that Helm 3 renders for a unit. ok is false if only Helm 4 can
+// render it. It may be called for several units concurrently.
 func ObjectsOfHelm3(u *Unit) (objects []*Object, ok bool) {
 	if !MayDifferInHelm3(u) {
 		return u.Objects, true
 	}
 
-	n := u.node.origin()
+	n := u.node.outputNode()
 	if n.helm3Output == nil {
 		n.helm3Output = n.renderWithHelm3()
 	}
@@ -50,54 +51,55 @@ func ObjectsOfHelm3(u *Unit) (objects []*Object, ok bool) {
 
 // renderWithHelm3 plans the unit again, since steps run only once.
 func (n *node) renderWithHelm3() *Output {
-	twin := n.twin()
-	if twin == nil {
+	copied := n.helm3Copy()
+	if copied == nil {
 		return n.output
 	}
 
-	twin.Run()
-	return twin.output
+	copied.Run()
+	return copied.output
 }
 
-type layoutTwinsKey discover.Candidate
+type layoutCopiesKey discover.Candidate
 
-// twin is nil for a chart archive, whose own defaults are all its values.
-func (n *node) twin() *node {
+// helm3Copy plans a copy of the node for Helm 3. It returns nil for a chart archive, which gets only
+// its default values.
+func (n *node) helm3Copy() *node {
 	g := n.Graph
-	if n.def != nil {
-		twin := *n
-		twin.helm3 = true
-		if n.seed == n {
-			twin.seed = &twin
+	if n.definition != nil {
+		copied := *n
+		copied.helm3 = true
+		if n.top == n {
+			copied.top = &copied
 		}
-		g.plan(&twin)
-		return &twin
+		g.plan(&copied)
+		return &copied
 	}
 	if revision.IsArchive(n.candidate.File) {
 		return nil
 	}
 
-	twins := OncePerGraph(g, layoutTwinsKey(n.candidate), func() []*node { return g.planLayout(n.candidate) })
-	for _, twin := range twins {
-		if twin.id == n.id && twin.destination == n.destination {
-			twin.helm3 = true
-			return twin
+	copies := OncePerGraph(g, layoutCopiesKey(n.candidate), func() []*node { return g.planLayout(n.candidate) })
+	for _, copied := range copies {
+		if copied.id == n.id && copied.destination == n.destination {
+			copied.helm3 = true
+			return copied
 		}
 	}
 	return nil
 }
 
-// SwitchToHelm3 gives units with a definition the output of Helm 3, and finds the units that this defines.
+// SwitchToHelm3 renders Flux or Argo CD units again as Helm 3 would, and updates their graphs.
 func SwitchToHelm3(units []*Unit) error {
 	for _, u := range units {
-		n := u.node.origin()
+		n := u.node.outputNode()
 		n.helm3 = true
 		n.Graph.plan(n)
 		n.Run()
 	}
 
 	for _, g := range lists.Distinct(lists.Map(units, GraphOf)) {
-		if err := g.settle(); err != nil {
+		if err := g.expandUntilStable(); err != nil {
 			return err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // A helmfile often computes a path from the name of a release. This file writes the names of its
 // releases into such a template and folds the constants, so that the paths can be read from the text.
 
-// helmfileRelease has an empty field where that is not known.
+// helmfileRelease is a release in a helmfile. A field is empty if its value is not known.
 type helmfileRelease struct{ name, namespace string }
 
 var (
@@ -21,13 +21,13 @@ var (
 	controlLine = regexp.MustCompile(`(?m)^[ \t]*\{\{-?\s*(if|else|end|range|with|/\*|\$\w+\s*:?=)[^{}]*\}\}[ \t\r]*$`)
 	// escapedTemplate matches a template that helmfile evaluates later, for each release.
 	escapedTemplate = regexp.MustCompile("\\{\\{-?\\s*`([^`]*)`\\s*-?\\}\\}")
-	// indentedOutput matches an action that indents what it writes, which may so become a release wherever it stands.
+	// indentedOutput matches an action that indents its output, which can add a release anywhere.
 	indentedOutput = regexp.MustCompile(`\{\{[^{}]*\bn?indent\b`)
 	plainName      = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]*$`)
 )
 
-// releasesIn lists the releases of a helmfile or one of its bases. One without a name stands for
-// those that cannot be read.
+// releasesIn lists the releases of a helmfile or one of its bases. An entry without a name stands for
+// releases that cannot be read.
 func (g *Graph) releasesIn(text string) []helmfileRelease {
 	const computed = "COMPUTED" // no name has capitals
 	text = escapedTemplate.ReplaceAllString(text, computed)
@@ -50,7 +50,7 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 		}
 		for _, entry := range listed.Items() {
 			release := helmfileRelease{name: literalName(entry.Find("name"))}
-			if !document.Find("namespace").Exists() { // that one overrides those of the releases
+			if !document.Find("namespace").Exists() { // a top-level namespace overrides those of the releases
 				release.namespace = literalName(entry.Find("namespace"))
 			}
 			releases = append(releases, release)
@@ -63,16 +63,16 @@ func literalName(v model.Value) string { return plainName.FindString(v.Text()) }
 
 var releaseField = regexp.MustCompile(`([\s({])\$?\.Release\.(Name|Namespace)\b`)
 
-// forEachRelease gives a template once for each release, with the paths that it then has.
-func forEachRelease(text string, releases []helmfileRelease) []string {
+// expandForReleases returns a copy of a template for each release, with its name filled in.
+func expandForReleases(text string, releases []helmfileRelease) []string {
 	if len(releases) == 0 || !releaseField.MatchString(text) {
 		return []string{text}
 	}
 
 	text = escapedTemplate.ReplaceAllString(text, "$1")
 	return lists.Map(releases, func(release helmfileRelease) string {
-		folded := foldConstants(replaceMatches(releaseField, text, release.fillIn))
-		if pipedPaths(folded) > pipedPaths(text) {
+		folded := foldConstants(replaceMatches(releaseField, text, release.substituteField))
+		if countPipedPaths(folded) > countPipedPaths(text) {
 			return text // the folded text is only a part of the path
 		}
 		return folded
@@ -82,22 +82,22 @@ func forEachRelease(text string, releases []helmfileRelease) []string {
 // pipedPath matches a path at the start of a pipeline, and not the argument of a function.
 var pipedPath = regexp.MustCompile(`[{(=]-?\s*"[^"\s]*/[^"\s]*"\s*\|\s*(\w+)`)
 
-// pipedPaths counts the literal paths that a function may still change.
-func pipedPaths(text string) int {
+// countPipedPaths counts the literal paths that a function may still change.
+func countPipedPaths(text string) int {
 	count := 0
 	for _, match := range pipedPath.FindAllStringSubmatch(text, -1) {
-		if !slices.Contains(takePaths, match[1]) {
+		if !slices.Contains(pathPreservingFuncs, match[1]) {
 			count++
 		}
 	}
 	return count
 }
 
-// takePaths are the functions that use a path as it is.
-var takePaths = []string{"readFile", "readDir", "readDirEntries", "isFile", "isDir", "quote", "squote"}
+// pathPreservingFuncs are the functions that use a path as it is.
+var pathPreservingFuncs = []string{"readFile", "readDir", "readDirEntries", "isFile", "isDir", "quote", "squote"}
 
-// fillIn takes a match of releaseField.
-func (r helmfileRelease) fillIn(match []string) string {
+// substituteField replaces a match of releaseField by the quoted value, if that is known.
+func (r helmfileRelease) substituteField(match []string) string {
 	value := r.name
 	if match[2] == "Namespace" {
 		value = r.namespace
@@ -143,7 +143,8 @@ func inlineVariables(text string) string {
 	return text
 }
 
-// foldPrint takes a match of printCall. Operands that are no literals stay in the call.
+// foldPrint writes the literal operands of a match of printCall into its format.
+// For example, `printf "%s/%s" "a" .x` becomes `printf "a/%s" .x`.
 func foldPrint(match []string) string {
 	operands := operand.FindAllString(match[2], -1)
 	format := `"` + strings.Repeat("%s", len(operands)) + `"`

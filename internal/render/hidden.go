@@ -30,13 +30,13 @@ func URLTitle(url string) string {
 	return name[strings.LastIndexByte(name, '@')+1:]
 }
 
-// Unreadable names the first of those, for Gap.Missing.
+// Unreadable names the first few files or objects with unreadable values, for Gap.Missing.
 func (r *Recipe) Unreadable() string {
 	return lists.Few(lists.Distinct(r.unreadable), 2)
 }
 
-// HiddenInput records values that are left out of a render. They matter if they change
-// and the unit can make machines, or something that a pool reads.
+// HiddenInput records values that the render cannot see, such as encrypted ones. token changes with
+// them. The unit gets a gap (an unrendered part) if it can make machines or what a pool reads.
 func (r *Recipe) HiddenInput(reason, token string) {
 	r.AddStep(func(out *Output) {
 		content := out.Content()
@@ -48,7 +48,8 @@ func (r *Recipe) HiddenInput(reason, token string) {
 			out.Gaps = append(out.Gaps, gap)
 			return
 		}
-		gap.Extent, gap.Holds = OnlyListed, out.templatedLinks()
+
+		gap.Extent, gap.Holds = OnlyListed, out.linksToTemplatedObjects()
 		for _, other := range out.Gaps {
 			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
 		}
@@ -58,10 +59,10 @@ func (r *Recipe) HiddenInput(reason, token string) {
 	})
 }
 
-// untracedTokens covers the hidden values of a definition, except for the ciphertext among the
-// values of a HelmRelease: rendering its chart shows which fields that reaches.
+// untracedTokens returns the change tokens of a definition's hidden values. It omits ciphertext in the
+// values of a HelmRelease, since rendering the chart traces which fields that reaches.
 func (r *Recipe) untracedTokens() string {
-	def := r.node.def
+	def := r.node.definition
 	if def.GroupKind() != manifest.HelmRelease || r.lastChart() == nil {
 		return def.Tokens()
 	}
@@ -78,8 +79,9 @@ func (r *Recipe) untracedTokens() string {
 	return "definition" + untraced.Tokens()
 }
 
-// templatedLinks lists what the templates of a chart give that a pool or machineKinds may name.
-func (out *Output) templatedLinks() []kinds.Link {
+// linksToTemplatedObjects lists the objects from chart templates that a pool may refer to, or whose
+// kind the setting machineKinds may name.
+func (out *Output) linksToTemplatedObjects() []kinds.Link {
 	var links []kinds.Link
 	for _, o := range out.Objects {
 		switch gk := o.GroupKind(); {
@@ -89,7 +91,7 @@ func (out *Output) templatedLinks() []kinds.Link {
 			if o.hasHiddenName() {
 				links = append(links, kinds.Link{Kind: o.Link().Kind, Name: ComputedName})
 			}
-		case MayBeInHouse(gk):
+		case IsUnknownCustomKind(gk):
 			links = append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: o.Name})
 		}
 	}
@@ -104,7 +106,7 @@ func (o *Object) hasHiddenName() bool {
 	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return field.Field == "metadata.name" && !field.Assumed })
 }
 
-// ComputedName is the name of no object. It stands for any name under which a unit takes values.
+// ComputedName is a wildcard for a name that depends on hidden values. No real object has this name.
 const ComputedName = "?"
 
 // Link names a ConfigMap, Secret or Namespace as a pool would refer to it.
@@ -115,11 +117,12 @@ func (o *Object) Link() kinds.Link {
 	return kinds.Link{Kind: o.Kind, Name: o.Name}
 }
 
-// AnyInHouseKind matches every kind of the setting machineKinds, and no object: none has its name.
-var AnyInHouseKind = kinds.Link{Name: ComputedName}
+// AnyCustomKind is a link that matches every kind of the setting machineKinds, but no object by name.
+var AnyCustomKind = kinds.Link{Name: ComputedName}
 
-// MayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
-func MayBeInHouse(gk model.GroupKind) bool {
+// IsUnknownCustomKind reports whether a kind is a custom resource that this program does not know. Only
+// the setting machineKinds can relate it to machines.
+func IsUnknownCustomKind(gk model.GroupKind) bool {
 	switch {
 	case kinds.RoleOf(gk) != kinds.Unrelated, manifest.ContentOf(gk) != 0:
 		return false
@@ -129,8 +132,7 @@ func MayBeInHouse(gk model.GroupKind) bool {
 	return true
 }
 
-// builtIn are the kinds of Kubernetes itself.
-var builtIn = sync.OnceValue(func() (all []model.GroupKind) {
+var builtInKinds = sync.OnceValue(func() (all []model.GroupKind) {
 	for gvk := range scheme.Scheme.AllKnownTypes() {
 		if !kinds.InAPI(gvk.Group) {
 			all = append(all, model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
@@ -141,10 +143,10 @@ var builtIn = sync.OnceValue(func() (all []model.GroupKind) {
 
 // BuiltInKind reports whether Kubernetes itself has a kind of that name.
 func BuiltInKind(kind string) bool {
-	return slices.ContainsFunc(builtIn(), func(gk model.GroupKind) bool { return gk.Kind == kind })
+	return slices.ContainsFunc(builtInKinds(), func(gk model.GroupKind) bool { return gk.Kind == kind })
 }
 
 // BuiltInGroup reports whether an API group is one of Kubernetes itself.
 func BuiltInGroup(group string) bool {
-	return slices.ContainsFunc(builtIn(), func(gk model.GroupKind) bool { return gk.Group == group })
+	return slices.ContainsFunc(builtInKinds(), func(gk model.GroupKind) bool { return gk.Group == group })
 }

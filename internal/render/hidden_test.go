@@ -33,7 +33,7 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 		"the Secret of a SealedSecret":              {objects: pipelinetest.Object(sealedSecret, "name: a", ""), want: holds(kinds.Link{Kind: "Secret", Name: "a"})},
 		"a kind that machineKinds may name":         {objects: pipelinetest.Object(widget, "name: a", ""), want: holds(widgets)},
 		"such kinds that are not rendered": {
-			gaps: holds(widgets, kinds.Link{Kind: "ConfigMap"}, render.AnyInHouseKind), want: holds(widgets, render.AnyInHouseKind),
+			gaps: holds(widgets, kinds.Link{Kind: "ConfigMap"}, render.AnyCustomKind), want: holds(widgets, render.AnyCustomKind),
 		},
 		"what an assumption rules out": {
 			gaps: []render.Gap{{Assumption: "no pools"}}, want: []render.Gap{{Extent: render.OnlyListed, Assumption: "no pools"}},
@@ -72,6 +72,6 @@ func TestWhichKindsMayBeInHouse(t *testing.T) {
 		"not a new kind of a built-in group":   {model.GroupKind{Group: "apps", Kind: "Widget"}, false},
 		"not a built-in kind in another group": {model.GroupKind{Group: "example.com", Kind: "Ingress"}, false},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, render.MayBeInHouse(tc.kind)) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, render.IsUnknownCustomKind(tc.kind)) })
 	}
 }

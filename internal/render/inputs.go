@@ -11,15 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Coverage says which digests of a unit cover an input.
+// Coverage says which digests of a unit include an input. A unit has a digest that detects changes, an
+// approval digest that users store, and a cache key under which its output is shared.
 type Coverage int
 
-// The coverages. A new input is InDigest.
+// The coverages. Use InDigest for a new input.
 const (
-	// InDigest makes the unit count as changed with the input, which may be secret.
+	// InDigest makes the unit count as changed when the input changes. The input may be secret.
 	InDigest Coverage = iota
-	// InApproval also makes the input a part of Unit.Approval. Users have stored those digests,
-	// so a kind that is released takes no more such inputs: see Kind.Supplement.
+	// InApproval also makes the input a part of Unit.Approval. Users have stored those digests, so a
+	// kind of unit that is already released must not gain such inputs: see Kind.Supplement.
 	InApproval
 	// OnlyInApproval is for what stored approvals hold, although it cannot change the output.
 	OnlyInApproval
@@ -30,14 +31,15 @@ const (
 )
 
 // Record makes texts an input of the unit. The other methods that record an input call it.
-func (r *Recipe) Record(in Coverage, texts ...string) {
-	switch in {
+func (r *Recipe) Record(coverage Coverage, texts ...string) {
+	switch coverage {
 	case InDigest:
 		r.inDigest = append(r.inDigest, texts...)
 	case InApproval:
 		r.inApproval = append(r.inApproval, texts...)
 	case OnlyInApproval:
-		r.inApproval, r.onlyInApproval = append(r.inApproval, texts...), append(r.onlyInApproval, texts...)
+		r.inApproval = append(r.inApproval, texts...)
+		r.onlyInApproval = append(r.onlyInApproval, texts...)
 	case InCacheKey:
 		r.inCacheKey = append(r.inCacheKey, texts...)
 	case Incidental:
@@ -45,17 +47,18 @@ func (r *Recipe) Record(in Coverage, texts ...string) {
 	}
 }
 
-// OutsideApproval plans a part that a released kind has gained. Its inputs are at most InDigest.
+// OutsideApproval runs plan, and turns the InApproval inputs that it records into InDigest inputs. New
+// features use it so that stored approvals stay valid.
 func OutsideApproval(r *Recipe, plan func()) {
-	released := len(r.inApproval)
+	countBefore := len(r.inApproval)
 	plan()
-	r.inDigest = append(r.inDigest, r.inApproval[released:]...)
-	r.inApproval = r.inApproval[:released]
+	r.inDigest = append(r.inDigest, r.inApproval[countBefore:]...)
+	r.inApproval = r.inApproval[:countBefore]
 }
 
-// Recorded returns the inputs so far that have a coverage.
-func (r *Recipe) Recorded(in Coverage) []string {
-	switch in {
+// Recorded returns the inputs that have been recorded with a coverage so far.
+func (r *Recipe) Recorded(coverage Coverage) []string {
+	switch coverage {
 	case InApproval:
 		return slices.Clip(r.inApproval)
 	case InCacheKey:
@@ -66,18 +69,18 @@ func (r *Recipe) Recorded(in Coverage) []string {
 	return slices.Clip(r.inDigest)
 }
 
-// RecordAnswers puts the digest of the answers so far into that of the unit; see Recipe.Answer.
+// RecordAnswers adds the digest of the `lookup` results so far to the unit's digest; see Recipe.Answer.
 func (r *Recipe) RecordAnswers(answered string) {
-	r.digest = r.planned
+	r.digest = r.plannedDigest
 	if answered != "" {
-		r.digest = manifest.Hash(r.planned, answered)
+		r.digest = manifest.Hash(r.plannedDigest, answered)
 	}
 }
 
 // RecordField records a part of the definition, without some of its keys.
 func (r *Recipe) RecordField(v model.Value, except ...string) {
-	def := r.node.def
-	if parts := r.Graph.withParsedValues(v, except); parts != nil {
+	def := r.node.definition
+	if parts := r.Graph.digestPartsWithValues(v, except); parts != nil {
 		r.Record(OnlyInApproval, def.Public(v, except...))
 		r.Record(InDigest, parts...)
 		return
@@ -92,13 +95,13 @@ func (r *Recipe) RecordField(v model.Value, except ...string) {
 // Read records files of a source that the unit delivers.
 func (r *Recipe) Read(s *Source, names ...string) { r.ReadAs((*revision.Tree).ID, s, names) }
 
-// ReadAs is Read for files that count as changed only if their id does.
+// ReadAs is Read with a function that computes the digest by which a file counts as changed.
 func (r *Recipe) ReadAs(id func(*revision.Tree, string) string, s *Source, names []string) {
 	r.recordFiles(id, s, names)
 	r.ListFiles(s, names, names)
 }
 
-// Consult is Read for files that remain manifests of their own, and so still get verdicts.
+// Consult is Read for files that the unit does not deliver. They are still checked as manifests.
 func (r *Recipe) Consult(s *Source, names ...string) {
 	r.recordFiles((*revision.Tree).ID, s, names)
 	r.ListFiles(s, names, nil)
@@ -118,7 +121,7 @@ func (r *Recipe) recordFiles(id func(*revision.Tree, string) string, s *Source, 
 // ListFiles names files whose content has been recorded, for Unit.Inputs and Unit.Delivers.
 func (r *Recipe) ListFiles(s *Source, read, delivered []string) {
 	if s.Own {
-		r.claims = append(r.claims, delivered...)
+		r.deliveredFiles = append(r.deliveredFiles, delivered...)
 	}
 	if s.Label == "" {
 		r.inputs = append(r.inputs, read...)
@@ -128,22 +131,23 @@ func (r *Recipe) ListFiles(s *Source, read, delivered []string) {
 // Inputs lists the files of the revision that the unit reads.
 func (r *Recipe) Inputs() []string { return r.inputs }
 
-// Supplements has a digest for each input that Approval leaves out, by a name for the user.
-// Approval cannot take them in: users have stored it, and a hook does not see them all.
+// Supplements returns a digest for each input that Approval leaves out, keyed by a name for the user.
+// Approval cannot include them: users have stored it, and a preflight does not see them all.
 func (u *Unit) Supplements() map[string]string {
 	out := map[string]string{}
 	maps.Copy(out, u.Unmodeled)
 	n := u.node
-	if n == nil || n.def == nil {
+	if n == nil || n.definition == nil {
 		return out
 	}
-	if supplement := n.Graph.Planner.Kind(n.def.GroupKind()).Supplement; supplement != nil {
+	if supplement := n.Graph.Planner.Kind(n.definition.GroupKind()).Supplement; supplement != nil {
 		supplement(n.Recipe, out)
 	}
 	return out
 }
 
-// IsApproval keeps an approval from changing the digest that it approves.
+// IsApproval reports whether a file holds only approval ConfigMaps. Such files stay out of digests, or
+// an approval would change the digest that it approves.
 func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 	if !strings.Contains(name, "approval") {
 		return false
@@ -163,16 +167,16 @@ var Scheduling = []string{
 	"install", "upgrade", "rollback", "uninstall", "test", "maxHistory", "driftDetection", "persistentClient",
 }
 
-// Configures reports whether a file near an unrendered unit may change its output.
+// MayAffectOutput reports whether a file near an unrendered unit may change its output.
 // Documentation and hidden files do not.
-func Configures(name string) bool {
-	base := path.Base(name)
+func MayAffectOutput(name string) bool {
+	fileName := path.Base(name)
 	switch {
-	case base == ".helmignore", strings.HasPrefix(base, ".argocd-source"):
+	case fileName == ".helmignore", strings.HasPrefix(fileName, ".argocd-source"):
 		return true
-	case strings.HasPrefix(base, "."), strings.HasPrefix(name, ".git"):
+	case strings.HasPrefix(fileName, "."), strings.HasPrefix(name, ".git"):
 		return false
-	case strings.HasPrefix(base, "README"), base == "LICENSE", base == "NOTES.txt":
+	case strings.HasPrefix(fileName, "README"), fileName == "LICENSE", fileName == "NOTES.txt":
 		return false
 	case slices.Contains([]string{".md", ".png", ".svg", ".jpg"}, path.Ext(name)):
 		return false
@@ -180,5 +184,5 @@ func Configures(name string) bool {
 	return !strings.Contains(name, "rollout-approvals/")
 }
 
-// MayRead reports whether a file may change the output of a unit. Documentation does not.
-func MayRead(name string) bool { return Configures(name) || path.Base(name) == ".sourceignore" }
+// MayRead is MayAffectOutput, but also true for Flux's .sourceignore.
+func MayRead(name string) bool { return MayAffectOutput(name) || path.Base(name) == ".sourceignore" }

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// findLayout plans the units that the layout defines, and keeps those that no other
-// one includes.
+// findLayout plans the layout units: the charts, kustomizations and manifests that discovery finds
+// among the files. It drops those that another layout unit includes.
 func (g *Graph) findLayout() {
 	var candidates []discover.Candidate
 	if g.Kustomization == "" {
@@ -22,27 +22,31 @@ func (g *Graph) findLayout() {
 		g.Stats = found.Stats
 	} else if g.Tree.Exists(g.Kustomization) {
 		file := cmp.Or(kustomize.File(g.Tree, g.Kustomization), path.Join(g.Kustomization, "kustomization.yaml"))
-		candidates, g.Stats.Files = []discover.Candidate{{Kind: discover.Kustomize, File: file}}, 1
+		candidates = []discover.Candidate{{Kind: discover.Kustomize, File: file}}
+		g.Stats.Files = 1
 	}
+
 	candidates = slices.DeleteFunc(candidates, func(c discover.Candidate) bool { return c.Kind == discover.Helmfile && IsSettings(g, c.File) })
 	g.looseValues = lists.Pick(candidates, func(c discover.Candidate) (string, bool) {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
+
 	// Folders come first, because the files that they include need no unit.
 	folders := lists.Concat(lists.Filter(candidates, func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }), g.planLayout)
 	included := map[string]bool{}
 	for _, n := range folders {
 		selected := g.Selected(n.candidate.File)
-		for _, name := range n.claims {
+		for _, name := range n.deliveredFiles {
 			switch {
 			case name == n.candidate.File:
 			case !selected && g.Selected(name): // what the user names is checked even if something else includes it
-			case n.Cyclic && kustomize.IsFile(name):
+			case n.Cyclic && kustomize.IsFile(name): // otherwise no member of the cycle would remain
 			default:
 				included[name] = true
 			}
 		}
 	}
+
 	g.layout = lists.Filter(folders, func(n *node) bool {
 		return !included[n.candidate.File] && g.store.File(g.Tree, n.candidate.File).Document().Find("kind").Text() != "Component"
 	})
@@ -51,11 +55,12 @@ func (g *Graph) findLayout() {
 			g.layout = append(g.layout, g.planLayout(c)...)
 		}
 	}
+
 	if len(g.Releases) > 0 && g.Kustomization == "" {
-		g.layout = append(g.layout, g.declaredReleases())
+		g.layout = append(g.layout, g.newSettingsNode())
 	}
 	if len(g.Objects) > 0 {
-		g.layout = append(g.layout, g.givenObjects())
+		g.layout = append(g.layout, g.newGivenObjectsNode())
 	}
 }
 
@@ -68,10 +73,10 @@ func (g *Graph) planLayout(c discover.Candidate) []*node {
 	return nodes
 }
 
-// NewRecipe starts the recipe of a unit of the layout.
+// NewRecipe starts the recipe of a layout unit.
 func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	n := &node{candidate: c, id: ID{Kind: string(c.Kind), Name: c.File}}
-	n.root = n
+	n.layoutRoot = n
 	if discover.IsMarker(c.File) && c.Kind != discover.Manifests {
 		n.id.Name = path.Dir(c.File)
 	}
@@ -80,8 +85,7 @@ func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	return r
 }
 
-// Distinguish gives a unit of the layout its own name and destination, where several units
-// make the same objects.
+// Distinguish gives a layout unit its own name and destination, if several make the same objects.
 func (r *Recipe) Distinguish(name, destination string) {
 	r.node.id.Name, r.node.destination = name, destination
 }
@@ -89,11 +93,11 @@ func (r *Recipe) Distinguish(name, destination string) {
 // LooseValues lists the files outside of charts that may hold values.
 func (g *Graph) LooseValues() []string { return g.looseValues }
 
-// givenObjects makes a unit of Input.Objects.
-func (g *Graph) givenObjects() *node {
+// newGivenObjectsNode makes a unit of Input.Objects.
+func (g *Graph) newGivenObjectsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Manifests})
 	r.Immediate = true
-	r.Record(InCacheKey, fmt.Sprintf("%p", r)) // no revision shares them
+	r.Record(InCacheKey, fmt.Sprintf("%p", r)) // a unique key: no other revision may share this output
 	r.AddStep(func(out *Output) {
 		for _, o := range g.Objects {
 			out.Objects = append(out.Objects, (&Object{Object: o}).Relabel(func(name string) string { return External + name }))

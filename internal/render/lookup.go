@@ -10,28 +10,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Found is the result of looking up a name.
+// Found is the result of looking up a ConfigMap, Secret or Flux source for a unit.
 type Found struct {
 	// Object is nil if it is absent or unknown.
 	Object *Object
 	// Absent is true if the object is known not to exist.
 	Absent bool
-	// Token stands for the content, also where that is unknown.
+	// Token changes when the content does, even if the content is unknown.
 	Token string
-	// Delivered are the objects of that name in the repository. Unlike Object, they are the
-	// same in a hook and in CI.
+	// Delivered are the objects of that name in the repository. Unlike Object, they are the same in CI
+	// and in a preflight, which can read the cluster.
 	Delivered []*Object
 }
 
 // Find returns the objects that a unit may mean by a name. The unit is planned again if they
 // change; the caller records what it uses of them.
 func (r *Recipe) Find(ref model.Reference) []*Object {
-	found := r.Graph.find(r.node, ref)
+	found := r.Graph.findNearest(r.node, ref)
 	r.lookups = append(r.lookups, lookup{ref, found})
 	return objectsIn(found)
 }
 
-// LookUp finds an object for a unit, and records it as an input: the named keys, or all.
+// LookUp finds an object for a unit, and records the given keys of its data (default: all) as inputs.
 func (r *Recipe) LookUp(ref model.Reference, keys ...string) Found {
 	return r.lookUp(ref, keys, asText)
 }
@@ -55,7 +55,7 @@ func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found 
 		found.Object = found.Delivered[0]
 	}
 	if found.Object == nil || found.Object.Mentions(manifest.Ciphertext) {
-		r.askCluster(ref, &found)
+		r.lookUpInCluster(ref, &found)
 	}
 	for _, o := range found.Delivered {
 		found.Token += r.recordObject(ref, o, keys, use)
@@ -66,8 +66,8 @@ func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found 
 	return found
 }
 
-// askCluster completes a lookup in a hook.
-func (r *Recipe) askCluster(ref model.Reference, found *Found) {
+// lookUpInCluster fills in found from the live cluster, which only a preflight has.
+func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 	if r.Graph.Live == nil {
 		return
 	}
@@ -83,7 +83,8 @@ func (r *Recipe) askCluster(ref model.Reference, found *Found) {
 	}
 }
 
-// recordObject records what is public of an object, and returns a token for all that is used of it.
+// recordObject records the parts of an object that are not secret, and returns a digest of all that the
+// unit uses of it.
 func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use entryUse) (token string) {
 	if manifest.True(o.Find("spec", "suspend")) {
 		r.sourceSuspended = true
@@ -95,11 +96,11 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 			unused = append(unused, key)
 			delete(data, key)
 		} else if use == asValues {
-			data[key] = r.Graph.valuesIdentity(data[key])
+			data[key] = r.Graph.valuesDigest(data[key])
 		}
 	}
 	switch {
-	case ref.GroupKind == manifest.ConfigMap && use == asValues: // the result has the values
+	case ref.GroupKind == manifest.ConfigMap && use == asValues: // the returned token covers the parsed values
 		r.Record(OnlyInApproval, o.Public(o.Find("data"), unused...))
 	case ref.GroupKind == manifest.ConfigMap:
 		r.Record(InApproval, o.Public(o.Find("data"), unused...))
@@ -110,9 +111,9 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 		switch {
 		case !field.Masked:
 		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
-			// No unit takes values from metadata. The result keeps the token in the digest if data has it too.
+			// No unit reads metadata. If data has the same token, the returned token covers it.
 			r.Record(OnlyInApproval, field.Token)
-		default: // ciphertext reveals nothing, and a hook sees the same
+		default: // ciphertext reveals nothing, and a preflight sees the same
 			r.Record(InApproval, field.Token)
 		}
 	}
@@ -135,7 +136,7 @@ func (r *Recipe) ProviderInputs() []string {
 	var names []string
 	for _, l := range r.lookups {
 		for _, p := range l.found {
-			names = append(names, p.by.inputs...)
+			names = append(names, p.provider.inputs...)
 		}
 	}
 	return names

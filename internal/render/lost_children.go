@@ -88,7 +88,7 @@ func (n *node) definitionsOnlyInFiles() []*Object {
 	for _, name := range n.possibleInputs() {
 		for _, def := range n.Graph.definitionsIn(name) {
 			isRendered := func(o *Object) bool { return o.Kind == def.Kind && o.Name == def.Name }
-			if !n.carries(name) && !slices.ContainsFunc(n.objects(), isRendered) {
+			if !n.isOnlyChartContent(name) && !slices.ContainsFunc(n.objects(), isRendered) {
 				missing = append(missing, def)
 			}
 		}
@@ -125,25 +125,25 @@ func (g *Graph) definitionsIn(name string) []*Object {
 // followDefinition plans a child that is no part of the graph, and lists the units that lead to pools, at or below it.
 func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) []*node {
 	id := ID{def.Kind, def.Namespace, def.Name}
-	if seen[def] || depth == maxDepth || n.repeats(id, def) {
+	if seen[def] || depth == maxDepth || n.isSelfOrAncestor(id, def) {
 		return nil
 	}
 	seen[def] = true
 
-	child := &node{id: id, def: def, parent: n, root: n.root, sources: new(remoteSources), offline: true}
+	child := &node{id: id, definition: def, parent: n, layoutRoot: n.layoutRoot, sources: new(remoteSources), offline: true}
 	child.destination = cmp.Or(DestinationOf(def.Object), n.destination)
-	child.seed = cmp.Or(n.seed, child)
+	child.top = cmp.Or(n.top, child)
 	n.Graph.plan(child)
 	if child.ignored {
 		return nil
 	}
-	if child.defines() && len(child.downloads) == 0 {
+	if child.rendersEagerly() && len(child.downloads) == 0 {
 		child.Run()
 	}
 
 	// The build of the parent may have completed a path that does not exist.
 	isIncomplete := child.missingFolder != "" || strings.Contains(def.Find("spec", "path").Text(), "${")
-	hasPools := isIncomplete || child.findEvidence() != noPools
+	hasPools := isIncomplete || child.findPoolEvidence() != noPools
 	below := lists.Filter(child.objects(), func(o *Object) bool { return manifest.IsUnit(o.Object) })
 	if child.output == nil || child.isUnbuilt() {
 		hasPools = hasPools || child.hasUnreadableDefinitions()
@@ -170,20 +170,20 @@ var (
 
 // hasUnreadableDefinitions searches the files that are no plain manifests, such as templates and broken YAML.
 func (n *node) hasUnreadableDefinitions() bool {
-	for _, name := range lists.Filter(n.inputs, Configures) {
+	for _, name := range lists.Filter(n.inputs, MayAffectOutput) {
 		file := n.Graph.Manifests(name)
 		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
-		if isPlain && !n.carries(name) {
+		if isPlain && !n.isOnlyChartContent(name) {
 			continue
 		}
 
 		data, _ := n.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
-		text := comment.ReplaceAllString(string(data), "")
+		text := lineComment.ReplaceAllString(string(data), "")
 		hasDefinition := manifest.Mentioned(text).Has(manifest.Definitions)
 		if hasDefinition && gitSourceField.MatchString(text) {
 			return true
 		}
-		if !n.carries(name) && pathPatch.MatchString(text) {
+		if !n.isOnlyChartContent(name) && pathPatch.MatchString(text) {
 			return true
 		}
 	}
@@ -205,7 +205,7 @@ func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 		}
 		for _, name := range n.inputs {
 			// Stored approvals do not hold these files, so an unchanged one must not count.
-			if !g.users().read[name] && g.Tree.ID(name) != g.Other.ID(name) {
+			if !g.fileUsage().read[name] && g.Tree.ID(name) != g.Other.ID(name) {
 				gap.Named = append(slices.Clip(gap.Named), name)
 			}
 		}
@@ -222,7 +222,7 @@ func (n *node) childrenShowPools() bool {
 		if child.Recipe == nil || child.ignored { // without a recipe, another unit delivers it
 			continue
 		}
-		if child.findEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
+		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
 			return true
 		}
 	}

@@ -2,12 +2,12 @@ package render
 
 import "slices"
 
-// SetKindSearch says how to find out whether any text of a recipe has the name of a kind.
-// The search is used only if the recipe is Unrelated.
+// SetKindSearch sets the function that reports whether any source text of a unit names a kind.
+// MayDeliverKinds calls it only if Recipe.Unrelated returns true.
 func SetKindSearch(r *Recipe, namesKind func(kind string) bool) { r.namesKind = namesKind }
 
-// MayGive is false if the texts of a unit show that it gives nothing that bears on objects of
-// Cluster API, and no object of some further kinds.
+// MayDeliverKinds reports whether a unit may deliver anything that affects Cluster API objects, or an
+// object of one of the kinds. It searches the unit's texts and renders nothing.
 func MayGive(u *Unit, kinds []string) bool {
 	if !u.IsUnrelated() || u.node.namesKind == nil {
 		return true

@@ -19,31 +19,32 @@ type Object struct {
 	*model.Object
 	// Opaque lists the fields whose real value is not known, or is secret.
 	Opaque []Opaque
-	// Secrets are the values of Secrets that Flux substituted into it.
+	// Secrets are the values of Secrets that Flux substituted into the object.
 	Secrets []string
-	// Globbing names the only file globbing of Argo CD with which an Application is generated.
+	// Globbing is set for an Application that only one of Argo CD's file globbing modes generates, and
+	// names that mode.
 	Globbing string
 }
 
-// Opaque is such a field.
+// Opaque describes a field of a rendered object whose real value is unknown or secret.
 type Opaque struct {
 	Field string
-	// Token is the same on both sides if the real value is.
+	// Token is a digest that is equal in two revisions if the real value is.
 	Token string
-	// Layout is a part of the token that stored approvals do not hold: how a chart puts the field together.
+	// Layout extends Token by how a chart assembles the field. Stored approvals do not include it.
 	Layout string
 	// Reason completes a sentence that begins with the field.
 	Reason string
 	// Remedy, if set, says how the user can make the field known.
 	Remedy string
-	// Encrypted is true if SOPS encrypted the value, and Variable names the one that carries it here.
+	// Encrypted is true if SOPS encrypted the value. Variable, if set, is the Flux variable with it.
 	Encrypted bool
 	Variable  string
-	// Masked is true if the field holds a stand-in, which must not be compared.
+	// Masked is true if the field holds a placeholder, which must not be compared.
 	Masked bool
 	// Random is true if every render gives another value.
 	Random bool
-	// Assumed is true if the field holds its probable value. Where that changes, the rules judge it.
+	// Assumed is true if the field holds its probable value, which the rules compare like a real one.
 	Assumed bool
 	// Computed is true if the token stands for how a chart computes the field.
 	Computed bool
@@ -52,14 +53,14 @@ type Opaque struct {
 	// Guard is true if the token stands for the conditions under which the object exists.
 	Guard bool
 
-	// conditional has functions instead of methods, since released API exposes this type.
+	// conditional is accessed through functions, since a method would extend the released API.
 	conditional bool
 }
 
 // MarkConditional records that a branch on an encrypted value writes a field.
 func MarkConditional(field *Opaque) { field.conditional = true }
 
-// IsConditional reports whether such a branch writes a field, which may thus be absent.
+// IsConditional reports whether a branch on an encrypted value writes a field, so it may be absent.
 func IsConditional(field Opaque) bool { return field.conditional }
 
 // Relabel returns a copy of the object with other file names in its positions.
@@ -106,7 +107,7 @@ func (o *Object) markEncrypted() {
 // IsEncrypted reports whether a text holds ciphertext of SOPS.
 func IsEncrypted(text string) bool { return strings.Contains(text, manifest.Ciphertext) }
 
-// WhyHidden says why a text is not the real value, "" if it is.
+// WhyHidden says why a text is not the real value. It returns "" for a real value.
 func WhyHidden(text string) string {
 	switch {
 	case IsEncrypted(text):
@@ -124,8 +125,8 @@ func (o *Object) Tokens() string {
 	}), "")
 }
 
-// Public writes a part of the object with placeholders instead of secret or unknown values.
-// A hook, which knows those values, and CI, which does not, get the same text.
+// Public serializes a part of the object with variable names in place of secret or unknown values. A
+// preflight in the cluster, which knows those values, gets the same text as CI, which does not.
 func (o *Object) Public(v model.Value, except ...string) string {
 	hidden := lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Open })
 	if len(hidden) == 0 || !v.Present() {
@@ -151,7 +152,8 @@ func (o *Object) PublicContent() string {
 	return o.Public(o.Value, "metadata", "status")
 }
 
-// DestinationOf names the cluster to which a definition sends its objects, "" for its own.
+// DestinationOf names the cluster to which a Flux or Argo CD object delivers. It is "" for the
+// controller's own.
 func DestinationOf(o *model.Object) string {
 	spec := o.Find("spec")
 	to := cmp.Or(spec.Find("destination", "name").Text(), spec.Find("destination", "server").Text())

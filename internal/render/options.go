@@ -25,30 +25,31 @@ type Renderer struct {
 	Unrelated []string
 	// Remote, if set, provides charts and git sources from outside the repository.
 	Remote *Remote
-	// Conceal, if set, is given each value of a Secret that ends up in another object,
-	// with a name to show in its place. It is not called concurrently.
-	// Without a name it is given the values of charts that are credentials.
+	// Conceal, if set, is told which values to mask in output: each value of a Secret that ends up in
+	// another object, with a name to show instead, and credentials among chart values, without a name.
+	// It is not called concurrently.
 	Conceal func(name, value string)
-	// Summaries, if set, lets add-on releases stay pending until they are asked for.
+	// Summaries, if set, is a cache that lets Helm releases without machines stay unrendered.
 	Summaries *Summaries
 	// GitDir is the repository, for sources that are pinned to a tag or commit of it.
 	// RemoteURLs are the URLs of its remotes.
 	GitDir     string
 	RemoteURLs []string
 
-	store    *manifest.Store
-	builds   manifest.Memo[string, *Output]
-	commits  manifest.Memo[[2]string, *revision.Tree]
-	memo     manifest.Memo[any, any]
-	conceals sync.Mutex
-	// The rest serves Helm's `lookup`. Cataloging is true for the renderer of a catalog.
-	catalogs    manifest.Memo[catalogKey, *Graph]
-	manifestIDs manifest.Memo[*Graph, string]
-	cataloging  bool
+	store        *manifest.Store
+	builds       manifest.Memo[string, *Output]
+	commits      manifest.Memo[[2]string, *revision.Tree]
+	memo         manifest.Memo[any, any]
+	concealMutex sync.Mutex
+	// The remaining fields serve Helm's `lookup`; see catalog.go.
+	catalogs        manifest.Memo[catalogKey, *Graph]
+	manifestDigests manifest.Memo[*Graph, string]
+	isCatalog       bool
 }
 
-// ForgetBuilds prepares for another pair of revisions. Nothing may be rendering.
-func (r *Renderer) ForgetBuilds() { r.builds.DeleteFunc((*Output).holdsForOnePair) }
+// ForgetBuilds drops the cached outputs that depend on which two revisions are compared. It must not be
+// called while a unit renders.
+func (r *Renderer) ForgetBuilds() { r.builds.DeleteFunc((*Output).dependsOnOtherRevision) }
 
 // Remote reads sources outside the repository.
 type Remote struct {
@@ -71,7 +72,7 @@ type Input struct {
 	Tree *revision.Tree
 	// Other, if set, is the other side of the comparison.
 	Other *revision.Tree
-	// Paths are searched for units. Kustomization, if set, is the only one instead.
+	// Paths are searched for units. If Kustomization is set, that folder is the only unit instead.
 	Paths         []string
 	Kustomization string
 	// Objects are taken as plain manifests, in addition to the files.
@@ -91,14 +92,14 @@ type Input struct {
 	Secret    func(name, value string) bool
 	// Values are the values files for charts that no unit names.
 	Values []File
-	// Releases are the entries of the setting.
+	// Releases are the entries of the setting `releases`.
 	Releases []Release
 	// Lookup are dumps of the objects that Helm's `lookup` finds.
 	Lookup []File
 	// NoteURL, if set, is given the URL of each source before it is read. It is called
 	// concurrently.
 	NoteURL func(string)
-	// Live, if set, is the cluster in which a hook runs.
+	// Live, if set, is the cluster in which a preflight runs.
 	Live *Live
 }
 
@@ -108,8 +109,8 @@ type File struct {
 	Text []byte
 }
 
-// Live gives a hook's view of the cluster. Its functions are called concurrently, and
-// more than once with the same arguments.
+// Live reads the cluster in which a preflight runs. Its functions are called concurrently, and more
+// than once with the same arguments.
 type Live struct {
 	// Get returns a ConfigMap, Secret or Flux source that no unit renders, or that is
 	// encrypted. It returns nil if there is none.
@@ -132,8 +133,8 @@ type LiveChart struct {
 // ConcealValue passes a value to Conceal, if that is set.
 func (r *Renderer) ConcealValue(name, value string) {
 	if r.Conceal != nil {
-		r.conceals.Lock()
-		defer r.conceals.Unlock()
+		r.concealMutex.Lock()
+		defer r.concealMutex.Unlock()
 		r.Conceal(name, value)
 	}
 }

@@ -20,7 +20,7 @@ func UseOutline(r *Recipe, digests func(variables string) map[kinds.Link]string,
 // OutlineOf has a text for each ConfigMap, Secret and Namespace in the files of an unbuilt unit.
 // It differs between revisions if the content of the object may.
 func OutlineOf(u *Unit) map[kinds.Link]string {
-	n := u.node.origin()
+	n := u.node.outputNode()
 	if n == nil {
 		return nil
 	}
@@ -39,17 +39,17 @@ func OutlineOf(u *Unit) map[kinds.Link]string {
 
 // placement is the cluster of a unit, and the namespace that Argo CD gives to objects that have none.
 func (n *node) placement() string {
-	if n.def == nil {
+	if n.definition == nil {
 		return ""
 	}
-	return n.destination + "/" + n.def.Find("spec", "destination", "namespace").Text()
+	return n.destination + "/" + n.definition.Find("spec", "destination", "namespace").Text()
 }
 
 // outlineOfFiles reads plain manifests as they are written. Patches share the text of their object.
 func (n *node) outlineOfFiles() map[kinds.Link]string {
 	content := map[kinds.Link]string{}
 	for _, name := range n.inputs {
-		if n.carries(name) {
+		if n.isOnlyChartContent(name) {
 			continue
 		}
 		file := n.Graph.Manifests(name)

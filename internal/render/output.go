@@ -10,35 +10,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Output is the result of a recipe, which revisions share.
+// Output is the result of rendering a Recipe. Revisions with equal recipes share one Output.
 type Output struct {
 	Objects []*Object
 	Gaps    []Gap
-	// Complete, Chart and ChartVersion are those of Unit.
+	// Complete, Chart and ChartVersion are copied to Unit.
 	Complete            []model.Reference
 	Chart, ChartVersion string
 	// Asked are the calls of Helm's `lookup`, and Answered is the digest of their results.
 	Asked    []partial.Call
 	Answered string
-	// UnevaluatedValues are those of Variant.
+	// UnevaluatedValues become Variant.Unevaluated.
 	UnevaluatedValues []string
-	// Unbounded is true if other values may give something machine-related.
+	// Unbounded is true if unreadable values may make the chart render something machine-related.
 	Unbounded bool
 
 	stops []Stop
-	// mayDifferInHelm3 is true if the objects may depend on the release of Helm.
+	// mayDifferInHelm3 is true if the objects may depend on the version of Helm.
 	mayDifferInHelm3 bool
 }
 
-// holdsForOnePair reports whether the output may depend on the other revision. That decides the
-// cause of a gap, and whether the templates of a chart get one.
-func (out *Output) holdsForOnePair() bool { return len(out.Gaps) > 0 || out.Chart != "" }
+// dependsOnOtherRevision reports whether the output is valid for only one pair of revisions. The other
+// revision affects the cause of a gap, and whether a chart's templates get a gap.
+func (out *Output) dependsOnOtherRevision() bool { return len(out.Gaps) > 0 || out.Chart != "" }
 
 // Add adds copies of parsed objects.
 func (out *Output) Add(objects []*model.Object) {
 	for _, o := range objects {
-		own := *o // parsed files are shared
-		out.Objects = append(out.Objects, &Object{Object: &own})
+		copied := *o // parsed files are shared
+		out.Objects = append(out.Objects, &Object{Object: &copied})
 	}
 }
 
@@ -60,6 +60,8 @@ func (out *Output) DefaultNamespace(namespace string) {
 	}
 }
 
+// finish sets default namespaces, replaces malformed objects by gaps (unrendered parts), marks
+// encrypted fields, and gives the unit's digest to the gaps that have none.
 func (out *Output) finish(namespace, digest string) {
 	out.DefaultNamespace(namespace)
 	out.Objects = slices.DeleteFunc(out.Objects, func(o *Object) bool {
@@ -78,8 +80,8 @@ func (out *Output) finish(namespace, digest string) {
 	}
 }
 
-// needsGap reports whether a malformed object of a kind may hide a change of machines. An App whose
-// name ytt computes is judged with the templates of ytt.
+// needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App whose
+// name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
 	if gk.Group == "" || gk == manifest.KappApp {
 		return false
@@ -101,8 +103,8 @@ func (out *Output) Merge(part *Output, s *Source) {
 	}
 }
 
-// MarkDifferences marks the fields in which another render of the same inputs differs.
-// Names may differ too, so objects are paired by template, kind and order.
+// MarkDifferences compares the objects with another render of the same inputs, and marks the fields
+// that differ as opaque. Names may differ too, so objects are paired by template, kind and order.
 func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 	others = slices.Clone(others)
 	for _, o := range out.Objects {
@@ -113,7 +115,7 @@ func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 			o.Opaque = append(o.Opaque, Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
 			continue
 		}
-		differences(o.Value, others[i].Value, func(v model.Value) {
+		visitDifferences(o.Value, others[i].Value, func(v model.Value) {
 			mark.Field, mark.Masked = v.Path(), v.IsScalar()
 			o.Opaque = append(o.Opaque, mark)
 		})
@@ -124,11 +126,11 @@ func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 	}
 }
 
-func differences(a, b model.Value, visit func(model.Value)) {
+func visitDifferences(a, b model.Value, visit func(model.Value)) {
 	switch {
 	case a.IsMap() && b.IsMap():
 		for key, field := range a.Fields() {
-			differences(field, b.Get(key), visit)
+			visitDifferences(field, b.Get(key), visit)
 		}
 		for key := range b.Fields() {
 			if !a.Get(key).Present() {
@@ -138,7 +140,7 @@ func differences(a, b model.Value, visit func(model.Value)) {
 	case a.IsList() && len(a.Items()) == len(b.Items()):
 		others := b.Items()
 		for i, item := range a.Items() {
-			differences(item, others[i], visit)
+			visitDifferences(item, others[i], visit)
 		}
 	case manifest.Canonical(a) != manifest.Canonical(b):
 		visit(a)

@@ -14,7 +14,7 @@ import (
 // This file decides which URLs mean this repository. A path that exists here suggests so, but
 // only until the repository's own URL is known: repositories often share a layout.
 
-// bootstrapName is that of the source and the Kustomization which flux bootstrap creates.
+// bootstrapName is the name of the source and the Kustomization that `flux bootstrap` creates.
 const bootstrapName = "flux-system"
 
 // namedPath is a path that a definition reads from a git source.
@@ -26,7 +26,7 @@ type namedPath struct {
 	definition *Object
 }
 
-// findOwnURLs collects the URLs that evidently mean this repository.
+// findOwnURLs collects the URLs that certainly, and those that probably, mean this repository.
 func (g *Graph) findOwnURLs() {
 	var named []namedPath
 	for _, o := range lists.Concat(g.layout, (*node).objects) {
@@ -36,19 +36,19 @@ func (g *Graph) findOwnURLs() {
 			}
 		}
 	}
-	g.knownURLs = g.findKnownURLs(lists.Filter(named, func(p namedPath) bool { return p.isGit }))
-	g.ownURLs = slices.Clone(g.RemoteURLs)
+	g.certainOwnURLs = g.findCertainOwnURLs(lists.Filter(named, func(p namedPath) bool { return p.isGit }))
+	g.probableOwnURLs = slices.Clone(g.RemoteURLs)
 	for _, p := range named {
 		foreign := p.isGit && g.isForeign(p.url)
-		if !foreign && !slices.Contains(g.ownURLs, p.url) && g.showsOwn(p.url, p.path) {
-			g.ownURLs = append(g.ownURLs, p.url)
+		if !foreign && !slices.Contains(g.probableOwnURLs, p.url) && g.suggestsOwnRepository(p.url, p.path) {
+			g.probableOwnURLs = append(g.probableOwnURLs, p.url)
 		}
 	}
 }
 
-// findKnownURLs lists the URLs under which the definitions certainly name this repository: those
-// of its remotes or their forks, and that from which Flux or Argo CD delivers its own definition.
-func (g *Graph) findKnownURLs(named []namedPath) []string {
+// findCertainOwnURLs lists the URLs that certainly mean this repository: those of its git remotes or
+// their forks, and the URL from which a Flux or Argo CD object delivers its own file.
+func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 	var remotes, forks, bootstrap, selfDelivered []string
 	for _, p := range named {
 		switch {
@@ -78,10 +78,10 @@ func (g *Graph) findKnownURLs(named []namedPath) []string {
 
 // isForeign reports whether a normalized git URL is known to be that of another repository.
 func (g *Graph) isForeign(url string) bool {
-	if len(g.knownURLs) == 0 || slices.Contains(g.RemoteURLs, url) {
+	if len(g.certainOwnURLs) == 0 || slices.Contains(g.RemoteURLs, url) {
 		return false
 	}
-	for _, known := range g.knownURLs {
+	for _, known := range g.certainOwnURLs {
 		mirror := path.Base(known) == path.Base(url) && hostOf(known) != hostOf(url)
 		if known == url || mirror {
 			return false
@@ -95,7 +95,7 @@ func hostOf(normalized string) string {
 	return host
 }
 
-// isGitURL is also false for a URL that a variable completes.
+// isGitURL reports whether a URL names a git repository and contains no variable.
 func isGitURL(url string) bool {
 	return fetch.Host(url) != "" && !IsOCI(url) && !strings.ContainsAny(url, "${")
 }
@@ -104,25 +104,27 @@ func (g *Graph) isFork(url string) bool {
 	return slices.ContainsFunc(g.RemoteURLs, func(remote string) bool { return path.Base(remote) == path.Base(url) })
 }
 
-// showsOwn reports whether a URL is that of a fork, or its path below the root exists here.
-func (g *Graph) showsOwn(url, probe string) bool {
+// suggestsOwnRepository reports whether a URL is a fork's, or its path exists here and is not the root.
+func (g *Graph) suggestsOwnRepository(url, sourcePath string) bool {
 	if g.isFork(url) {
 		return true
 	}
-	_, found := g.RootOf(probe)
-	return found && path.Join("/", probe) != "/"
+	_, found := g.RootOf(sourcePath)
+	return found && path.Join("/", sourcePath) != "/"
 }
 
-// mayBeOwn reports whether a source may be this repository, judging by its name and URL alone.
-func (g *Graph) mayBeOwn(src GitSource) bool {
+// mayBeOwnRepository reports whether a source may be this repository, judging by its name and URL alone.
+func (g *Graph) mayBeOwnRepository(src GitSource) bool {
 	switch {
 	case g.IsOwnURL(src.URL), src.Name == bootstrapName:
 		return true
 	case IsOCI(src.URL):
 		return false
 	}
-	return len(g.ownURLs) == 0
+	return len(g.probableOwnURLs) == 0
 }
 
 // IsOwnURL reports whether a URL evidently means this repository.
-func (g *Graph) IsOwnURL(url string) bool { return slices.Contains(g.ownURLs, fetch.NormalizeURL(url)) }
+func (g *Graph) IsOwnURL(url string) bool {
+	return slices.Contains(g.probableOwnURLs, fetch.NormalizeURL(url))
+}

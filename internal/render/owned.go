@@ -16,49 +16,51 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A planner that fails, or that does not run a tool, cannot say which files it would have read. So
-// a unit that is not fully rendered owns the files that it names, and those in its folder that no
-// other unit reads. The graph records both, so that no planner has to.
+// A planner that fails, or that does not run a tool, cannot say which files it would have read. So a
+// gap (a part of a unit that is not rendered) "owns" the files that the unit names, and those in its
+// folder that no other unit reads: it counts as changed when they change.
 
 // ownership lists the files of the revision that a unit may read beside its inputs.
 type ownership struct {
 	// folder is the one that the unit builds from, "" if it has none in this revision.
 	folder string
-	// named belong to every gap of the unit, and ofParts to those that list them.
-	named, ofParts []string
-	// around are files and folders, of which the unit owns what no other unit reads.
-	around []string
-	// identity is what the unit is called by its tool, if that is not a part of its digest.
+	// named belong to every gap of the unit, and namedByGaps only to the gaps that list them.
+	named, namedByGaps []string
+	// searchPaths are files and folders in which the unit owns whatever no other unit reads.
+	searchPaths []string
+	// identity is the tool's name for the unit, if that is not part of the unit's digest.
 	identity string
-	// formerly are the files that earlier releases took it to name.
-	formerly []string
+	// formerlyNamed are the named files as earlier releases of this program computed them.
+	formerlyNamed []string
 }
 
 // BuildsFrom records the folder that a tool is run in.
 func (r *Recipe) BuildsFrom(s *Source, dir string) {
-	if s.Label == "" && !slices.Contains(r.owned.around, dir) {
-		r.owned.folder, r.owned.around = dir, append(r.owned.around, dir)
+	if s.Label == "" && !slices.Contains(r.owned.searchPaths, dir) {
+		r.owned.folder = dir
+		r.owned.searchPaths = append(r.owned.searchPaths, dir)
 	}
 }
 
-// Own records files that the gaps of a unit in a folder depend on. Unread ones count only if no
-// other unit reads them.
-func (r *Recipe) Own(folder string, named, unread []string) {
+// Own records the folder of a unit and the files that its gaps depend on. The named files always count,
+// and those under searchPaths only if no other unit reads them.
+func (r *Recipe) Own(folder string, named, searchPaths []string) {
 	r.owned.folder = folder
-	r.owned.named, r.owned.around = append(r.owned.named, named...), append(r.owned.around, unread...)
+	r.owned.named = append(r.owned.named, named...)
+	r.owned.searchPaths = append(r.owned.searchPaths, searchPaths...)
 	r.recordOwned(named)
 }
 
 // OwnForPart records the files that one gap lists in Gap.Named.
 func (r *Recipe) OwnForPart(named []string) {
-	r.owned.ofParts = append(r.owned.ofParts, named...)
+	r.owned.namedByGaps = append(r.owned.namedByGaps, named...)
 	r.Record(InCacheKey, named...)
 	r.recordOwned(named)
 }
 
 // OwnedFormerly records the sorted files that earlier releases took a unit to own, beside its
 // inputs. Their approvals hold a digest of those.
-func (r *Recipe) OwnedFormerly(named []string) { r.owned.formerly = named }
+func (r *Recipe) OwnedFormerly(named []string) { r.owned.formerlyNamed = named }
 
 // Identify makes the gaps of a unit depend on its name. Otherwise a unit that only moves is unchanged.
 func (r *Recipe) Identify(name string) { r.owned.identity = name }
@@ -69,8 +71,8 @@ func (r *Recipe) recordOwned(names []string) {
 	}
 }
 
-// notPaths are the fields of definitions whose texts name no file that the unit reads.
-var notPaths = []string{"values", "valuesObject", "patches", "postRenderers", "substitute", "exclude", "repoURL", "url", "sourceRef", "destination"}
+// nonPathFields are the fields of definitions whose texts name no file that the unit reads.
+var nonPathFields = []string{"values", "valuesObject", "patches", "postRenderers", "substitute", "exclude", "repoURL", "url", "sourceRef", "destination"}
 
 // ownNamedFiles records the files that a definition names, and that its planner did not read.
 func (r *Recipe) ownNamedFiles() {
@@ -78,37 +80,37 @@ func (r *Recipe) ownNamedFiles() {
 		return // the units inside it name their own
 	}
 	var named []string
-	for _, text := range pathTexts(r.node.def.Find("spec")) {
+	for _, text := range textsThatMayNameFiles(r.node.definition.Find("spec")) {
 		for _, word := range pathWords(text) {
-			named = append(named, r.filesOfWord(word)...)
+			named = append(named, r.resolvePathWord(word)...)
 		}
 	}
 	named = lists.Filter(lists.Distinct(named), func(name string) bool { return !slices.Contains(r.inputs, name) })
 	r.Own(r.owned.folder, named, nil)
 }
 
-func pathTexts(v model.Value) []string {
+func textsThatMayNameFiles(v model.Value) []string {
 	if text := v.Text(); strings.Contains(text, ".") {
 		return []string{text}
 	}
-	texts := lists.Concat(v.Items(), pathTexts)
+	texts := lists.Concat(v.Items(), textsThatMayNameFiles)
 	for key, field := range v.Fields() {
-		if !slices.Contains(notPaths, key) {
-			texts = append(texts, pathTexts(field)...)
+		if !slices.Contains(nonPathFields, key) {
+			texts = append(texts, textsThatMayNameFiles(field)...)
 		}
 	}
 	return texts
 }
 
-// filesOfWord resolves a word of a definition from the unit's folder and from the root.
-func (r *Recipe) filesOfWord(word string) []string {
+// resolvePathWord resolves a word of a definition from the unit's folder and from the root.
+func (r *Recipe) resolvePathWord(word string) []string {
 	g := r.Graph
 	if !strings.HasPrefix(path.Ext(word), ".") || path.Base(word) == "*" {
 		return nil
 	}
 	var files []string
 	if r.owned.folder != "" {
-		files = g.matching(path.Join(r.owned.folder, word))
+		files = g.filesMatching(path.Join(r.owned.folder, word))
 	}
 	// A bare name is in the chart or folder, which may be remote.
 	if !strings.Contains(word, "/") {
@@ -116,7 +118,7 @@ func (r *Recipe) filesOfWord(word string) []string {
 	}
 	word = strings.TrimPrefix(word, "*/") // Argo CD's $ref
 	for _, root := range g.Roots {
-		files = append(files, g.matching(path.Join(root, word))...)
+		files = append(files, g.filesMatching(path.Join(root, word))...)
 	}
 	return files
 }
@@ -134,19 +136,19 @@ func pathWords(text string) []string {
 
 type globKey string
 
-// matching lists the files that a path or a glob names.
-func (g *Graph) matching(pattern string) []string {
+// filesMatching lists the files that a path or a glob names.
+func (g *Graph) filesMatching(pattern string) []string {
 	if !strings.Contains(pattern, "*") {
 		return lists.Filter([]string{pattern}, g.Tree.IsFile)
 	}
 	return OncePerGraph(g, globKey(pattern), func() []string {
 		names, _ := doublestar.Glob(g.Tree, pattern, doublestar.WithFilesOnly(), doublestar.WithNoFollow()) // a bad pattern matches nothing
-		return slices.Clip(lists.Filter(names, Configures))
+		return slices.Clip(lists.Filter(names, MayAffectOutput))
 	})
 }
 
-// FoldersOf lists the folders that a path or glob of a git repository names. There are none
-// unless that may be this repository, as it may if a template computes the URL.
+// FoldersOf lists the local folders that a path or glob in the git repository at url names. There are
+// none for another repository. An empty url, as when a template computes it, may be this one.
 func (g *Graph) FoldersOf(url, pattern string) []string {
 	root, found := g.RootOf(pattern)
 	url = fetch.NormalizeURL(url)
@@ -165,50 +167,50 @@ func (g *Graph) FoldersOf(url, pattern string) []string {
 }
 
 var (
-	comment = regexp.MustCompile(`(?m)(^|\s)#.*`)
-	// folderKeys are followed by a folder. Any other word names one only with a slash.
+	lineComment = regexp.MustCompile(`(?m)(^|\s)#.*`)
+	// folderKeys have a folder as their value. Any other word names a folder only with a slash.
 	folderKeys = []string{"path", "dir", "chart"}
 )
 
-// NamedIn lists the files that the configuration of a tool names from a folder, with those that a
-// named kustomization includes. It reads the text, since the format of the tool is not known.
+// NamedIn lists the files that a tool's configuration names, relative to dir, and the files that a
+// named kustomization includes. It scans the words of the text, since the tool's format is not known.
 func (g *Graph) NamedIn(text, dir string) []string {
 	var files []string
-	words := pathWords(comment.ReplaceAllString(text, ""))
+	words := pathWords(lineComment.ReplaceAllString(text, ""))
 	for i, word := range words {
 		name := path.Join(dir, word)
 		namesFolder := strings.Contains(word, "/") || i > 0 && slices.Contains(folderKeys, words[i-1])
 		switch {
 		case strings.Trim(word, "*/") == "":
 		case namesFolder && g.Tree.IsDir(name):
-			files = append(files, lists.Filter(g.Tree.Files(name), Configures)...)
+			files = append(files, lists.Filter(g.Tree.Files(name), MayAffectOutput)...)
 			if kustomize.File(g.Tree, name) != "" {
 				files = append(files, kustomize.Load(g.Tree, g.store, name, model.Value{}).Inputs...)
 			}
 		default:
-			files = append(files, g.matching(name)...)
+			files = append(files, g.filesMatching(name)...)
 		}
 	}
 	return lists.Set(files)
 }
 
-// fileUsers says which files the units of a graph use.
-type fileUsers struct{ read, named map[string]bool }
+// usedFiles holds the files that the units of a graph read or name.
+type usedFiles struct{ read, named map[string]bool }
 
-// users is valid until the graph changes.
-func (g *Graph) users() *fileUsers {
+// fileUsage returns the used files, which are cached until the graph changes.
+func (g *Graph) fileUsage() *usedFiles {
 	if g.fileUsers != nil {
 		return g.fileUsers
 	}
-	users := &fileUsers{read: map[string]bool{}, named: map[string]bool{}}
-	for _, n := range g.active() {
-		if n.def == nil && g.isIdle(n) {
+	users := &usedFiles{read: map[string]bool{}, named: map[string]bool{}}
+	for _, n := range g.activeNodes() {
+		if n.definition == nil && g.isUndelivered(n) {
 			continue
 		}
 		for _, name := range n.inputs {
 			users.read[name] = true
 		}
-		for _, name := range slices.Concat(n.owned.named, n.owned.ofParts) {
+		for _, name := range slices.Concat(n.owned.named, n.owned.namedByGaps) {
 			users.named[name] = true
 		}
 	}
@@ -216,18 +218,18 @@ func (g *Graph) users() *fileUsers {
 	return users
 }
 
-// ownedBy lists the files that a gap depends on, beside the inputs of its unit.
-func (g *Graph) ownedBy(n *node, gap Gap) []string {
-	around := lists.Concat(n.owned.around, g.Tree.Files)
-	if n.def != nil && n.lacksFileOf(gap) {
-		// No script makes the file for a controller. It may be a manifest under a mistyped name.
-		around = lists.Filter(around, g.holdsRelevantManifests)
+// filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit.
+func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
+	nearby := lists.Concat(n.owned.searchPaths, g.Tree.Files)
+	if n.definition != nil && n.isMissingFileGap(gap) {
+		// No script creates the missing file for a controller, but it may be a misnamed manifest.
+		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
 	}
 
 	files := slices.Concat(gap.Named, n.owned.named)
-	for _, name := range around {
-		used := g.users().read[name] || g.users().named[name]
-		if !used && Configures(name) && !g.Ignored(name) {
+	for _, name := range nearby {
+		used := g.fileUsage().read[name] || g.fileUsage().named[name]
+		if !used && MayAffectOutput(name) && !g.Ignored(name) {
 			files = append(files, name)
 		}
 	}
@@ -239,67 +241,70 @@ func (g *Graph) holdsRelevantManifests(name string) bool {
 	return file != nil && file.Content != 0
 }
 
-// unchangedAround lists the files around a unit that the other revision has too. Gap.Owned covers
-// them whoever reads them, or it would change when another unit only starts or stops doing so.
-func (g *Graph) unchangedAround(n *node) []string {
+// unchangedNearbyFiles lists the files under searchPaths that are equal in both revisions. Gap.Owned
+// includes them all, or it would change whenever another unit starts or stops reading one.
+func (g *Graph) unchangedNearbyFiles(n *node) []string {
 	if g.Other == nil {
 		return nil
 	}
-	return lists.Filter(lists.Concat(n.owned.around, g.Tree.Files), func(name string) bool {
-		return Configures(name) && !g.Ignored(name) && g.Tree.ID(name) == g.Other.ID(name)
+	return lists.Filter(lists.Concat(n.owned.searchPaths, g.Tree.Files), func(name string) bool {
+		return MayAffectOutput(name) && !g.Ignored(name) && g.Tree.ID(name) == g.Other.ID(name)
 	})
 }
 
-// exportOwned adds the files that a gap owns to it and to its unit.
+// exportOwned sets the digests of the files that a gap owns, and adds the files to the unit's inputs.
 func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	if gap.Cause == Nameless || gap.Cause == Latent && !gap.OwnsFiles {
 		return
 	}
 	n := u.node
-	var parts, unread []string
+	var ownedParts, unreadParts []string
 	if n.owned.identity != "" {
-		parts, unread = append(parts, n.owned.identity), append(unread, n.owned.identity)
+		ownedParts = append(ownedParts, n.owned.identity)
+		unreadParts = append(unreadParts, n.owned.identity)
 	}
-	owned := g.ownedBy(n, *gap)
-	for _, name := range lists.Set(slices.Concat(owned, g.unchangedAround(n))) {
+
+	owned := g.filesOwnedBy(n, *gap)
+	for _, name := range lists.Set(slices.Concat(owned, g.unchangedNearbyFiles(n))) {
 		if g.IsApproval(g.Tree, name) {
 			continue
 		}
-		relative := n.owned.relative(name)
-		parts = append(parts, relative, g.Tree.ID(name))
+		relative := n.owned.relativeName(name)
+		ownedParts = append(ownedParts, relative, g.Tree.ID(name))
 		if _, isOwned := slices.BinarySearch(owned, name); !isOwned {
 			continue
 		}
 		if !slices.Contains(n.inputs, name) {
-			unread = append(unread, relative, g.Tree.ID(name))
+			unreadParts = append(unreadParts, relative, g.Tree.ID(name))
 		}
 		u.Inputs = append(u.Inputs, g.Display(name))
 		if file := g.Manifests(name); file != nil && gap.Cause.Fails() {
 			u.Content |= file.Content
 		}
 	}
-	if len(parts) > 0 {
-		gap.Owned = manifest.Hash(parts...)
+
+	if len(ownedParts) > 0 {
+		gap.Owned = manifest.Hash(ownedParts...)
 	}
-	if len(unread) > 0 {
-		gap.Unread = manifest.Hash(unread...)
+	if len(unreadParts) > 0 {
+		gap.Unread = manifest.Hash(unreadParts...)
 	}
-	gap.FormerUnread = g.formerUnread(n)
+	gap.FormerUnread = g.formerUnreadDigest(n)
 }
 
-// relative names a file so that moving the unit's folder does not change the name.
-func (o ownership) relative(name string) string {
+// relativeName names a file so that moving the unit's folder does not change the name.
+func (o ownership) relativeName(name string) string {
 	if revision.Within(name, o.folder) {
 		return strings.TrimPrefix(name, o.folder+"/")
 	}
 	return path.Base(name)
 }
 
-func (g *Graph) formerUnread(n *node) string {
+func (g *Graph) formerUnreadDigest(n *node) string {
 	var parts []string
-	for _, name := range n.owned.formerly {
+	for _, name := range n.owned.formerlyNamed {
 		if !g.IsApproval(g.Tree, name) {
-			parts = append(parts, n.owned.relative(name), g.Tree.ID(name))
+			parts = append(parts, n.owned.relativeName(name), g.Tree.ID(name))
 		}
 	}
 	if len(parts) == 0 {
@@ -314,7 +319,7 @@ func (u *Unit) MayOwn(name string) bool {
 		return false
 	}
 	owned := u.node.owned
-	return revision.WithinAny(name, slices.Concat(owned.around, owned.named, owned.ofParts))
+	return revision.WithinAny(name, slices.Concat(owned.searchPaths, owned.named, owned.namedByGaps))
 }
 
 // OwnedDigest covers the files that the gaps of a unit own, beside its inputs. It is empty if there are none.

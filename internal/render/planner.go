@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Planner fills in the recipes of units. Package units has the one for all supported tools.
+// Planner fills in the recipes of units: what each reads and how it is rendered. Package units
+// implements it.
 type Planner interface {
 	// Kind describes the units that objects of a kind define.
 	Kind(model.GroupKind) Kind
@@ -16,7 +17,7 @@ type Planner interface {
 	Layout(*Graph, discover.Candidate) []*Recipe
 }
 
-// Kind is a kind of object that defines a unit. Only Plan is required.
+// Kind says how to plan the units of one kind of object, such as HelmRelease. Only Plan is required.
 type Kind struct {
 	// Plan records the inputs of a unit, and adds the steps that render it.
 	Plan func(*Recipe)
@@ -34,17 +35,18 @@ func (g *Graph) planAll(nodes []*node) {
 	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
 }
 
+// plan gives a node a new recipe, made from its definition.
 func (g *Graph) plan(n *node) {
-	r := &Recipe{Graph: g, node: n, ignored: g.Ignored(n.def.Origin.File)}
+	r := &Recipe{Graph: g, node: n, ignored: g.Ignored(n.definition.Origin.File)}
 	n.sources.postponed = nil
-	r.Record(InApproval, n.id.Key(), DestinationOf(n.def.Object))
-	r.Record(InCacheKey, n.def.Origin.File)
-	g.Planner.Kind(n.def.GroupKind()).Plan(r)
+	r.Record(InApproval, n.id.Key(), DestinationOf(n.definition.Object))
+	r.Record(InCacheKey, n.definition.Origin.File)
+	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
 	r.ownNamedFiles()
-	if tokens := n.def.Tokens(); tokens != "" {
+	if tokens := n.definition.Tokens(); tokens != "" {
 		r.Record(InDigest, tokens)
 		if !r.Unwrapped {
-			r.HiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, r.untracedTokens())
+			r.HiddenInput("its definition has a value that "+n.definition.Opaque[0].Reason, r.untracedTokens())
 		}
 	}
 	if n.isPostponed() {

@@ -8,17 +8,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// When two revisions are compared, the answer may not depend on another repository. A unit
-// that reads one is planned without it, and stays pending. Complete plans it again.
+// A comparison of two revisions often does not need another repository. A unit that reads one is
+// "postponed": it is planned without the download and stays pending, until Complete plans it again.
 
-// errPostponed makes a planner record what it does for a source that is not available.
+// errPostponed makes a planner treat a postponed source like one that is not available.
 var errPostponed = errors.New("it is not downloaded yet")
 
-// remoteSources is the state of a unit's git sources and OCI artifacts. Its trials share it.
+// remoteSources is the download state of a unit's git sources and OCI artifacts.
 type remoteSources struct {
 	// postponed are those that the current plan lacks.
 	postponed []GitSource
-	// wanted is true once the unit has been asked for.
+	// wanted is true once a caller needs the unit's output, so that it is not postponed again.
 	wanted bool
 }
 
@@ -26,7 +26,7 @@ type remoteSources struct {
 func (r *Recipe) postpone(src GitSource) bool {
 	g, sources := r.Graph, r.node.sources
 	switch {
-	case g.Other == nil, g.Remote == nil, g.cataloging, g.wantsAllSources:
+	case g.Other == nil, g.Remote == nil, g.isCatalog, g.wantsAllSources:
 		return false
 	case sources == nil, sources.wanted, !strings.Contains(src.URL, ":"):
 		return false
@@ -49,14 +49,15 @@ func (u *Unit) LacksInput() bool {
 // OpenSources downloads the sources of all units, and finds the units that those define.
 func (g *Graph) OpenSources() error {
 	g.wantsAllSources = true
-	if !g.planWithSources(g.delivered) {
+	if !g.replanPostponed(g.defined) {
 		return nil
 	}
-	return g.settle()
+	return g.expandUntilStable()
 }
 
-// planWithSources plans the postponed ones among some units again, and reports whether there are any.
-func (g *Graph) planWithSources(nodes []*node) bool {
+// replanPostponed downloads the sources of the postponed nodes and plans those again. It reports
+// whether there were any.
+func (g *Graph) replanPostponed(nodes []*node) bool {
 	nodes = lists.Filter(nodes, (*node).isPostponed)
 	var downloads []func()
 	for _, n := range nodes {
@@ -65,7 +66,7 @@ func (g *Graph) planWithSources(nodes []*node) bool {
 			downloads = append(downloads, func() { _, _ = g.DownloadSource(src) })
 		}
 	}
-	inParallel(downloads)
+	downloadInParallel(downloads)
 	g.planAll(nodes)
 	return len(nodes) > 0
 }

@@ -9,8 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Recipe is what a unit reads and how it is rendered. Making one is cheap; running its
-// steps may not be. A planner records inputs (inputs.go), sets the fields below, and adds steps.
+// Recipe is what a unit (something rendered and applied as a whole) reads and how it is rendered.
+// Making one is cheap; running its steps may not be. A planner records inputs (inputs.go), sets the
+// exported fields, and adds steps.
 type Recipe struct {
 	// unreadable names the sources of values that are encrypted or not in the repository.
 	unreadable []string
@@ -24,43 +25,43 @@ type Recipe struct {
 	Immediate, Remote bool
 	// Unrelated, if set, answers Unit.IsUnrelated.
 	Unrelated func() bool
-	// OwnPolicy is that of Unit.
+	// OwnPolicy is copied to Unit.
 	OwnPolicy bool
-	// Cyclic is true for a kustomization that includes itself. It is a root all the same.
+	// Cyclic is true for a kustomization that includes itself. It still remains a unit of its own.
 	Cyclic bool
-	// Unwrapped is true if the output is a part of the definition, and shows what that hides.
+	// Unwrapped is true if the output is only the objects that are embedded in the definition.
 	Unwrapped bool
-	// Bundles are those of Unit, as paths of the revision.
+	// Bundles become Unit.Bundles. Here their folders are paths of the revision.
 	Bundles []Bundle
-	// Answer is set if the steps ask for inputs that planning cannot know. It returns the digest
-	// of this revision's answers, since revisions share an output only if those are equal.
+	// Answer is set if the steps call Helm's `lookup`, which planning cannot foresee. It returns the
+	// digest of this revision's results, since revisions share an output only if those are equal.
 	Answer func(asked []partial.Call) string
 
 	node   *node
 	charts []Chart
-	// partCharts are those among the resources of a kustomization.
-	partCharts []partChart
-	// targetsPools is true for a kustomization that edits pools, and has parts that may not be at hand.
+	// resourceCharts are the charts that a kustomization includes.
+	resourceCharts []resourceChart
+	// targetsPools is true for a kustomization that patches pools and has remote parts.
 	targetsPools bool
-	// outlines are those of the kustomizations with parts that may not be at hand.
+	// outlines describe the kustomizations with remote parts; see outline.go.
 	outlines []outline
-	// namesKind, if set, answers MayGive.
+	// namesKind, if set, reports whether a text of the unit names a kind.
 	namesKind func(kind string) bool
-	// wouldTake, if set, answers WouldTake.
-	wouldTake func(name string) bool
-	// variant is nil for any other unit.
+	// scansFile, if set, reports whether the unit would pick up a new file as a manifest.
+	scansFile func(name string) bool
+	// variant is set for a chart that is rendered with a values file that no unit names.
 	variant *variant
-	// summary is nil unless an earlier run has stored one. Recalled is true once that is known.
-	summary  *summary
-	recalled bool
-	// inputs are the files read. Claims are those that are then no manifests of their
-	// own, and folders those that the definition names.
-	inputs, claims, folders []string
-	owned                   ownership
-	revisions               []Revision
-	lookups                 []lookup
-	ignored                 bool
-	// sourceSuspended, unmodeled and incidental are those of Unit.
+	// summary is nil unless an earlier run has cached one.
+	summary       *summary
+	summaryLoaded bool
+	// inputs are the files read. deliveredFiles are the inputs that are not checked as manifests of
+	// their own, and claimedFolders are the folders that the definition builds from.
+	inputs, deliveredFiles, claimedFolders []string
+	owned                                  ownership
+	revisions                              []Revision
+	lookups                                []lookup
+	ignored                                bool
+	// sourceSuspended, unmodeled and incidental are copied to Unit.
 	sourceSuspended bool
 	unmodeled       map[string]string
 	incidental      string
@@ -68,14 +69,14 @@ type Recipe struct {
 	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
 	downloads []func()
 	steps     []func(*Output)
-	// These hold what Record was given. The first includes the second.
+	// These hold the inputs by Coverage. inApproval includes onlyInApproval.
 	inApproval, onlyInApproval, inDigest, inCacheKey []string
-	// planned is the digest without the answers.
-	approval, planned, digest string
+	// plannedDigest is digest without the results of `lookup`.
+	approval, plannedDigest, digest string
 
 	// output is nil until this graph has asked for it.
 	output *Output
-	// mayDifferInHelm3 is what the steps have found, and helm3Output is nil until it is needed.
+	// mayDifferInHelm3 is set by the steps. helm3Output is nil until it is needed.
 	mayDifferInHelm3 bool
 	helm3Output      *Output
 }
@@ -86,7 +87,7 @@ type Chart interface {
 	Prefetch()
 	// Files lists its files in a git source.
 	Files() []string
-	// Downloads is a digest of what the chart takes from outside git. It is not ok if that is not known.
+	// Downloads returns a digest of what the chart takes from outside git, or false if unknown.
 	Downloads() (digest string, ok bool)
 }
 
@@ -101,60 +102,60 @@ func (r *Recipe) lastChart() Chart {
 	return r.charts[len(r.charts)-1]
 }
 
-// Definition is the object that defines the unit. It is nil for a unit of the layout.
-func (r *Recipe) Definition() *Object { return r.node.def }
+// Definition returns the Flux or Argo CD object of the unit. It is nil for a plain chart or folder.
+func (r *Recipe) Definition() *Object { return r.node.definition }
 
-// Destination is that of Unit.
+// Destination names the cluster that gets the objects. It is "" for the controller's own.
 func (r *Recipe) Destination() string { return r.node.destination }
 
 // Digest covers the inputs. It is known in the steps, and after Seal.
 func (r *Recipe) Digest() string { return r.digest }
 
-// Approval is that of Unit. It is known after Seal.
+// Approval returns the digest that approvals store. It is known after Seal.
 func (r *Recipe) Approval() string { return r.approval }
 
 // Output is nil until the recipe has been run.
 func (r *Recipe) Output() *Output { return r.output }
 
-// Seal finishes a recipe and attaches it to its unit.
+// Seal computes the digests of a finished recipe, and attaches it to its unit.
 func (r *Recipe) Seal() {
 	r.approval = manifest.Hash(r.inApproval...)
-	r.planned = r.approval
+	r.plannedDigest = r.approval
 	if len(r.onlyInApproval) > 0 {
 		leftOut := lists.Set(r.onlyInApproval)
-		r.planned = manifest.Hash(lists.Filter(r.inApproval, func(text string) bool {
+		r.plannedDigest = manifest.Hash(lists.Filter(r.inApproval, func(text string) bool {
 			_, found := slices.BinarySearch(leftOut, text)
 			return !found
 		})...)
 	}
 	if len(r.inDigest) > 0 {
-		r.planned = manifest.Hash(append(r.inDigest, r.planned)...)
+		r.plannedDigest = manifest.Hash(append(r.inDigest, r.plannedDigest)...)
 	}
-	r.digest = r.planned
+	r.digest = r.plannedDigest
 	r.inApproval, r.inDigest = nil, nil
 	r.node.Recipe = r
 }
 
 // Run renders the recipe, unless an equal one has been rendered.
 func (r *Recipe) Run() {
-	planned := r.cacheKey()
-	r.build(planned)
+	keyBeforeLookups := r.cacheKey()
+	r.build(keyBeforeLookups)
 	for r.Answer != nil {
 		answered := r.Answer(r.output.Asked)
 		if answered == r.output.Answered {
 			break
 		}
-		// The output is that of a revision with other answers.
+		// The cached output is from a revision in which `lookup` finds other objects.
 		r.Record(InCacheKey, "answers", answered)
 		r.build(r.cacheKey())
 	}
-	r.remember(planned)
+	r.storeSummary(keyBeforeLookups)
 	r.steps, r.inCacheKey = nil, nil
 }
 
 // cacheKey is the same for recipes with the same output.
 func (r *Recipe) cacheKey() string {
-	parts := slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, r.Graph.given})
+	parts := slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, r.Graph.variablesKey})
 	if UsesHelm3(r) {
 		parts = append(parts, "Helm 3")
 	}
@@ -171,7 +172,7 @@ func (r *Recipe) build(key string) {
 	})
 }
 
-// RunSteps returns what the steps give, unshared and without the default namespace.
+// RunSteps runs the steps without the cache, and returns their output without the default namespace.
 func (r *Recipe) RunSteps() *Output {
 	out := new(Output)
 	for _, step := range r.steps {
@@ -180,15 +181,16 @@ func (r *Recipe) RunSteps() *Output {
 	return out
 }
 
-// Trial starts a recipe for another definition, or another build of this one. It is no unit.
+// Trial starts a scratch recipe, to render another definition or to render this one in another way. It
+// does not become a unit.
 func (r *Recipe) Trial(def *Object) *Recipe {
 	n := *r.node
-	n.def = def
+	n.definition = def
 	n.Recipe = &Recipe{Graph: r.Graph, node: &n}
 	return n.Recipe
 }
 
-// Include makes the unit depend on what a trial read. Its approval stays as it is.
+// Include makes the unit depend on what a recipe from Trial read. The approval digest does not change.
 func (r *Recipe) Include(trial *Recipe) {
 	r.Record(InDigest, trial.inApproval...)
 	r.Record(InDigest, trial.inDigest...)

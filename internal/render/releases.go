@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Release is an entry of the setting releases.
+// Release is an entry of the setting `releases`: a Helm release that the user declares because no Flux
+// or Argo CD object installs it.
 type Release struct {
 	// Position is that of the entry in the settings.
 	model.Position
@@ -26,14 +27,14 @@ type Release struct {
 	State      ReleaseState
 }
 
-// ReleaseState says which side's settings have an entry.
+// ReleaseState says which of the two compared revisions declare an entry.
 type ReleaseState int
 
 // The states.
 const (
-	// Declared is an entry of the side's own settings.
+	// Declared is an entry in this revision's own settings.
 	Declared ReleaseState = iota
-	// Adopted is an entry that the change adds, in a base that has its values.
+	// Adopted is an entry that the change adds, applied to a base revision that already has its values.
 	Adopted
 	// Removed is an entry that the change removes.
 	Removed
@@ -67,20 +68,21 @@ func (r Release) WithPaths(rename func(string) string) Release {
 	return r
 }
 
-// Release returns the entry that the unit stands for. It is not ok for any other unit.
+// Release returns the entry that defines the unit. ok is false if no entry does.
 func (r *Recipe) Release() (entry Release, ok bool) {
 	for _, entry := range r.Graph.Releases {
 		if entry.Name == r.node.id.Name && entry.Namespace == r.node.id.Namespace {
-			return entry, r.node.root.candidate.Kind == discover.Settings && r.node.seed == r.node
+			return entry, r.node.layoutRoot.candidate.Kind == discover.Settings && r.node.top == r.node
 		}
 	}
 	return Release{}, false
 }
 
-// declaredReleases makes a unit of the settings, whose objects define the releases.
-func (g *Graph) declaredReleases() *node {
+// newSettingsNode makes a unit for the settings file, which defines one child unit per release.
+func (g *Graph) newSettingsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Settings, File: g.Releases[0].File})
-	r.Immediate, r.Content = true, manifest.Definitions
+	r.Immediate = true
+	r.Content = manifest.Definitions
 	r.Record(InCacheKey, fmt.Sprint(g.Releases))
 	for _, entry := range g.Releases {
 		definition := entry.definition()
@@ -105,7 +107,7 @@ func (r Release) definition() *model.Object {
 
 // IsDeclared reports whether the unit is an entry of the setting releases, or defined by one.
 func (u *Unit) IsDeclared() bool {
-	return u.node != nil && u.node.root.candidate.Kind == discover.Settings
+	return u.node != nil && u.node.layoutRoot.candidate.Kind == discover.Settings
 }
 
 // IsSettings reports whether a file holds settings of this program. With releases, they look like a helmfile.

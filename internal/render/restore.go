@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The cluster keeps what a unit delivered when it last built. This file puts that output in the
-// place of the one that fails. The units that it defines are then planned with the files of this
-// graph, since they keep syncing.
+// A cluster keeps what a unit delivered when it last built. If a unit of the base (the revision that
+// a change is compared with) fails to build, this file substitutes its output from an earlier commit.
+// The units that it defines are still planned with the base's files, since they keep syncing.
 
 // GraphOf returns the graph of a unit, nil if it has none.
 func GraphOf(u *Unit) *Graph {
@@ -20,7 +20,7 @@ func GraphOf(u *Unit) *Graph {
 	return u.node.Graph
 }
 
-// Earlier finds the units of an earlier commit of a base. Its positions begin with the commit.
+// GraphOfEarlierCommit finds the units of a commit before the base. Its positions name the commit.
 func Earlier(base *Graph, files *revision.Tree, commit string) (*Graph, error) {
 	in := base.Input
 	in.Tree = files
@@ -36,21 +36,21 @@ type Build int
 const (
 	// Absent means that the revision does not have the unit.
 	Absent Build = iota
-	// Failed means that the real tool would fail too.
+	// Failed means that Flux, Argo CD or kustomize would fail too.
 	Failed
-	// Built means that the real tool may have applied it.
+	// Built means that the unit builds, and so may have been applied.
 	Built
 )
 
 // Restoration is the result of Restore for one unit.
 type Restoration struct {
 	Build Build
-	// Inputs are the files that a unit which was built reads in either revision.
+	// Inputs, for a unit that was built, are the files that it reads in either revision.
 	Inputs []string
 }
 
-// Restore gives those units of a base that build in an earlier graph their output from there.
-// It returns a result for each unit.
+// Restore gives units of the base their output from an earlier graph, if they build there. It returns a
+// result for each unit.
 func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
 	results := make([]Restoration, len(units))
 	restored := false
@@ -73,7 +73,7 @@ func Restore(base, earlier *Graph, units []*Unit) ([]Restoration, error) {
 	if !restored {
 		return results, nil
 	}
-	return results, base.settle()
+	return results, base.expandUntilStable()
 }
 
 // FailingDependencies lists the units that fail to build in an earlier graph, among those that
@@ -100,7 +100,7 @@ func (n *node) dependencies() []*node {
 		next := []*node{found[i].parent}
 		for _, l := range found[i].lookups {
 			for _, p := range l.found {
-				next = append(next, p.by)
+				next = append(next, p.provider)
 			}
 		}
 
@@ -115,25 +115,25 @@ func (n *node) dependencies() []*node {
 }
 
 func (g *Graph) restore(n, old *node) {
-	frozen := *old // the earlier graph may plan its node again
-	n.lastBuilt = &frozen
-	if n.def != nil {
+	copied := *old // the earlier graph may plan its node again
+	n.lastBuilt = &copied
+	if n.definition != nil {
 		return
 	}
 
-	// What the build included is a root of the layout only because the build fails.
+	// The files that the old build included became units of their own only because the build now fails.
 	g.layout = slices.DeleteFunc(g.layout, func(other *node) bool {
-		return other != n && slices.Contains(old.claims, other.candidate.File)
+		return other != n && slices.Contains(old.deliveredFiles, other.candidate.File)
 	})
 	g.findOwnURLs()
 }
 
-// renderCounterpart renders the unit that a node of another revision stands for. It returns nil
-// if there is none.
-func (g *Graph) renderCounterpart(of *node) (*node, error) {
+// renderCounterpart finds and renders the unit of g that corresponds to a node of another revision. It
+// returns nil if there is none.
+func (g *Graph) renderCounterpart(original *node) (*node, error) {
 	// Rendering may supply a value, for which the unit is planned again.
 	for range maxRounds {
-		n := g.counterpart(of)
+		n := g.counterpart(original)
 		if n == nil || n.output != nil {
 			return n, nil
 		}
@@ -144,13 +144,13 @@ func (g *Graph) renderCounterpart(of *node) (*node, error) {
 	return nil, nil
 }
 
-// counterpart finds the one node with the same definitions below the same root. A kustomization
-// that does not build changes which folder around a definition is the root.
-func (g *Graph) counterpart(of *node) *node {
-	namesakes := lists.Filter(slices.Concat(g.layout, g.delivered), of.hasSameDefinitions)
-	found := lists.Filter(namesakes, func(n *node) bool { return n.root.candidate.File == of.root.candidate.File })
-	if len(found) == 0 && of.def != nil {
-		found = lists.Filter(namesakes, of.hasNestedRoot)
+// counterpart returns the only node with the same chain of definitions and the same root folder, or
+// nil. A folder above or below also matches, since a failing kustomization moves the root.
+func (g *Graph) counterpart(original *node) *node {
+	sameDefinitions := lists.Filter(slices.Concat(g.layout, g.defined), original.hasSameDefinitions)
+	found := lists.Filter(sameDefinitions, func(n *node) bool { return n.layoutRoot.candidate.File == original.layoutRoot.candidate.File })
+	if len(found) == 0 && original.definition != nil {
+		found = lists.Filter(sameDefinitions, original.hasNestedRoot)
 	}
 
 	if len(found) != 1 {
@@ -163,29 +163,29 @@ func (n *node) hasSameDefinitions(other *node) bool {
 	switch {
 	case n.id != other.id, n.destination != other.destination:
 		return false
-	case n.def == nil, other.def == nil:
-		return n.def == nil && other.def == nil
-	case n.seed == n, other.seed == other:
-		return n.seed == n && other.seed == other
+	case n.definition == nil, other.definition == nil:
+		return n.definition == nil && other.definition == nil
+	case n.top == n, other.top == other:
+		return n.top == n && other.top == other
 	}
 	return n.parent.hasSameDefinitions(other.parent)
 }
 
 func (n *node) hasNestedRoot(other *node) bool {
-	if n.seed.def.Origin.File != other.seed.def.Origin.File {
+	if n.top.definition.Origin.File != other.top.definition.Origin.File {
 		return false
 	}
-	a := path.Dir(n.root.candidate.File)
-	b := path.Dir(other.root.candidate.File)
+	a := path.Dir(n.layoutRoot.candidate.File)
+	b := path.Dir(other.layoutRoot.candidate.File)
 	return revision.Within(a, b) || revision.Within(b, a)
 }
 
-// claimed lists the files that are no manifests of their own because the unit reads them.
-func (n *node) claimed() []string {
+// allDeliveredFiles lists the files that the unit delivers, now or in its last successful build.
+func (n *node) allDeliveredFiles() []string {
 	if n.lastBuilt == nil {
-		return n.claims
+		return n.deliveredFiles
 	}
-	return slices.Concat(n.claims, n.lastBuilt.claims)
+	return slices.Concat(n.deliveredFiles, n.lastBuilt.deliveredFiles)
 }
 
 // exportRestored gives a unit the objects and gaps of its last build.
@@ -213,7 +213,7 @@ func (n *node) outputGraph() *Graph {
 // SameUnit reports whether two results of Graph.Units are one unit, before and after Restore.
 func SameUnit(a, b *Unit) bool { return a.node != nil && a.node == b.node }
 
-// IsWithin reports whether a unit is another one, or is defined by it through any number of units.
+// IsWithin reports whether u is other or one of its descendants.
 func IsWithin(u, other *Unit) bool {
 	for n := u.node; n != nil; n = n.parent {
 		if n == other.node {

@@ -10,52 +10,53 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// evidence is what the objects, files and charts of a unit show of pools.
-type evidence int
+// poolEvidence is what the objects, files and charts of a unit show of machine pools. It is used to
+// check the user's claim (--unrelated) that the unit makes no machines.
+type poolEvidence int
 
 const (
-	noPools evidence = iota
+	noPools poolEvidence = iota
 	// renderedPools are in the output.
 	renderedPools
 	// unrenderedPools are in a file, a chart or a child that is not built, and missing from the output.
 	unrenderedPools
 )
 
-// ShowsPools reports whether anything at hand shows that a unit makes machines. Nothing is downloaded for that.
-func ShowsPools(u *Unit) bool { return u.evidence != nil && u.evidence() != noPools }
+// ShowsPools reports whether anything available without a download shows that a unit makes machines.
+func ShowsPools(u *Unit) bool { return u.poolEvidence != nil && u.poolEvidence() != noPools }
 
 // PoolChart is a chart that can be searched for pools.
 type PoolChart interface {
 	Chart
-	// PoolsAtHand searches the parts that need no download.
-	PoolsAtHand() bool
-	// PoolsLoaded searches what rendering got of the chart, and says whether that is all of it.
-	PoolsLoaded() (found, whole bool)
+	// HasPoolsOffline searches the parts of the chart that need no download.
+	HasPoolsOffline() bool
+	// HasPoolsAsLoaded searches what rendering loaded, and reports whether that is the whole chart.
+	HasPoolsAsLoaded() (found, isComplete bool)
 }
 
-type partChart struct {
+type resourceChart struct {
 	PoolChart
 	name string
 }
 
-// UsePartChart records a chart that is one of the resources of a unit.
-func UsePartChart(r *Recipe, name string, c PoolChart) {
-	r.partCharts = append(r.partCharts, partChart{c, name})
+// UseResourceChart records a chart that a kustomization includes.
+func UseResourceChart(r *Recipe, name string, c PoolChart) {
+	r.resourceCharts = append(r.resourceCharts, resourceChart{c, name})
 }
 
 // NoteTargetedPools records that the patches of a unit select pools.
 func NoteTargetedPools(r *Recipe) { r.targetsPools = true }
 
-func (n *node) findEvidence() evidence {
+func (n *node) findPoolEvidence() poolEvidence {
 	inCharts, chartIsMissing := n.searchCharts()
 	switch {
-	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, lacksPools):
+	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, hidesPools):
 		return unrenderedPools
 	case slices.ContainsFunc(n.objects(), func(o *Object) bool { return showsPool(o.Object) }):
 		return renderedPools
 	case n.id.Kind == manifest.ApplicationSet.Kind && len(n.objects()) > 0:
-		return noPools // its Applications answer for their files
-	case inCharts, n.def != nil && showsPool(n.def.Object):
+		return noPools // each generated Application is searched by itself
+	case inCharts, n.definition != nil && showsPool(n.definition.Object):
 		return unrenderedPools
 	case FilesShowPools(n.Recipe):
 		return unrenderedPools
@@ -63,25 +64,28 @@ func (n *node) findEvidence() evidence {
 	return noPools
 }
 
-// WithPools wraps the error of a remote part that cannot be built, although what is at hand of it shows pools.
-type WithPools struct{ Err error }
+// UnbuiltPoolsError wraps the error of a remote part that cannot be built, but whose available files
+// show pools.
+type UnbuiltPoolsError struct{ Err error }
 
-func (e WithPools) Error() string { return e.Err.Error() }
-func (e WithPools) Unwrap() error { return e.Err }
+func (e UnbuiltPoolsError) Error() string { return e.Err.Error() }
+func (e UnbuiltPoolsError) Unwrap() error { return e.Err }
 
-func lacksPools(gap Gap) bool {
-	_, found := errors.AsType[WithPools](gap.Err)
+func hidesPools(gap Gap) bool {
+	_, found := errors.AsType[UnbuiltPoolsError](gap.Err)
 	return found
 }
 
-// searchCharts also reports whether a chart with pools could not be loaded.
+// searchCharts reports whether a chart of the unit has pools, and whether such a chart is loaded only
+// in part.
 func (n *node) searchCharts() (found, missing bool) {
-	loaded := lists.Pick(n.partCharts, func(c partChart) (PoolChart, bool) { return c, c.PoolsAtHand() }) // the build skips no such chart
+	// Rendering always loads an included chart that has pools, even if --unrelated names it.
+	loaded := lists.Pick(n.resourceCharts, func(c resourceChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
 	for _, c := range n.charts {
 		switch c, searchable := c.(PoolChart); {
 		case !searchable:
 		case n.output == nil:
-			found = found || c.PoolsAtHand()
+			found = found || c.HasPoolsOffline()
 		default:
 			loaded = append(loaded, c)
 		}
@@ -91,9 +95,9 @@ func (n *node) searchCharts() (found, missing bool) {
 	}
 
 	for _, c := range loaded {
-		if hasPools, whole := c.PoolsLoaded(); hasPools {
+		if hasPools, isComplete := c.HasPoolsAsLoaded(); hasPools {
 			found = true
-			missing = missing || !whole
+			missing = missing || !isComplete
 		}
 	}
 	return found, missing
@@ -107,13 +111,13 @@ func FilesShowPools(r *Recipe) bool {
 		return true
 	}
 
-	planned := node{Recipe: r, def: r.Definition()} // the recipe may not be sealed
-	return slices.ContainsFunc(slices.Concat(r.inputs, r.owned.named, r.owned.ofParts), planned.fileShowsPools)
+	planned := node{Recipe: r, definition: r.Definition()} // the recipe may not be sealed
+	return slices.ContainsFunc(slices.Concat(r.inputs, r.owned.named, r.owned.namedByGaps), planned.fileShowsPools)
 }
 
 func (n *node) fileShowsPools(name string) bool {
-	if !Configures(name) || n.carries(name) {
-		return false // a chart answers for its own files, some of which are examples
+	if !MayAffectOutput(name) || n.isOnlyChartContent(name) {
+		return false // searchCharts covers a chart's own files, some of which are only examples
 	}
 
 	f := n.Graph.Manifests(name)

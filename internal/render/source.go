@@ -18,7 +18,7 @@ type Source struct {
 	Tree *revision.Tree
 	// Root is the folder of the tree at which the source's paths start.
 	Root string
-	// Label stands before the names of files that are not those of the revision.
+	// Label is shown before the source's file names. It is "" for the revision being rendered.
 	Label string
 	// Own is true for this repository, at whatever revision.
 	Own bool
@@ -34,8 +34,8 @@ func (s *Source) Path(parts ...string) string {
 	return path.Join(s.Root, path.Join("/", path.Join(parts...)))
 }
 
-// Coverage is that of the source's content. An approval names another repository by URL and
-// revision alone, so that it holds whether or not that can be downloaded.
+// Coverage says which digests include the source's files. An approval identifies another repository by
+// URL and revision alone, so that it is valid whether or not that can be downloaded.
 func (s *Source) Coverage() Coverage {
 	if s.Own {
 		return InApproval
@@ -43,10 +43,10 @@ func (s *Source) Coverage() Coverage {
 	return InDigest
 }
 
-// Exact reports whether the revision that was asked for is read, and no work tree in its place.
+// Exact reports whether Tree is the requested commit, and not a work tree in its place.
 func (s *Source) Exact() bool { return s.Label != "" && !strings.HasSuffix(s.Label, "/") }
 
-// Show gives the name of a file as positions have it.
+// Show returns the name of a file as positions show it.
 func (s *Source) Show(name string) string {
 	if s.Label == "" || name == "" || strings.HasPrefix(name, External) {
 		return name
@@ -56,7 +56,7 @@ func (s *Source) Show(name string) string {
 
 // GitSource is a repository at a revision, as a definition names it.
 type GitSource struct {
-	// Name is that of the Flux source. Without that object, URL is empty.
+	// Name is the name of the Flux source. URL is empty if that object is not found.
 	Name, URL, Ref string
 	// TagPrefix stands before Ref in the name of the tag.
 	TagPrefix string
@@ -66,7 +66,7 @@ type GitSource struct {
 	Layer LayerSelection
 }
 
-// Revision gives the usual names of the default branch one spelling.
+// Revision returns Ref, with "HEAD" for the usual names of the default branch.
 func (src GitSource) Revision() string {
 	if src.Ref == "" || src.Ref == "main" || src.Ref == "master" {
 		return "HEAD"
@@ -74,7 +74,8 @@ func (src GitSource) Revision() string {
 	return src.Ref
 }
 
-// withFullTag puts the prefix into Ref. No tag is named like a range, so one with a prefix is never resolved.
+// withFullTag prepends TagPrefix to Ref. A version range with a prefix then matches no tag, and stays
+// unresolved.
 func (src GitSource) withFullTag() GitSource {
 	if src.TagPrefix != "" && !src.Branch {
 		src.Ref = src.TagPrefix + src.Ref
@@ -89,16 +90,17 @@ func (r *Recipe) RecordRemote(src GitSource, name string) {
 
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
-// Open finds the files of a git source. Probe is a path that the unit needs from it.
-func (r *Recipe) Open(src GitSource, probe string) (*Source, error) {
+// Open finds the files of a git source, and records the source as an input. neededPath is a path that
+// the unit reads; if it exists here, the source may be this repository.
+func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 	g, url := r.Graph, fetch.NormalizeURL(src.URL)
 	if slices.Contains([]string{"", "HEAD", "main", "master"}, src.Ref) {
 		src.Branch = true
 	}
 	g.NoteURL(src.URL)
-	s, err := r.locate(src.withFullTag(), url, probe)
+	s, err := r.locate(src.withFullTag(), url, neededPath)
 	if s == nil || !s.Own {
-		r.RecordRemote(src, probe)
+		r.RecordRemote(src, neededPath)
 	}
 	if s != nil {
 		r.revisions = append(r.revisions, Revision{Name: src.Name, URL: url, Ref: src.Revision(), Exact: s.Exact(), Given: src.Branch && s.Label != "" && !s.Own})
@@ -107,55 +109,59 @@ func (r *Recipe) Open(src GitSource, probe string) (*Source, error) {
 	return s, err
 }
 
-func (r *Recipe) locate(src GitSource, url, probe string) (*Source, error) {
+// locate tries, in order: a local copy from --source, a tag or commit of this repository, a download,
+// and the work tree.
+func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) {
 	g := r.Graph
 	remote := cmp.Or(g.Remote, new(Remote))
-	local, mapped := remote.Local[url]
-	if mapped && local != g.GitDir {
-		if !src.Branch { // a branch needs no listing of its commit
-			if t := g.commit(local, src.Ref); t != nil {
+	local, hasLocalCopy := remote.Local[url]
+	if hasLocalCopy && local != g.GitDir {
+		if !src.Branch { // for a branch, the copy's work tree is read
+			if t := g.treeAtCommit(local, src.Ref); t != nil {
 				return &Source{Tree: t, Root: ".", Label: local + "@" + src.Ref + ":"}, nil
 			}
 		}
 		t := g.commits.Get([2]string{local, "/"}, func() *revision.Tree { return revision.Directory(local) })
 		return &Source{Tree: t, Root: ".", Label: local + "/"}, nil
 	}
-	root, found := g.RootOf(probe)
-	certain := mapped || slices.Contains(g.RemoteURLs, url)
-	if path.Join("/", probe) == "/" && !g.mayBeOwn(src) {
+
+	root, found := g.RootOf(neededPath)
+	isCertainlyOwn := hasLocalCopy || slices.Contains(g.RemoteURLs, url)
+	if path.Join("/", neededPath) == "/" && !g.mayBeOwnRepository(src) {
 		found = false // every repository has a root, so that proves nothing
 	}
 	if isGitURL(src.URL) && g.isForeign(url) {
 		found = false
 	}
-	own := certain || found
-	if own && !src.Branch && g.GitDir != "" {
+	isOwn := isCertainlyOwn || found
+	if isOwn && !src.Branch && g.GitDir != "" {
 		ref := src.Ref
 		if !commitID.MatchString(ref) {
 			ref = "refs/tags/" + strings.TrimPrefix(ref, "refs/tags/")
 		}
-		if t := g.commit(g.GitDir, ref); t != nil {
+		if t := g.treeAtCommit(g.GitDir, ref); t != nil {
 			return &Source{Tree: t, Root: root, Label: src.Ref + ":", Own: true}, nil
 		}
 	}
-	// A name that is no tag here may be a branch, for which the work tree stands.
+
+	// A ref that is no tag here may be a branch, for which the work tree is read.
 	err := fetch.ErrDisabled
-	fixed := !src.Branch && pinned.MatchString(src.Ref)
+	isPinned := !src.Branch && pinnedRef.MatchString(src.Ref)
 	if IsOCI(src.URL) && strings.HasPrefix(src.Ref, "semver:") {
-		fixed = false // the next artifact of this repository is delivered without another change
+		isPinned = false // a range also selects the next artifact that is built from this repository
 	}
 	switch {
-	case own && !fixed, r.IsExcluded():
-	case !own && r.postpone(src):
+	case isOwn && !isPinned, r.IsExcluded(): // no download
+	case !isOwn && r.postpone(src):
 		err = errPostponed
 	default:
 		var t *revision.Tree
 		t, err = g.DownloadSource(src)
 		if err == nil {
-			return &Source{Tree: t, Root: ".", Label: url + "@" + src.Ref + ":", Own: own}, nil
+			return &Source{Tree: t, Root: ".", Label: url + "@" + src.Ref + ":", Own: isOwn}, nil
 		}
 	}
-	if own {
+	if isOwn {
 		return &Source{Tree: g.Tree, Root: root, Own: true}, nil
 	}
 	return nil, &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, Err: err}
@@ -164,33 +170,34 @@ func (r *Recipe) locate(src GitSource, url, probe string) (*Source, error) {
 // Revisions lists the git sources that the unit has opened.
 func (r *Recipe) Revisions() []Revision { return r.revisions }
 
-var pinned = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|sha256:|refs/tags/)`)
+var pinnedRef = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|sha256:|refs/tags/)`)
 
-func (g *Graph) commit(dir, ref string) *revision.Tree {
+func (g *Graph) treeAtCommit(dir, ref string) *revision.Tree {
 	return g.commits.Get([2]string{dir, ref}, func() *revision.Tree { return revision.OptionalCommit(g.ctx, dir, ref) })
 }
 
-// RootOf finds the folder from which a path exists on either side.
-func (g *Graph) RootOf(probe string) (root string, found bool) {
-	probe, _, _ = strings.Cut(probe, "*")
+// RootOf finds the root folder under which a path exists, in either of the compared revisions.
+func (g *Graph) RootOf(neededPath string) (root string, found bool) {
+	neededPath, _, _ = strings.Cut(neededPath, "*")
 	for _, root := range g.Roots {
-		name := path.Join(root, path.Join("/", probe))
-		if g.Tree.Exists(name) || g.otherHas(name) {
+		name := path.Join(root, path.Join("/", neededPath))
+		if g.Tree.Exists(name) || g.otherRevisionHas(name) {
 			return root, true
 		}
 	}
 	return ".", false
 }
 
-func (g *Graph) otherHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
+func (g *Graph) otherRevisionHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
 
 // ErrFolderRemoved is the error of a gap for a path that only the base has.
 var ErrFolderRemoved = errors.New("the change removes the folder")
 
-// Folder resolves the folder that a definition names. It is not ok if there is nothing
-// to render.
+// Folder resolves the folder that a definition names. If it does not exist, ok is false, and the unit
+// gets a gap (a part that is not rendered).
 func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
-	g, dir := r.Graph, s.Path(name)
+	g := r.Graph
+	dir = s.Path(name)
 	r.Names = append(r.Names, dir)
 	r.BuildsFrom(s, dir)
 	r.node.partialSource = r.node.partialSource || s.Partial
@@ -203,19 +210,20 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	if s.Tree.Exists(dir) {
 		return dir, true
 	}
+
 	if s.Label == "" {
 		r.node.missingFolder = dir
 	}
-	// A base that lacks a folder which the change adds had no objects there.
+	// In the base revision, a folder that the change adds is not an error: it had no objects yet.
 	isBase := g.Prefix != "" && s.Label == ""
-	if !isBase || !g.otherHas(dir) {
+	if !isBase || !g.otherRevisionHas(dir) {
 		r.Record(InApproval, dir)
 		how := "correct the path, or remove the unit"
 		if s.Label != "" && !s.Exact() {
 			how = "check out the folder of --source, or correct the path"
 		}
 		gap := Gap{Reason: "its path " + name + " does not exist", How: how}
-		if s.Label == "" && g.otherHas(dir) {
+		if s.Label == "" && g.otherRevisionHas(dir) {
 			gap.Err = ErrFolderRemoved
 		}
 		r.AddGap(gap)
@@ -223,11 +231,11 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	return dir, false
 }
 
-// ClaimFolder records that the unit decides which files of a folder are applied. A repository's
-// root holds too much else for that.
+// ClaimFolder records that the unit decides which files of a folder are applied. It ignores the root of
+// a repository, which also holds unrelated files.
 func (r *Recipe) ClaimFolder(s *Source, dir string) {
 	if s.Own && dir != s.Root {
-		r.folders = append(r.folders, dir)
+		r.claimedFolders = append(r.claimedFolders, dir)
 	}
 }
 

@@ -7,15 +7,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Stop is a fault at which the delivery tool stops, although the unit can be rendered here. Unlike
-// a Gap it hides nothing, so the pools of a unit that has always had it keep their verdicts.
+// Stop is a fault at which Flux or Argo CD stops, although the unit can be rendered here. Unlike a Gap
+// it hides no object, so the pools of a unit that always had the fault can still be compared.
 type Stop struct {
 	model.Position
 	Kind StopKind
-	// Subject tells the faults of one kind apart, wherever their files move. It may hold a secret.
+	// Subject distinguishes faults of one kind, even if their files move. It may hold a secret.
 	Subject     string
 	Reason, How string
-	// Unless, if set, says what the cluster may have that lets the tool go on.
+	// Unless, if set, describes a state of the cluster in which the tool does not stop.
 	Unless string
 }
 
@@ -39,7 +39,7 @@ func (s Stop) IsCertain() bool { return s.Unless == "" }
 func PlanStop(r *Recipe, s *Source, stop Stop) {
 	coverage := Incidental
 	if stop.IsCertain() {
-		coverage = InDigest // its repair applies what was held back
+		coverage = InDigest // repairing the fault applies the changes that it blocked
 	}
 	if !slices.Contains(r.Recorded(coverage), string(stop.Kind)) {
 		r.Record(coverage, string(stop.Kind))
@@ -61,7 +61,7 @@ func StopsOf(u *Unit) []Stop { return u.stops }
 
 func (g *Graph) exportStops(out *Output, u *Unit) {
 	for _, stop := range out.stops {
-		stop.File = g.position(stop.File)
+		stop.File = g.positionFile(stop.File)
 		if stop.File == "" {
 			stop.Position = u.Position()
 		}
@@ -69,13 +69,13 @@ func (g *Graph) exportStops(out *Output, u *Unit) {
 	}
 }
 
-// SetScan gives a unit that takes every manifest below its folder the answer to WouldTake.
-func SetScan(r *Recipe, takes func(name string) bool) { r.wouldTake = takes }
+// SetFileScan sets the function behind WouldPickUp, for a unit that scans its folder for manifests.
+func SetFileScan(r *Recipe, scansFile func(name string) bool) { r.scansFile = scansFile }
 
-// WouldTake reports whether a unit would take a new file of the revision for a manifest.
+// WouldPickUp reports whether a unit would apply a new file of that name as a manifest.
 func WouldTake(u *Unit, name string) bool {
-	if u.node == nil || u.node.wouldTake == nil {
+	if u.node == nil || u.node.scansFile == nil {
 		return false
 	}
-	return u.node.wouldTake(name)
+	return u.node.scansFile(name)
 }

@@ -14,80 +14,82 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Most releases are add-ons, which hold nothing that a pool depends on except by name. Once a
-// render has shown that, a later comparison need not render the same release again.
+// Most Helm releases are add-ons: a pool can depend on their objects only by naming them. A cached
+// summary of those names lets a later comparison skip rendering the same release.
 
-// Summaries keeps from run to run what add-on releases were found to hold.
+// Summaries caches, from run to run, which objects each add-on contains.
 type Summaries struct {
-	// Setup covers all that a render depends on besides its unit: this program and its options.
+	// Setup is a digest of all that a render depends on besides its unit: this program and its options.
 	Setup string
 	// Load returns nil for an entry that is missing or damaged. Both are called concurrently.
 	Load  func(key string) []byte
 	Store func(key string, entry []byte)
 }
 
-// summary lists the objects of an add-on release. It has no value of any of them.
+// summary lists the kinds and names of an add-on's objects, but none of their content.
 type summary struct {
-	Objects []heldObject `json:"objects"`
+	Objects []summaryEntry `json:"objects"`
 }
 
-type heldObject struct {
+type summaryEntry struct {
 	Kind string `json:"kind"`
 	// Name is a digest, since a chart may put any value into a name. It is empty if the name is not known.
 	Name string `json:"name,omitempty"`
 }
 
-func held(kind, name string) heldObject {
+func newSummaryEntry(kind, name string) summaryEntry {
 	if name == "" {
-		return heldObject{Kind: kind}
+		return summaryEntry{Kind: kind}
 	}
-	return heldObject{Kind: kind, Name: manifest.Hash(name)}
+	return summaryEntry{Kind: kind, Name: manifest.Hash(name)}
 }
 
 // Names is a set of objects that something depends on, by kind and name.
 type Names struct {
-	set map[heldObject]bool
-	// anyOf are the kinds of which every object counts.
-	anyOf []string
+	set map[summaryEntry]bool
+	// wholeKinds are the kinds of which every object counts.
+	wholeKinds []string
 }
 
-// NamesOf makes such a set, with all objects of some kinds. Namespaces do not count.
-func NamesOf(refs []model.Reference, anyOf ...string) Names {
-	names := Names{set: map[heldObject]bool{}, anyOf: anyOf}
+// NamesOf returns the set of the referenced objects and of all objects of wholeKinds. Namespaces are
+// ignored.
+func NamesOf(refs []model.Reference, wholeKinds ...string) Names {
+	names := Names{set: map[summaryEntry]bool{}, wholeKinds: wholeKinds}
 	for _, ref := range refs {
 		if ref.Name != "" {
-			names.set[held(ref.Kind, ref.Name)] = true
-			names.set[held(ref.Kind, "")] = true
+			names.set[newSummaryEntry(ref.Kind, ref.Name)] = true
+			names.set[newSummaryEntry(ref.Kind, "")] = true
 		}
 	}
 	return names
 }
 
-func (s *summary) holdsAny(names Names) bool {
-	return slices.ContainsFunc(s.Objects, func(o heldObject) bool { return names.set[o] || slices.Contains(names.anyOf, o.Kind) })
+func (s *summary) containsAny(names Names) bool {
+	return slices.ContainsFunc(s.Objects, func(o summaryEntry) bool { return names.set[o] || slices.Contains(names.wholeKinds, o.Kind) })
 }
 
-// Recall looks for the summaries of some units. It may download their charts, but loads none.
+// LoadSummaries reads the cached summaries of some units. It may download their charts, but loads none.
 func Recall(units []*Unit) {
 	parallel.Each(fetch.ParallelDownloads, units, func(_ int, u *Unit) {
 		if u.node != nil {
-			u.node.recall()
+			u.node.loadSummary()
 		}
 	})
 }
 
-// IsAddOn reports whether a pending unit has been recalled to hold nothing machine-related and no unit.
+// IsAddOn reports whether a cached summary shows that a pending unit has nothing machine-related and
+// defines no unit.
 func (u *Unit) IsAddOn() bool { return u.node != nil && u.node.summary != nil }
 
-// MayHold is false for an add-on that has none of the names.
-func (u *Unit) MayHold(names Names) bool { return !u.IsAddOn() || u.node.summary.holdsAny(names) }
+// MayHold reports whether a unit may contain one of the objects. Only a summary can rule that out.
+func (u *Unit) MayHold(names Names) bool { return !u.IsAddOn() || u.node.summary.containsAny(names) }
 
-// recall returns the summary of a unit that is not rendered yet, nil if there is none.
-func (r *Recipe) recall() *summary {
-	if r.recalled || r.output != nil {
+// loadSummary returns the summary of a unit that is not rendered yet, nil if there is none.
+func (r *Recipe) loadSummary() *summary {
+	if r.summaryLoaded || r.output != nil {
 		return r.summary
 	}
-	r.recalled = true
+	r.summaryLoaded = true
 	key, ok := r.summaryKey(r.cacheKey())
 	if !ok {
 		return nil
@@ -99,14 +101,14 @@ func (r *Recipe) recall() *summary {
 	return r.summary
 }
 
-type rememberedKey string
+type storedSummaryKey string
 
-// remember stores the summary of a rendered unit, if it is an add-on.
-func (r *Recipe) remember(cacheKey string) {
+// storeSummary stores the summary of a rendered unit, if it is an add-on.
+func (r *Recipe) storeSummary(cacheKey string) {
 	if r.Graph.Summaries == nil || len(r.charts) == 0 || r.summary != nil {
 		return
 	}
-	OncePerRenderer(r.Graph, rememberedKey(cacheKey), func() bool {
+	OncePerRenderer(r.Graph, storedSummaryKey(cacheKey), func() bool {
 		s := r.output.summary()
 		if s == nil {
 			return false
@@ -120,8 +122,8 @@ func (r *Recipe) remember(cacheKey string) {
 	})
 }
 
-// summaryKey adds to the key of a recipe what holds for one run, but not for the next: the
-// content of its downloads. It is not ok unless those are all charts, and at hand.
+// summaryKey extends a recipe's cache key by the content of its downloads, which may change between
+// runs. ok is false unless all downloads are charts whose content is known.
 func (r *Recipe) summaryKey(cacheKey string) (key string, ok bool) {
 	g := r.Graph
 	if g.Summaries == nil || len(r.charts) == 0 || len(r.downloads) > 0 {
@@ -144,13 +146,13 @@ func (out *Output) summary() *summary {
 	if out.Unbounded || out.Answered != "" {
 		return nil
 	}
-	var objects []heldObject
+	var objects []summaryEntry
 	for _, gap := range out.Gaps {
 		if gap.Cause != Latent {
 			return nil
 		}
 		for _, link := range gap.Holds {
-			objects = append(objects, held(link.Kind, link.Name))
+			objects = append(objects, newSummaryEntry(link.Kind, link.Name))
 		}
 	}
 	for _, o := range out.Objects {
@@ -158,16 +160,16 @@ func (out *Output) summary() *summary {
 			return nil
 		}
 		link := o.Link()
-		if o.hasOpenName() {
-			objects = append(objects, held(o.Kind, ""), held(link.Kind, ""))
+		if o.hasUnknownName() {
+			objects = append(objects, newSummaryEntry(o.Kind, ""), newSummaryEntry(link.Kind, ""))
 		} else {
-			objects = append(objects, held(o.Kind, o.Name), held(link.Kind, link.Name))
+			objects = append(objects, newSummaryEntry(o.Kind, o.Name), newSummaryEntry(link.Kind, link.Name))
 		}
 	}
 	return &summary{Objects: lists.Distinct(objects)}
 }
 
-func (o *Object) hasOpenName() bool {
+func (o *Object) hasUnknownName() bool {
 	if model.HoldsPlaceholder(o.Name) {
 		return true
 	}
@@ -176,7 +178,7 @@ func (o *Object) hasOpenName() bool {
 	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return !field.Guard && slices.Contains(aroundName, field.Field) })
 }
 
-// mattersOnlyByName lists the objects that no rule and no unit finds unless it has their name.
+// mattersOnlyByName reports whether rules and units can find an object only by its name.
 func mattersOnlyByName(o *model.Object) bool {
 	_, isApproval := o.Label(manifest.ApprovalLabel)
 	gk := o.GroupKind()

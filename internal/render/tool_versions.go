@@ -14,16 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// argoCDParts are the names of the objects that show the version of Argo CD. Helm may put the name
+// argoCDComponents are the names of the objects that show the version of Argo CD. Helm may put the name
 // of its release before them.
-var argoCDParts = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
+var argoCDComponents = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
 
 var workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
 
 // tool is a delivery tool whose version the input may show.
 type tool struct {
-	// word is in every manifest of its workloads.
-	word string
+	// keyword occurs in every manifest of the tool's workloads.
+	keyword string
 	// versionOf is zero for an object that shows none.
 	versionOf func(*model.Object) version.Version
 	// helm3Before is the first version without Helm 3, and helm4From the first whose Helm 4
@@ -32,15 +32,15 @@ type tool struct {
 }
 
 var (
-	argoCD         = tool{word: "argocd", versionOf: argoCDVersionOf, helm3Before: version.Read("v3.5.0"), helm4From: version.Read("v3.5.0")}
-	helmController = tool{word: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.Read("v1.5.0"), helm4From: version.Read("v1.5.5")}
+	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, helm3Before: version.Read("v3.5.0"), helm4From: version.Read("v3.5.0")}
+	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, helm3Before: version.Read("v1.5.0"), helm4From: version.Read("v1.5.5")}
 )
 
 // ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
 // of the unit shows. It is zero if none does. It renders workloads, so ask only when it matters.
 func (u *Unit) ArgoCDVersion() version.Version {
 	var oldest version.Version
-	for _, v := range argoCD.versionsAround(u) {
+	for _, v := range argoCD.versionsInRevision(u) {
 		if oldest.IsZero() || version.Older(v, oldest, version.CoreOnly) {
 			oldest = v
 		}
@@ -58,8 +58,8 @@ const (
 	Helm4
 )
 
-// HelmOf is known if all installations of the unit's tool that the revision shows agree. It is as
-// costly as ArgoCDVersion.
+// HelmOf returns the Helm version that delivers a unit, if all installations of its Flux or Argo CD in
+// the revision agree. It is as costly as ArgoCDVersion.
 func HelmOf(u *Unit) Helm {
 	var t tool
 	switch {
@@ -73,7 +73,7 @@ func HelmOf(u *Unit) Helm {
 		return UnknownHelm
 	}
 
-	shown := lists.Distinct(lists.Map(t.versionsAround(u), t.helmOf))
+	shown := lists.Distinct(lists.Map(t.versionsInRevision(u), t.helmOf))
 	if len(shown) != 1 {
 		return UnknownHelm
 	}
@@ -92,20 +92,20 @@ func (t tool) helmOf(v version.Version) Helm {
 
 type toolVersionsKey string
 
-// versionsAround lists the versions that the revision of a unit shows.
-func (t tool) versionsAround(u *Unit) []version.Version {
+// versionsInRevision lists the versions that the revision of a unit shows.
+func (t tool) versionsInRevision(u *Unit) []version.Version {
 	if u.node == nil {
 		return nil
 	}
 
 	g := u.node.Graph
-	return OncePerGraph(g, toolVersionsKey(t.word), func() []version.Version {
-		whole, err := g.asInFullRun()
+	return OncePerGraph(g, toolVersionsKey(t.keyword), func() []version.Version {
+		fullGraph, err := g.fullyRendered()
 		if err != nil {
-			return nil // without a version, the stricter answer holds
+			return nil // callers take an unknown version as the stricter case
 		}
 
-		objects := slices.Concat(lists.Concat(whole.active(), (*node).objects), g.installations(t))
+		objects := slices.Concat(lists.Concat(fullGraph.activeNodes(), (*node).objects), g.installationObjects(t))
 		return lists.Pick(objects, func(o *Object) (version.Version, bool) {
 			v := t.versionOf(o.Object)
 			return v, !v.IsZero()
@@ -113,42 +113,43 @@ func (t tool) versionsAround(u *Unit) []version.Version {
 	})
 }
 
-// asInFullRun returns the graph with all that --changed-only leaves pending. That is a second graph
-// with the same renders, since this one is in the middle of a comparison.
-func (g *Graph) asInFullRun() (*Graph, error) {
+// fullyRendered returns a graph in which the units that --changed-only skips are rendered too. It
+// builds a second graph with the same cache, since g is in the middle of a comparison.
+func (g *Graph) fullyRendered() (*Graph, error) {
 	skipped := func(u *Unit) bool { return u.Postponed() || u.Pending && u.InFullRun() }
 	if g.Other == nil || !slices.ContainsFunc(g.Units(), skipped) {
 		return g, nil
 	}
-	whole, err := g.Graph(g.ctx, g.Input)
+	fullGraph, err := g.Graph(g.ctx, g.Input)
 	if err != nil {
 		return nil, err
 	}
-	if err := whole.OpenSources(); err != nil {
+	if err := fullGraph.OpenSources(); err != nil {
 		return nil, err
 	}
 	for {
-		units := lists.Filter(whole.Units(), skipped)
+		units := lists.Filter(fullGraph.Units(), skipped)
 		if len(units) == 0 {
-			return whole, nil
+			return fullGraph, nil
 		}
-		if err := whole.Complete(units); err != nil {
+		if err := fullGraph.Complete(units); err != nil {
 			return nil, err
 		}
 	}
 }
 
-// installations finds what a full run leaves out: workloads, and the ConfigMaps of units that are not selected.
-func (g *Graph) installations(t tool) (objects []*Object) {
-	if c := g.catalog(manifest.ConfigMap); c != nil {
-		objects = append(objects, lists.Concat(c.active(), (*node).objects)...)
+// installationObjects renders the objects that even a full run drops: workloads, and the ConfigMaps of
+// units that are not selected.
+func (g *Graph) installationObjects(t tool) (objects []*Object) {
+	if c := g.catalogOf(manifest.ConfigMap); c != nil {
+		objects = append(objects, lists.Concat(c.activeNodes(), (*node).objects)...)
 	}
 	for _, kind := range workloadKinds {
-		if len(g.ManifestsWith(kind.Kind, t.word)) == 0 {
+		if len(g.ManifestsWith(kind.Kind, t.keyword)) == 0 {
 			continue
 		}
-		if c := g.catalog(kind); c != nil {
-			objects = append(objects, lists.Concat(c.active(), (*node).objects)...)
+		if c := g.catalogOf(kind); c != nil {
+			objects = append(objects, lists.Concat(c.activeNodes(), (*node).objects)...)
 		}
 	}
 	return objects
@@ -156,7 +157,7 @@ func (g *Graph) installations(t tool) (objects []*Object) {
 
 // argoCDVersionOf prefers the image, which a kustomization can change without the label.
 func argoCDVersionOf(o *model.Object) version.Version {
-	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDPart(o) {
+	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDComponent(o) {
 		return version.Version{}
 	}
 	if v := imageVersion(o, "argocd"); !v.IsZero() {
@@ -166,9 +167,9 @@ func argoCDVersionOf(o *model.Object) version.Version {
 	return version.Read(label)
 }
 
-func isArgoCDPart(o *model.Object) bool {
+func isArgoCDComponent(o *model.Object) bool {
 	label, _ := o.Label("app.kubernetes.io/name")
-	for _, part := range argoCDParts {
+	for _, part := range argoCDComponents {
 		if label == part || strings.HasSuffix(o.Name, part) {
 			return true
 		}
@@ -176,11 +177,11 @@ func isArgoCDPart(o *model.Object) bool {
 	return false
 }
 
-func imageVersion(workload *model.Object, wanted string) version.Version {
+func imageVersion(workload *model.Object, imageName string) version.Version {
 	for _, container := range workload.Find("spec", "template", "spec", "containers").Items() {
 		image, _, _ := strings.Cut(container.Find("image").Text(), "@")
 		name, tag, _ := strings.Cut(path.Base(image), ":")
-		if v := version.Read(tag); name == wanted && !v.IsZero() {
+		if v := version.Read(tag); name == imageName && !v.IsZero() {
 			return v
 		}
 	}
@@ -190,7 +191,8 @@ func imageVersion(workload *model.Object, wanted string) version.Version {
 // fluxMinor matches a version of a FluxInstance that stays within one minor.
 var fluxMinor = regexp.MustCompile(`^v?2\.(\d{1,3})\.(?:x|\d+)$`)
 
-// helmControllerVersionOf gives the first release in the minor of Flux for a FluxInstance.
+// helmControllerVersionOf reads the version from a workload's image. For a FluxInstance it returns the
+// first helm-controller release of that Flux minor version.
 func helmControllerVersionOf(o *model.Object) version.Version {
 	if o.GroupKind() != manifest.FluxInstance {
 		return imageVersion(o, "helm-controller")

@@ -12,9 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// This file tells a unit that Flux or Argo CD cannot build either from one that fails only here.
+// This file distinguishes a unit that fails only here from one that "the real tool" (Flux, Argo CD
+// or kustomize in production) cannot build either.
 
-// MissingFileError is in the gap of a resource that a kustomization lists, and the revision lacks.
+// MissingFileError marks the gap (unrendered part) for a resource that a kustomization lists and the
+// revision lacks.
 type MissingFileError struct {
 	// Name is the path in the revision.
 	Name string
@@ -28,16 +30,16 @@ func FailsToBuild(u *Unit) bool {
 	return u.node != nil && u.node.lastBuilt == nil && u.node.failsToBuild()
 }
 
-// HidesDefinition reports whether a unit of the layout is not built, and holds the definition of
-// a unit of the other revision. A root unit that delivers itself is not found then.
+// HidesDefinition reports whether u is a folder that fails to build, and that defines the unit other in
+// the other revision. A root unit that delivers itself is then missing from u's revision.
 func HidesDefinition(u, other *Unit) bool {
 	n := other.node
 	switch {
-	case n == nil, n.seed != n:
+	case n == nil, n.top != n:
 		return false
 	case u.node == nil, u.Definition != nil:
 		return false
-	case n.root.candidate.File != u.node.candidate.File:
+	case n.layoutRoot.candidate.File != u.node.candidate.File:
 		return false
 	}
 	return FailsToBuild(u) || IsUnbuilt(u)
@@ -45,34 +47,34 @@ func HidesDefinition(u, other *Unit) bool {
 
 // LacksFile reports whether a gap of a unit stands for a file that the real tool lacks too.
 func LacksFile(u *Unit, gap Gap) bool {
-	return u.node != nil && u.node.lacksFileOf(gap)
+	return u.node != nil && u.node.isMissingFileGap(gap)
 }
 
-func (n *node) lacksFileOf(gap Gap) bool {
+func (n *node) isMissingFileGap(gap Gap) bool {
 	missing, ok := errors.AsType[*MissingFileError](gap.Err)
-	return ok && n.lacks(missing.Name)
+	return ok && n.isMissingForRealTool(missing.Name)
 }
 
 func (n *node) failsToBuild() bool {
 	switch {
 	case n.output == nil:
 		return false
-	case n.def == nil && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests:
+	case n.definition == nil && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests:
 		return false // a script may run a chart or template with other inputs
 	case slices.ContainsFunc(n.revisions, func(r Revision) bool { return r.Given }):
-		return false // that branch has a history of its own
-	case slices.Contains(n.owned.around, n.missingFolder) && n.lacks(n.missingFolder):
+		return false // it reads a branch of another repository, which has its own history
+	case slices.Contains(n.owned.searchPaths, n.missingFolder) && n.isMissingForRealTool(n.missingFolder):
 		return true
 	case slices.ContainsFunc(n.output.stops, Stop.IsCertain):
 		return true
 	}
-	return slices.ContainsFunc(n.output.Gaps, n.stopsAt)
+	return slices.ContainsFunc(n.output.Gaps, n.stopsRealTool)
 }
 
-// stopsAt reports whether the real tool would stop at a gap of the output.
-func (n *node) stopsAt(gap Gap) bool {
+// stopsRealTool reports whether the real tool would stop at a gap of the output.
+func (n *node) stopsRealTool(gap Gap) bool {
 	if missing, ok := errors.AsType[*MissingFileError](gap.Err); ok {
-		return n.lacks(missing.Name)
+		return n.isMissingForRealTool(missing.Name)
 	}
 	if !gap.Cause.FailsForReal() || errors.Is(gap.Err, tree.ErrLimit) {
 		return false
@@ -86,16 +88,16 @@ func (n *node) stopsAt(gap Gap) bool {
 	return !n.partialSource && !slices.ContainsFunc(g.Tree.Submodules(), g.Tree.Needed)
 }
 
-// lacks reports whether the real tool lacks a path that the revision does not have.
-func (n *node) lacks(name string) bool {
+// isMissingForRealTool reports whether the real tool also lacks a path that the revision lacks.
+func (n *node) isMissingForRealTool(name string) bool {
 	g := n.Graph
 	switch {
 	case n.partialSource, !fs.ValidPath(name), revision.WithinAny(name, g.Tree.Submodules()):
 		return false
-	case n.def != nil:
+	case n.definition != nil:
 		return true
 	}
-	// Without a controller, the build may run where the files are that git ignores.
+	// Without a controller, the build may run in a checkout that has the files that git ignores.
 	return !g.gitIgnores(name)
 }
 
@@ -106,7 +108,7 @@ func (g *Graph) gitIgnores(name string) bool {
 		return false
 	}
 	return OncePerGraph(g, ignoredKey(name), func() bool {
-		// It fails if no name is ignored. The user's own list of names must not change the answer.
+		// check-ignore fails if no name is ignored. The user's global ignore file must not count.
 		ignored, _ := git.Run(g.ctx, g.GitDir, "-c", "core.excludesFile="+os.DevNull, "check-ignore", "--no-index", "--", name, name+"/")
 		return ignored != ""
 	})

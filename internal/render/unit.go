@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ID identifies a unit. A unit that only the layout defines has a discover.Kind, and a
-// path as its name.
+// ID identifies a unit. A layout unit (a chart, kustomization or manifest without a Flux or Argo CD
+// object) has a discover.Kind, and a path as its name.
 type ID struct{ Kind, Namespace, Name string }
 
 func (id ID) String() string {
@@ -25,12 +25,11 @@ func (id ID) Key() string { return id.Kind + "/" + id.Namespace + "/" + id.Name 
 // would name them.
 type Unit struct {
 	ID
-	// Definition is the Flux or Argo CD object. It is nil for a unit of the layout.
+	// Definition is the Flux or Argo CD object. It is nil for a layout unit.
 	Definition *Object
-	// Parent delivers the definition. It is nil for the layout and for a unit that
-	// delivers itself.
+	// Parent delivers the definition. It is nil for a layout unit and for a unit that delivers itself.
 	Parent *Unit
-	// File is the manifest, kustomization or Chart.yaml of a unit of the layout.
+	// File is the manifest, kustomization or Chart.yaml of a layout unit.
 	File string
 	// Destination names the cluster that gets the objects, "" for the controller's own.
 	Destination string
@@ -44,7 +43,7 @@ type Unit struct {
 	// ChartVersion is its version.
 	ChartVersion string
 	Objects      []*Object
-	// Complete lists the kinds and namespaces that a typed list holds in full.
+	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, has in full.
 	Complete []model.Reference
 	Gaps     []Gap
 	// Inputs are the files that the unit reads, and Providers the units from whose
@@ -53,16 +52,17 @@ type Unit struct {
 	Providers []*Unit
 	// Reads names those objects, whether or not they exist.
 	Reads []model.Reference
-	// Revisions are the git sources that the work tree stands in for, or that were read.
+	// Revisions are the git sources that the unit uses.
 	Revisions []Revision
-	// Digest covers the inputs but not their folder. Approval is the same without any
-	// value of a Secret.
+	// Digest covers the inputs but not their folder. Approval, which users store, also omits values of
+	// Secrets.
 	Digest, Approval string
 	// Incidental covers files that the unit is unlikely to read, such as a chart's README.
 	// If they change, the unit is rendered to be sure.
 	Incidental string
-	// Content says what the unit may hold, also while it is Pending: not rendered yet.
+	// Content says what the unit may contain. It is known before rendering.
 	Content manifest.Content
+	// Pending is true until the unit is rendered.
 	Pending bool
 	// Selected is true if --filename names the unit or what it delivers.
 	Selected bool
@@ -83,9 +83,9 @@ type Unit struct {
 	node      *node
 	stops     []Stop
 	exclusion exclusion
-	// evidence and lost are nil for a unit that no graph made.
-	evidence func() evidence
-	lost     func() lostPools
+	// poolEvidence and lost are computed lazily. They are nil for a unit from Plain.
+	poolEvidence func() poolEvidence
+	lost         func() lostPools
 }
 
 // Bundle is a folder that Rancher Fleet installs as one Helm release.
@@ -119,12 +119,12 @@ func (u *Unit) Rendered() bool {
 	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return g.Cause != Latent })
 }
 
-// Delivers lists the inputs that are no manifests of their own because the unit reads them.
+// Delivers lists the inputs that the unit applies. They are not also checked as plain manifests.
 func (u *Unit) Delivers() []string {
 	if u.node == nil {
 		return nil
 	}
-	return lists.Map(u.node.claimed(), u.node.Graph.Display)
+	return lists.Map(u.node.allDeliveredFiles(), u.node.Graph.Display)
 }
 
 // Position is where the unit is defined.
@@ -138,8 +138,8 @@ func (u *Unit) Position() model.Position {
 // Remote reports whether rendering the unit may download a chart.
 func (u *Unit) Remote() bool { return u.node != nil && u.node.Remote }
 
-// IsUnrelated reports whether the texts of a unit show that it gives nothing that bears on objects of
-// Cluster API. It may give any ConfigMap, Secret or Namespace.
+// IsUnrelated reports whether the texts of a unit show that nothing in it affects Cluster API objects.
+// It may still deliver any ConfigMap, Secret or Namespace.
 func (u *Unit) IsUnrelated() bool {
 	return u.node != nil && u.node.Unrelated != nil && u.node.Unrelated()
 }

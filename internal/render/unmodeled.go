@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Below puts a list of known fields under a parent.
-func Below(parent string, fields []string) []string {
+// PrefixFields prepends a parent path to each field name.
+func PrefixFields(parent string, fields []string) []string {
 	out := make([]string, len(fields))
 	for i, field := range fields {
 		out[i] = parent + "." + field
@@ -17,7 +17,8 @@ func Below(parent string, fields []string) []string {
 	return out
 }
 
-// NoteUnmodeled records the fields below v, a part of an object, that are not among the known ones.
+// NoteUnmodeled records the fields below v, a part of o, that are not in known. Rendering ignores such
+// fields, so a change to one is reported; see Unit.Unmodeled.
 func (r *Recipe) NoteUnmodeled(o *Object, v model.Value, known []string) {
 	r.noteUnmodeledBelow(o, v, "", known)
 }
@@ -38,7 +39,7 @@ func (r *Recipe) noteUnmodeledBelow(o *Object, v model.Value, prefix string, kno
 // UnmodeledField records one field that rendering ignores.
 func (r *Recipe) UnmodeledField(o *Object, field model.Value) {
 	name := field.Path()
-	if o != r.node.def {
+	if o != r.node.definition {
 		name += " of its " + o.Kind
 	}
 	if r.unmodeled == nil {

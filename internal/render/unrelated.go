@@ -9,29 +9,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// --ignore is an order, but --unrelated is a claim: that a unit, or a part of one, makes no machines.
-// This file tests the claim against what is at hand.
+// --ignore always excludes a unit. --unrelated only claims that a unit, or a gap (unrendered part) of
+// it, makes no machines. This file refutes the claim if the available files show machine pools.
 
 // exclusion says how the user has left a unit out.
 type exclusion int
 
 const (
-	notNamed exclusion = iota
+	notExcluded exclusion = iota
 	byIgnore
-	byClaim
+	byUnrelated
 	// claimRefuted is for a unit that --unrelated names, and that shows pools.
 	claimRefuted
 )
 
-// Offer is the remedy that proposes the claim, as it follows another.
-type Offer string
+// UnrelatedAdvice proposes --unrelated. It is appended to the other advice of a gap.
+type UnrelatedAdvice string
 
-// The offers.
+// The wordings of that advice.
 const (
-	OrNameIt    Offer = ", or name it with --unrelated if it makes no machines"
-	OrNameUnit  Offer = ", or name the unit with --unrelated if it makes no machines"
-	OrNameChart Offer = ", or name the chart with --unrelated if it makes no machines"
-	OrNameSet   Offer = ", or name the set with --unrelated if it makes no machines"
+	OrNameIt    UnrelatedAdvice = ", or name it with --unrelated if it makes no machines"
+	OrNameUnit  UnrelatedAdvice = ", or name the unit with --unrelated if it makes no machines"
+	OrNameChart UnrelatedAdvice = ", or name the chart with --unrelated if it makes no machines"
+	OrNameSet   UnrelatedAdvice = ", or name the set with --unrelated if it makes no machines"
 )
 
 // The notes for a claim that does not hold.
@@ -40,16 +40,16 @@ const (
 	leadsToPoolsNote = "; the units that it defines may hold pools, so calling it unrelated has no effect"
 )
 
-// errNotDownloaded is in the gap of an excluded unit whose chart is remote.
+// errNotDownloaded marks the gap of an excluded unit whose chart is remote.
 var errNotDownloaded = errors.New("it is excluded by --ignore or --unrelated")
 
-// WithOffer words the offer of a gap. It is added to How only if the claim would hold.
-func WithOffer(gap Gap, offer Offer) Gap {
-	gap.offer = offer
+// WithUnrelatedAdvice sets how a gap proposes --unrelated. It is shown only if the claim would hold.
+func WithUnrelatedAdvice(gap Gap, advice UnrelatedAdvice) Gap {
+	gap.unrelatedAdvice = advice
 	return gap
 }
 
-// ReviewUnit is the remedy for a gap that is found after rendering.
+// ReviewAdvice returns the advice for a gap that is found after rendering.
 func ReviewUnit(u *Unit) string {
 	if LeadsToPools(u) {
 		return ReviewIt
@@ -57,12 +57,12 @@ func ReviewUnit(u *Unit) string {
 	return ReviewIt + string(OrNameUnit)
 }
 
-func (g *Gap) makeOffer() {
-	g.ownRemedy = g.How
+func (g *Gap) addUnrelatedAdvice() {
+	g.baseAdvice = g.How
 
 	switch {
-	case g.offer != "":
-		g.How += string(g.offer)
+	case g.unrelatedAdvice != "":
+		g.How += string(g.unrelatedAdvice)
 	case g.MayBeUnrelated && g.Cause == Latent:
 		g.How += string(OrNameUnit)
 	case g.MayBeUnrelated:
@@ -70,21 +70,21 @@ func (g *Gap) makeOffer() {
 	}
 }
 
-func (g *Graph) exclude(u *Unit) {
+func (g *Graph) setExclusion(u *Unit) {
 	n := u.node
 	u.lost = sync.OnceValue(n.findLostPools)
-	u.evidence = sync.OnceValue(func() evidence {
+	u.poolEvidence = sync.OnceValue(func() poolEvidence {
 		if u.lost().any() {
 			return unrenderedPools
 		}
-		return n.findEvidence()
+		return n.findPoolEvidence()
 	})
 	u.exclusion = g.exclusionOf(u)
-	u.Excluded = u.exclusion == byIgnore || u.exclusion == byClaim
+	u.Excluded = u.exclusion == byIgnore || u.exclusion == byUnrelated
 }
 
 func (g *Graph) exclusionOf(u *Unit) exclusion {
-	inherited := notNamed
+	inherited := notExcluded
 	if u.Parent != nil {
 		inherited = u.Parent.exclusion
 	}
@@ -93,45 +93,48 @@ func (g *Graph) exclusionOf(u *Unit) exclusion {
 	case u.node.ignored, inherited == byIgnore:
 		return byIgnore
 	case len(g.Unrelated) == 0:
-		return notNamed
-	case inherited != byClaim && !g.IsUnrelated(u.names()...):
-		return notNamed
+		return notExcluded
+	case inherited != byUnrelated && !g.IsUnrelated(u.namesForUnrelated()...):
+		return notExcluded
 	case ShowsPools(u):
 		return claimRefuted
 	}
-	return byClaim
+	return byUnrelated
 }
 
-func (g *Graph) excludeGap(u *Unit, gap *Gap) {
+// setGapExclusion decides whether the user's flags exclude a gap, and whether its advice proposes
+// --unrelated.
+func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
 	// A chart that nothing installs is discovered through its templates. Any other unit
 	// reads its files whatever --ignore says.
 	ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
-	named := g.IsUnrelated(gap.Name)
-	gap.makeOffer()
+	isClaimed := g.IsUnrelated(gap.Name)
+	gap.addUnrelatedAdvice()
 
 	switch {
 	case u.Excluded, ignored:
 		gap.Excluded = true
-	case u.node.standsApart(gap) && u.evidence() != unrenderedPools:
-		gap.Excluded = named // the part may be an add-on beside pools that are all compared
-	case ShowsPools(u) && (named || u.exclusion == claimRefuted):
-		gap.withdrawOffer(u.refutation())
-	case named:
+	case u.node.isSeparatePart(gap) && u.poolEvidence() != unrenderedPools:
+		gap.Excluded = isClaimed // the part may be an add-on beside pools that are all compared
+	case ShowsPools(u) && (isClaimed || u.exclusion == claimRefuted):
+		gap.rejectUnrelated(u.refutationNote())
+	case isClaimed:
 		gap.Excluded = true
 	case LeadsToPools(u):
-		gap.withdrawOffer("")
+		gap.rejectUnrelated("")
 	}
 }
 
-func (u *Unit) refutation() string {
+func (u *Unit) refutationNote() string {
 	if u.lostPools().any() {
 		return leadsToPoolsNote
 	}
 	return showsPoolsNote
 }
 
-// standsApart reports whether a part is a chart or generator that has a name of its own, and names no file with pools.
-func (n *node) standsApart(gap *Gap) bool {
+// isSeparatePart reports whether a gap is a chart or generator with its own name, which names no file
+// with pools.
+func (n *node) isSeparatePart(gap *Gap) bool {
 	switch {
 	case gap.Name == "":
 		return false
@@ -142,16 +145,18 @@ func (n *node) standsApart(gap *Gap) bool {
 }
 
 // IsClaimedUnrelated reports whether a unit is excluded by --unrelated, and not by --ignore.
-func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byClaim }
+func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byUnrelated }
 
-func (g *Gap) withdrawOffer(note string) {
+// rejectUnrelated ends the exclusion of a gap, and replaces the proposal of --unrelated by note.
+func (g *Gap) rejectUnrelated(note string) {
 	g.Excluded = false
 	g.MayBeUnrelated = false
-	g.offer = ""
-	g.How = g.ownRemedy + note
+	g.unrelatedAdvice = ""
+	g.How = g.baseAdvice + note
 }
 
-// RefuteByEdit ends the exclusion of one gap of an unbuilt unit, whose files change what pools depend on.
+// RefuteByEdit ends the exclusion of a gap. Call it if the unbuilt unit's files change something that
+// pools depend on.
 func RefuteByEdit(u *Unit, gap Gap) Gap {
 	if u.exclusion == byIgnore {
 		return gap
@@ -159,9 +164,9 @@ func RefuteByEdit(u *Unit, gap Gap) Gap {
 
 	if errors.Is(gap.Err, errNotDownloaded) {
 		gap.Reason = "its remote parts are not at hand"
-		gap.ownRemedy = "take it out of unrelated and run with --fetch, or " + ReviewIt
+		gap.baseAdvice = "take it out of unrelated and run with --fetch, or " + ReviewIt
 	}
-	gap.withdrawOffer("")
+	gap.rejectUnrelated("")
 	return gap
 }
 
@@ -170,7 +175,7 @@ func RefuteByChild(u *Unit) {
 	if u.exclusion == byIgnore {
 		return
 	}
-	if u.exclusion == byClaim {
+	if u.exclusion == byUnrelated {
 		u.exclusion = claimRefuted
 		u.Excluded = false
 	}
@@ -179,9 +184,9 @@ func RefuteByChild(u *Unit) {
 		switch gap := &u.Gaps[i]; {
 		case gap.Excluded:
 			gap.explainMissingDownload()
-			gap.withdrawOffer(leadsToPoolsNote)
-		case gap.MayBeUnrelated, gap.offer != "":
-			gap.withdrawOffer("")
+			gap.rejectUnrelated(leadsToPoolsNote)
+		case gap.MayBeUnrelated, gap.unrelatedAdvice != "":
+			gap.rejectUnrelated("")
 		}
 	}
 }
@@ -189,18 +194,19 @@ func RefuteByChild(u *Unit) {
 func (g *Gap) explainMissingDownload() {
 	if errors.Is(g.Err, errNotDownloaded) {
 		g.Reason = "its chart is not at hand, and makes pools in the other revision"
-		g.ownRemedy = "give a local copy with --source, or take it out of unrelated and run with --fetch"
+		g.baseAdvice = "give a local copy with --source, or take it out of unrelated and run with --fetch"
 	}
 }
 
-// RefuteByPeer ends the exclusion of a unit, or of its parts, if its other revision shows pools. They would look
-// new or deleted, although only one version of their chart or base is missing.
+// RefuteByPeer ends the exclusion of a unit, or of its gaps, if peer (the same unit in the other
+// revision) shows pools. Those would look new or deleted, although only one version of their chart or
+// base is missing.
 func RefuteByPeer(u, peer *Unit) {
 	if !u.Excluded {
 		refutePartsByPeer(u, peer)
 		return
 	}
-	if u.exclusion != byClaim || !ShowsPools(peer) {
+	if u.exclusion != byUnrelated || !ShowsPools(peer) {
 		return
 	}
 
@@ -208,7 +214,7 @@ func RefuteByPeer(u, peer *Unit) {
 	u.Excluded = false
 	for i := range u.Gaps {
 		u.Gaps[i].explainMissingDownload()
-		u.Gaps[i].withdrawOffer("")
+		u.Gaps[i].rejectUnrelated("")
 	}
 }
 
@@ -221,19 +227,18 @@ func refutePartsByPeer(u, peer *Unit) {
 		if !ShowsPools(peer) {
 			return
 		}
-		if !u.node.standsApart(gap) || peer.readsChartOfPools(gap.Name) {
-			gap.withdrawOffer(showsPoolsNote)
+		if !u.node.isSeparatePart(gap) || peer.includesChartWithPools(gap.Name) {
+			gap.rejectUnrelated(showsPoolsNote)
 		}
 	}
 }
 
-// readsChartOfPools reports whether a chart of some name among the resources of a unit shows pools.
-func (u *Unit) readsChartOfPools(name string) bool {
-	return slices.ContainsFunc(u.node.partCharts, func(c partChart) bool { return c.name == name && c.PoolsAtHand() })
+// includesChartWithPools reports whether a chart of some name among the resources of a unit shows pools.
+func (u *Unit) includesChartWithPools(name string) bool {
+	return slices.ContainsFunc(u.node.resourceCharts, func(c resourceChart) bool { return c.name == name && c.HasPoolsOffline() })
 }
 
-// names are those by which --unrelated excludes the whole unit.
-func (u *Unit) names() []string {
+func (u *Unit) namesForUnrelated() []string {
 	names := []string{u.Name, u.Namespace + "/" + u.Name, u.Kind + "/" + u.Name, u.Key()}
 	if u.node != nil {
 		names = append(names, u.node.Names...)
@@ -245,7 +250,7 @@ func (u *Unit) names() []string {
 func (u *Unit) NamedBy(glob string) bool {
 	r := &Renderer{Unrelated: []string{glob}}
 	for above := u; above != nil; above = above.Parent {
-		if r.IsUnrelated(above.names()...) {
+		if r.IsUnrelated(above.namesForUnrelated()...) {
 			return true
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// KeysIn reads the keys that a file of a revision sets. It has none unless it may be a values file.
+// KeysIn returns the keys that a Helm values file sets. It returns nil for any other file.
 func KeysIn(g *Graph, t *revision.Tree, name string) valuesfile.Keys {
 	if !valuesfile.HasName(name) || !t.IsFile(name) {
 		return nil
@@ -40,7 +40,7 @@ func ChartsOf(u *Unit) []Chart {
 	return u.node.charts
 }
 
-// ValuesOf has the keys of each values file of a unit, also of those that come in a ConfigMap.
+// ValuesOf returns the keys of each values file of a unit, including values that come in a ConfigMap.
 func ValuesOf(u *Unit) []valuesfile.Keys {
 	n := u.node
 	if n == nil {
@@ -50,7 +50,7 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 	g := n.Graph
 	var out []valuesfile.Keys
 	for _, name := range slices.Concat(n.inputs, n.owned.named) {
-		if n.carries(name) || discover.IsMarker(name) || discover.IsHelmfile(g.Tree, g.store, name) {
+		if n.isOnlyChartContent(name) || discover.IsMarker(name) || discover.IsHelmfile(g.Tree, g.store, name) {
 			continue
 		}
 		out = append(out, KeysIn(g, g.Tree, name))
@@ -67,16 +67,16 @@ func ValuesOf(u *Unit) []valuesfile.Keys {
 	return out
 }
 
-// OnlyCarries reports whether a file of the revision lies in a chart of a unit, which does not
-// name it as a values file.
-func OnlyCarries(u *Unit, name string) bool { return u.node != nil && u.node.carries(name) }
+// IsOnlyChartContent reports whether a file lies in a chart of a unit, and is not also named as a
+// values file.
+func OnlyCarries(u *Unit, name string) bool { return u.node != nil && u.node.isOnlyChartContent(name) }
 
-func (n *node) carries(name string) bool {
-	if slices.Contains(n.claims, name) {
+func (n *node) isOnlyChartContent(name string) bool {
+	if slices.Contains(n.deliveredFiles, name) {
 		return false
 	}
 	for _, given := range n.Graph.Values {
-		if n.def == nil && path.Clean(given.Name) == n.Graph.Display(name) {
+		if n.definition == nil && path.Clean(given.Name) == n.Graph.Display(name) {
 			return false
 		}
 	}

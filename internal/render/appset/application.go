@@ -11,8 +11,8 @@ import (
 
 const resourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
-// application renders the template with one set of parameters.
-func (e *expansion) application(template, params object) (name string, data []byte, err error) {
+// renderApplication renders the template with one set of parameters.
+func (e *expansion) renderApplication(template, params object) (name string, data []byte, err error) {
 	app, err := e.renderObject(object{"metadata": template["metadata"], "spec": template["spec"]}, params)
 	if err != nil {
 		return "", nil, fmt.Errorf("template: %w", err)
@@ -21,7 +21,7 @@ func (e *expansion) application(template, params object) (name string, data []by
 		meta["finalizers"] = []any{resourcesFinalizer}
 	}
 	if e.set.Spec.TemplatePatch != "" {
-		if app, err = e.patch(app, params); err != nil {
+		if app, err = e.applyTemplatePatch(app, params); err != nil {
 			return "", nil, fmt.Errorf("templatePatch: %w", err)
 		}
 	}
@@ -38,12 +38,14 @@ func (e *expansion) application(template, params object) (name string, data []by
 	return name, data, err
 }
 
-func (e *expansion) patch(app, params object) (object, error) {
+// applyTemplatePatch merges spec.templatePatch into an Application. As in Argo CD, it cannot change the
+// project.
+func (e *expansion) applyTemplatePatch(app, params object) (object, error) {
 	text, err := e.render(e.set.Spec.TemplatePatch, params)
 	if err != nil {
 		return nil, err
 	}
-	if e.partial && IsOpaque(text) {
+	if e.allowsExternal && IsOpaque(text) { // the patch depends on data outside the repository
 		if patchesSource.MatchString(e.set.Spec.TemplatePatch) {
 			return nil, errors.New("outside data decides about the source")
 		}
@@ -80,15 +82,15 @@ func (s patchSchema) LookupPatchMetadataForSlice(key string) (strategicpatch.Loo
 }
 
 // withDefaults fills the empty fields of a generator's template from the set's.
-func withDefaults(own, defaults object) object {
+func withDefaults(template, defaults object) object {
 	merged := object{}
-	maps.Copy(merged, own)
+	maps.Copy(merged, template)
 	for key, value := range defaults {
-		nested, isObject := own[key].(object)
+		nested, isObject := template[key].(object)
 		switch {
 		case isObject && key != "valuesObject": // Argo CD holds valuesObject as raw bytes.
 			merged[key] = withDefaults(nested, child(defaults, key))
-		case isEmpty(own[key]):
+		case isEmpty(template[key]):
 			merged[key] = value
 		}
 	}

@@ -41,7 +41,7 @@ type Application struct {
 	JSON []byte
 	// Files are the files of git generators that its parameters came from, sorted.
 	Files []string
-	// Parameters identifies the known parameters of a result of GenerateOpaque.
+	// Parameters identifies the known parameters. Only GenerateOpaque sets it.
 	Parameters string
 }
 
@@ -125,7 +125,7 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 		}
 		template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
 		for _, r := range rows {
-			name, data, err := e.application(template, r.params)
+			name, data, err := e.renderApplication(template, r.params)
 			if err != nil {
 				if len(r.files) > 0 {
 					return fmt.Errorf("parameters from %s: %w", r.files[0], err)

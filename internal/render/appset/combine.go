@@ -10,24 +10,26 @@ import (
 	"dario.cat/mergo"
 )
 
-func (e *expansion) nested(entry, outer object, depth int) ([]row, error) {
+// generateChild runs one child of a matrix or merge generator. Each row is one set of template
+// parameters.
+func (e *expansion) generateChild(entry, outerParams object, depth int) ([]row, error) {
 	kinds := generatorKinds(entry)
 	if len(kinds) != 1 {
 		return nil, fmt.Errorf("each entry needs exactly one generator, found %d", len(kinds))
 	}
-	return e.generate(kinds[0], entry, outer, depth+1)
+	return e.generate(kinds[0], entry, outerParams, depth+1)
 }
 
-// decodeGenerator fills in the parameters of a matrix's first child. Values that need
-// the generator's own parameters are left for later.
-func (e *expansion) decodeGenerator(spec any, outer object, g *generator) error {
+// decodeGenerator decodes a generator. In the second child of a matrix, it first fills in outerParams,
+// a row of the first child. Values that need the generator's own parameters are left for later.
+func (e *expansion) decodeGenerator(spec any, outerParams object, g *generator) error {
 	fields, isObject := spec.(object)
-	if !isObject || outer == nil || len(outer) == 0 && !e.partial {
+	if !isObject || outerParams == nil || len(outerParams) == 0 && !e.allowsExternal {
 		return decode(spec, g)
 	}
 	rest := maps.Clone(fields)
 	delete(rest, "values")
-	rest, err := e.renderObject(rest, outer)
+	rest, err := e.renderObject(rest, outerParams)
 	if err != nil {
 		return err
 	}
@@ -36,7 +38,7 @@ func (e *expansion) decodeGenerator(spec any, outer object, g *generator) error 
 		return err
 	}
 	for _, key := range sortedKeys(g.Values) {
-		if text, err := e.renderWith(g.Values[key], outer, "missingkey=error"); err == nil && !IsOpaque(text) {
+		if text, err := e.renderWith(g.Values[key], outerParams, "missingkey=error"); err == nil && !IsOpaque(text) {
 			g.Values[key] = text
 		}
 	}
@@ -47,13 +49,13 @@ func (e *expansion) matrix(g generator, depth int) ([]row, error) {
 	if len(g.Generators) != 2 {
 		return nil, fmt.Errorf("needs exactly two generators, found %d", len(g.Generators))
 	}
-	first, err := e.nested(g.Generators[0], nil, depth)
+	first, err := e.generateChild(g.Generators[0], nil, depth)
 	if err != nil {
 		return nil, err
 	}
 	var rows []row
 	for _, a := range first {
-		second, err := e.nested(g.Generators[1], a.params, depth)
+		second, err := e.generateChild(g.Generators[1], a.params, depth)
 		if err != nil {
 			return nil, err
 		}
@@ -61,14 +63,14 @@ func (e *expansion) matrix(g generator, depth int) ([]row, error) {
 			return nil, errTooMany
 		}
 		for _, b := range second {
-			combined, err := e.override(b, a)
+			combined, err := e.mergeRows(b, a)
 			if err != nil {
 				return nil, err
 			}
 			if !e.goTemplate {
 				for _, key := range sortedKeys(combined.params) {
 					text := fmt.Sprint(combined.params[key])
-					if other, both := b.params[key]; both && fmt.Sprint(other) != text && !combined.outside {
+					if other, both := b.params[key]; both && fmt.Sprint(other) != text && !combined.isExternal {
 						return nil, fmt.Errorf("the two generators set %q to different values", key)
 					}
 					combined.params[key] = text
@@ -80,6 +82,7 @@ func (e *expansion) matrix(g generator, depth int) ([]row, error) {
 	return rows, nil
 }
 
+// merge overrides the rows of the first generator by later rows with the same mergeKeys.
 func (e *expansion) merge(g generator, depth int) ([]row, error) {
 	if len(g.Generators) < 2 || len(g.MergeKeys) == 0 {
 		return nil, errors.New("needs mergeKeys and at least two generators")
@@ -87,14 +90,14 @@ func (e *expansion) merge(g generator, depth int) ([]row, error) {
 	var merged []row
 	index := map[string]int{}
 	for i, entry := range g.Generators {
-		rows, err := e.nested(entry, nil, depth)
+		rows, err := e.generateChild(entry, nil, depth)
 		if err != nil {
 			return nil, err
 		}
 		seen, matched := map[string]bool{}, map[string]bool{}
-		before := slices.Clone(merged)
+		rowsBefore := slices.Clone(merged)
 		for _, r := range rows {
-			if r.outside {
+			if r.isExternal {
 				if i == 0 {
 					merged = append(merged, r)
 				}
@@ -113,13 +116,13 @@ func (e *expansion) merge(g generator, depth int) ([]row, error) {
 				merged = append(merged, r)
 			} else if at, found := index[key]; found {
 				matched[key] = true
-				if merged[at], err = e.override(merged[at], r); err != nil {
+				if merged[at], err = e.mergeRows(merged[at], r); err != nil {
 					return nil, err
 				}
 			}
 		}
-		if e.partial {
-			more, err := e.mergeOutside(before, rows, g.MergeKeys, matched)
+		if e.allowsExternal {
+			more, err := e.mergeExternal(rowsBefore, rows, g.MergeKeys, matched)
 			if err != nil {
 				return nil, err
 			}
@@ -138,17 +141,17 @@ func mergeKey(params object, keys []string) (string, error) {
 	return string(data), err
 }
 
-// override merges two rows without changing them. The second wins.
-func (e *expansion) override(base, over row) (merged row, err error) {
-	if err := e.chargeValue([]any{base.params, over.params}); err != nil {
+// mergeRows merges two rows without changing them. The second wins.
+func (e *expansion) mergeRows(base, override row) (merged row, err error) {
+	if err := e.chargeValue([]any{base.params, override.params}); err != nil {
 		return row{}, err
 	}
 	merged = row{
-		params: withoutHidden(clone(base.params), over), files: slices.Concat(base.files, over.files),
-		outside: base.outside || over.outside, arbitrary: base.arbitrary || over.arbitrary, hides: slices.Concat(base.hides, over.hides),
+		params: withoutOverridden(cloneParams(base.params), override), files: slices.Concat(base.files, override.files),
+		isExternal: base.isExternal || override.isExternal, mayHaveAnyParam: base.mayHaveAnyParam || override.mayHaveAnyParam, externalParams: slices.Concat(base.externalParams, override.externalParams),
 	}
 	if !e.goTemplate {
-		maps.Copy(merged.params, over.params)
+		maps.Copy(merged.params, override.params)
 		return merged, nil
 	}
 	// mergo panics when it merges arbitrary values into a generator's string values.
@@ -157,17 +160,17 @@ func (e *expansion) override(base, over row) (merged row, err error) {
 			err = errors.New("the generators give parameters of different types under one name")
 		}
 	}()
-	err = mergo.Merge(&merged.params, clone(over.params), mergo.WithOverride)
+	err = mergo.Merge(&merged.params, cloneParams(override.params), mergo.WithOverride)
 	return merged, err
 }
 
-// clone copies nested maps, which merging changes in place.
-func clone(params object) object {
+// cloneParams copies nested maps, which merging changes in place.
+func cloneParams(params object) object {
 	out := make(object, len(params))
 	for key, value := range params {
 		switch v := value.(type) {
 		case object:
-			value = clone(v)
+			value = cloneParams(v)
 		case map[string]string:
 			value = maps.Clone(v)
 		}

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// functions are Argo CD's template functions, made repeatable.
+// functions are Argo CD's template functions. Those with random results fail, and map keys are sorted.
 var functions = sync.OnceValue(func() template.FuncMap {
 	f := sprig.TxtFuncMap()
 	for _, name := range []string{"env", "expandenv", "getHostByName"} {

@@ -31,24 +31,25 @@ type generator struct {
 type row struct {
 	params object
 	files  []string
-	// outside is true if the row stands for results that need outside data. Hides are the
-	// parameters that such data gives, and arbitrary is true if it may give any.
-	outside, arbitrary bool
-	hides              []string
+	// isExternal is true if the row stands for any results that need data from outside the repository.
+	// externalParams are the parameters that such data sets, and mayHaveAnyParam is true if it may set
+	// any.
+	isExternal, mayHaveAnyParam bool
+	externalParams              []string
 }
 
 func generatorKinds(entry object) []string {
 	return slices.DeleteFunc(sortedKeys(entry), func(key string) bool { return key == "selector" || entry[key] == nil })
 }
 
-// generate runs one generator of an entry and applies the entry's selector. The second
-// child of a matrix gets a row of the first as outer.
-func (e *expansion) generate(kind string, entry, outer object, depth int) ([]row, error) {
+// generate runs one generator of an entry and applies the entry's selector. The second child of a
+// matrix gets a row of the first as outerParams.
+func (e *expansion) generate(kind string, entry, outerParams object, depth int) ([]row, error) {
 	var selector metav1.LabelSelector
 	if err := decode(entry["selector"], &selector); err != nil {
 		return nil, fmt.Errorf("selector: %w", err)
 	}
-	rows, err := e.run(kind, entry[kind], outer, depth)
+	rows, err := e.runGenerator(kind, entry[kind], outerParams, depth)
 	if _, external := errors.AsType[*ExternalError](err); external {
 		return nil, err
 	} else if err != nil {
@@ -63,37 +64,37 @@ func (e *expansion) generate(kind string, entry, outer object, depth int) ([]row
 		if err != nil {
 			return nil, err
 		}
-		if ok || r.outside {
+		if ok || r.isExternal {
 			selected = append(selected, r)
 		}
 	}
 	return selected, nil
 }
 
-func (e *expansion) run(kind string, spec any, outer object, depth int) ([]row, error) {
+func (e *expansion) runGenerator(kind string, spec any, outerParams object, depth int) ([]row, error) {
 	var g generator
-	offline := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
-	if !offline && !e.partial {
+	needsNoServer := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
+	if !needsNoServer && !e.allowsExternal {
 		return nil, &ExternalError{Generator: kind}
 	}
-	if err := e.decodeGenerator(spec, outer, &g); err != nil {
+	if err := e.decodeGenerator(spec, outerParams, &g); err != nil {
 		return nil, err
 	}
 	switch {
-	case !offline, e.partial && IsOpaque(g.ElementsYaml):
-		other, err := e.outsideRow(kind, g)
-		return []row{other}, err
+	case !needsNoServer, e.allowsExternal && IsOpaque(g.ElementsYaml):
+		external, err := e.externalRow(kind, g)
+		return []row{external}, err
 	case kind == "list":
 		return e.list(g)
 	case kind == "git":
 		return e.git(g)
-	case kind == "clusters" && e.partial:
-		other, err := e.outsideRow(kind, g)
+	case kind == "clusters" && e.allowsExternal:
+		external, err := e.externalRow(kind, g)
 		if err != nil || g.FlatList || len(e.env.Clusters) == 0 {
-			return []row{other}, err
+			return []row{external}, err
 		}
 		known, err := e.clusters(g)
-		return append(known, other), err
+		return append(known, external), err
 	case kind == "clusters":
 		return e.clusters(g)
 	case depth > 1:
@@ -108,7 +109,7 @@ func (e *expansion) list(g generator) ([]row, error) {
 	var rows []row
 	for i, element := range g.Elements {
 		if !e.goTemplate {
-			if key, found := nonString(element, true); found {
+			if key, found := firstNonStringKey(element, true); found {
 				return nil, fmt.Errorf("elements[%d]: %s is not a string; quote it or set goTemplate: true", i, key)
 			}
 			element = flatten(element)
@@ -125,10 +126,10 @@ func (e *expansion) list(g generator) ([]row, error) {
 	return rows, nil
 }
 
-func nonString(element object, allowValues bool) (key string, found bool) {
+func firstNonStringKey(element object, allowValues bool) (key string, found bool) {
 	for _, key := range sortedKeys(element) {
 		if values, ok := element[key].(object); ok && allowValues && key == "values" {
-			if key, found := nonString(values, false); found {
+			if key, found := firstNonStringKey(values, false); found {
 				return "values." + key, true
 			}
 		} else if _, ok := element[key].(string); !ok {
@@ -167,10 +168,11 @@ func (e *expansion) clusters(g generator) ([]row, error) {
 			}
 		}
 		params := object{"name": c.Name, "nameNormalized": normalize(c.Name), "server": c.Server, "project": c.Project, "metadata": metadata}
-		if params, err = e.withValues(clone(params), g.Values); err != nil {
+		if params, err = e.withValues(cloneParams(params), g.Values); err != nil {
 			return nil, err
 		}
-		rows, all = append(rows, row{params: params}), append(all, params)
+		rows = append(rows, row{params: params})
+		all = append(all, params)
 	}
 	if g.FlatList {
 		return []row{{params: object{"clusters": all}}}, nil
@@ -199,9 +201,9 @@ func (e *expansion) withValues(params object, values map[string]string) (object,
 	return params, nil
 }
 
-// matches evaluates a selector itself because apimachinery refuses values that are not
-// valid labels, such as URLs, which Argo CD accepts.
-func matches(selector metav1.LabelSelector, flat object) (bool, error) {
+// matchesSelector does not use apimachinery, which refuses values that are not valid labels, such as
+// URLs. Argo CD accepts those.
+func matchesSelector(selector metav1.LabelSelector, flat object) (bool, error) {
 	all := true
 	for key, value := range selector.MatchLabels {
 		all = all && flat[key] == value

@@ -20,7 +20,7 @@ func (e *expansion) git(g generator) ([]row, error) {
 	if len(g.Directories)+len(g.Files) == 0 {
 		return nil, errors.New("needs directories or files")
 	}
-	if e.env.Repository == nil || e.partial && IsOpaque(g.RepoURL+g.Revision) {
+	if e.env.Repository == nil || e.allowsExternal && IsOpaque(g.RepoURL+g.Revision) {
 		return nil, &ExternalError{Generator: "git"}
 	}
 	repo, err := e.env.Repository(g.RepoURL, g.Revision)
@@ -99,25 +99,25 @@ func (e *expansion) gitParams(g generator, content object, dir, file string) (ob
 		fields["filename"], fields["filenameNormalized"] = file, normalize(file)
 	}
 	segments := strings.Split(dir, "/")
-	own := object{"path": fields}
+	pathParams := object{"path": fields}
 	if e.goTemplate {
 		fields["path"], fields["segments"] = dir, segments
 	} else {
-		own = flatten(own)
-		own["path"] = dir
+		pathParams = flatten(pathParams)
+		pathParams["path"] = dir
 		for i, segment := range segments {
-			own[fmt.Sprintf("path[%d]", i)] = segment
+			pathParams[fmt.Sprintf("path[%d]", i)] = segment
 		}
 	}
 	if g.PathParamPrefix != "" {
-		own = object{g.PathParamPrefix: own}
+		pathParams = object{g.PathParamPrefix: pathParams}
 	}
-	params := clone(content)
+	params := cloneParams(content)
 	if !e.goTemplate {
-		params, own = flatten(params), flatten(own)
+		params, pathParams = flatten(params), flatten(pathParams)
 	}
-	maps.Copy(params, own)
-	if err := e.chargeValue(own); err != nil {
+	maps.Copy(params, pathParams)
+	if err := e.chargeValue(pathParams); err != nil {
 		return nil, err
 	}
 	return e.withValues(params, g.Values)
@@ -141,10 +141,11 @@ func (e *expansion) selectPaths(names []string, patterns []pathPattern, match fu
 	for _, name := range names {
 		included, excluded := false, false
 		for _, p := range patterns {
-			if e.partial && IsOpaque(p.Path) {
+			if e.allowsExternal && IsOpaque(p.Path) { // the pattern depends on data outside the repository
 				included = included || !p.Exclude && e.maySelect(p.Path, name, match)
 			} else if match(p.Path, name) {
-				included, excluded = true, excluded || p.Exclude
+				included = true
+				excluded = excluded || p.Exclude
 			}
 		}
 		if included && !excluded {

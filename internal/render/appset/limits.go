@@ -32,7 +32,8 @@ var (
 	errTooLarge = fmt.Errorf("a value exceeds the limit of %d MiB or %d levels", maxValueBytes>>20, maxDepth)
 )
 
-// budget bounds the work on one ApplicationSet, which a pull request can write.
+// budget limits the memory and time for one ApplicationSet, since it may come from an untrusted pull
+// request.
 type budget struct {
 	spent    int
 	deadline time.Time
@@ -41,7 +42,8 @@ type budget struct {
 func newBudget() *budget { return &budget{deadline: time.Now().Add(maxTime)} }
 
 func (b *budget) charge(bytes int) error {
-	if b.spent += bytes; b.spent > maxBytes || time.Now().After(b.deadline) {
+	b.spent += bytes
+	if b.spent > maxBytes || time.Now().After(b.deadline) {
 		return errBudget
 	}
 	return nil
@@ -180,7 +182,7 @@ func (b *budget) meter(name string, function reflect.Value) any {
 		for _, arg := range args {
 			size = sizeOf(arg, size, 0)
 		}
-		if size > maxValueBytes || growth(name, args) > maxValueBytes {
+		if size > maxValueBytes || estimateGrowth(name, args) > maxValueBytes {
 			panic(errTooLarge)
 		}
 		results := call(args)
@@ -193,8 +195,8 @@ func (b *budget) meter(name string, function reflect.Value) any {
 
 var formatVerb = regexp.MustCompile(`%[^a-zA-Z%]*`)
 
-// growth estimates the work of the functions that can far exceed their arguments' size.
-func growth(name string, args []reflect.Value) float64 {
+// estimateGrowth estimates the work of the functions that can far exceed their arguments' size.
+func estimateGrowth(name string, args []reflect.Value) float64 {
 	number := func(v reflect.Value) float64 { return math.Abs(float64(v.Int())) }
 	length := func(i int) float64 { return float64(args[i].Len()) }
 	nodes := func(i int) float64 { return float64(sizeOf(args[i], 0, 0) / nodeCost) }

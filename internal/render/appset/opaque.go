@@ -9,7 +9,8 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 )
 
-// Stand-ins for outside data. They are valid in names, paths and YAML.
+// These placeholders replace data from outside the repository, such as the results of a pullRequest
+// generator. They are valid in names, paths and YAML.
 const (
 	opaquePrefix = "opaque0"
 	// anyText stands for any text.
@@ -18,10 +19,10 @@ const (
 	otherCluster = opaquePrefix + "cluster"
 )
 
-// IsOpaque reports whether a text has a stand-in for outside data.
+// IsOpaque reports whether a text contains such a placeholder.
 func IsOpaque(text string) bool { return strings.Contains(text, opaquePrefix) }
 
-// FixedFolder is the folder above the first stand-in of a path.
+// FixedFolder returns the folder above the first placeholder of a path.
 func FixedFolder(name string) string {
 	fixed, _, _ := strings.Cut(name, opaquePrefix)
 	if i := strings.LastIndex(fixed, "/"); i > 0 {
@@ -32,8 +33,8 @@ func FixedFolder(name string) string {
 
 var wildcards = strings.NewReplacer("{", `\{`, "}", `\}`, anyText, "*{,/**/*}", otherCluster, "*")
 
-// MayName reports whether a path or glob with stand-ins may name a file or folder. The
-// known clusters have Applications of their own, so their paths do not count.
+// MayName reports whether a path or glob with placeholders may name a file or folder. The known
+// clusters have Applications of their own, so their paths do not count.
 func MayName(pattern, name string, known []Cluster) bool {
 	match := func(pattern string) bool { return doublestar.MatchUnvalidated(wildcards.Replace(pattern), name) }
 	if !match(pattern) {
@@ -47,9 +48,9 @@ func MayName(pattern, name string, known []Cluster) bool {
 	})
 }
 
-// renderPartial renders a Go template whose missing parameters come from outside. Each
-// top-level action or block that may depend on one becomes a stand-in.
-func (r *renderer) renderPartial(text string, params object) (string, error) {
+// renderWithPlaceholders renders a Go template whose missing parameters come from outside. Each
+// top-level action or block that may depend on one becomes a placeholder.
+func (r *renderer) renderWithPlaceholders(text string, params object) (string, error) {
 	tree := parse.New("value")
 	tree.Mode = parse.SkipFuncCheck
 	if _, err := tree.Parse(text, "", "", map[string]*parse.Tree{}); err != nil {
@@ -69,16 +70,16 @@ func (r *renderer) renderPartial(text string, params object) (string, error) {
 			if part, err = r.execute(node.String(), params, "missingkey=error"); err != nil {
 				return "", err
 			}
-		case printsParameter(node, params) != "":
-			part = printsParameter(node, params)
+		case printedParameter(node, params) != "":
+			part = printedParameter(node, params)
 		}
 		out.WriteString(part)
 	}
 	return out.String(), r.charge(out.Len())
 }
 
-// printsParameter returns the text of the parameter that an action prints unchanged.
-func printsParameter(node parse.Node, params object) string {
+// printedParameter returns the text of the parameter that an action prints unchanged.
+func printedParameter(node parse.Node, params object) string {
 	action, ok := node.(*parse.ActionNode)
 	if !ok || len(action.Pipe.Decl) > 0 || len(action.Pipe.Cmds) != 1 || len(action.Pipe.Cmds[0].Args) != 1 {
 		return ""

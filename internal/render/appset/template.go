@@ -16,8 +16,9 @@ type renderer struct {
 	goTemplate bool
 	missingKey string
 	parsed     map[string]*template.Template
-	// partial is true if a missing parameter may come from outside data.
-	partial bool
+	// allowsExternal is true if a missing parameter may come from outside the repository, and gets a
+	// placeholder.
+	allowsExternal bool
 }
 
 func newRenderer(goTemplate bool, options []string) (*renderer, error) {
@@ -82,15 +83,15 @@ func (r *renderer) renderWith(text string, params object, missingKey string) (st
 			if value, ok := params[strings.TrimSpace(tag)].(string); ok {
 				return io.WriteString(w, value)
 			}
-			if r.partial {
+			if r.allowsExternal {
 				return io.WriteString(w, anyText)
 			}
 			return io.WriteString(w, "{{"+tag+"}}")
 		})
 		return out.text.String(), err
 	}
-	if r.partial {
-		return r.renderPartial(text, params)
+	if r.allowsExternal {
+		return r.renderWithPlaceholders(text, params)
 	}
 	return r.execute(text, params, missingKey)
 }

@@ -24,16 +24,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Application is the unit kind of the application controller.
+// Application says how to plan an Argo CD Application.
 var Application = render.Kind{Plan: planApplication, Paths: sourcePaths}
 
-// sourcePaths lists the paths of an Application, or the fixed part of those in a template of one.
+// sourcePaths lists the paths of an Application. For an ApplicationSet it gives the part before any
+// "{{".
 func sourcePaths(_ *render.Graph, def *render.Object) []render.SourcePath {
 	spec := def.Find("spec")
 	var paths []render.SourcePath
-	for _, from := range sourcesOf(cmp.Or(spec.Find("template", "spec"), spec)) {
-		fixed, _, _ := strings.Cut(from.Find("path").Text(), "{{")
-		paths = append(paths, render.SourcePath{URL: from.Find("repoURL").Text(), Path: fixed})
+	for _, source := range sourcesOf(cmp.Or(spec.Find("template", "spec"), spec)) {
+		fixed, _, _ := strings.Cut(source.Find("path").Text(), "{{")
+		paths = append(paths, render.SourcePath{URL: source.Find("repoURL").Text(), Path: fixed})
 	}
 	return paths
 }
@@ -46,11 +47,10 @@ func sourcesOf(spec model.Value) []model.Value {
 	return []model.Value{cmp.Or(spec.Find("sourceHydrator", "drySource"), spec.Find("source"))}
 }
 
-func gitSourceOf(from model.Value) render.GitSource {
-	return render.GitSource{URL: from.Find("repoURL").Text(), Ref: from.Find("targetRevision").Text(), TagPrefix: from.Find("tagPrefix").Text()}
+func gitSourceOf(source model.Value) render.GitSource {
+	return render.GitSource{URL: source.Find("repoURL").Text(), Ref: source.Find("targetRevision").Text(), TagPrefix: source.Find("tagPrefix").Text()}
 }
 
-// planApplication plans an Application of Argo CD.
 func planApplication(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
@@ -61,8 +61,8 @@ func planApplication(r *render.Recipe) {
 	}
 	r.NoteUnmodeled(def, spec, applicationFields)
 	build := &sourceBuild{Recipe: r, revision: someRevision}
-	build.sources()
-	build.markVariants()
+	build.planSources()
+	build.markUnstableFields()
 	r.Unrelated = sync.OnceValue(build.isUnrelated)
 	render.SetKindSearch(r, build.namesKind)
 	if def.Globbing != "" {
@@ -72,6 +72,7 @@ func planApplication(r *render.Recipe) {
 	r.FillVariables()
 	r.AddStep(func(out *render.Output) {
 		out.DefaultNamespace(namespace)
+		// As in Argo CD, the last of several objects with one name wins.
 		last := map[model.Reference]*render.Object{}
 		for _, o := range out.Objects {
 			last[o.Reference()] = o
@@ -85,11 +86,11 @@ func planApplication(r *render.Recipe) {
 // sourceBuild plans the sources of an Application as one repo-server would build them.
 type sourceBuild struct {
 	*render.Recipe
-	// revision stands in for the commit, which is not made yet.
+	// revision is a placeholder for the commit, which is not made yet.
 	revision string
 	// repeatValues applies a values file as often as it is listed, as Argo CD did before 3.5.
 	repeatValues bool
-	// clusters are the known ones, for the paths of an Application with opaque parameters.
+	// clusters are the known clusters, which a path with a placeholder for a cluster name cannot mean.
 	clusters []appset.Cluster
 
 	// lastChart is that of the last Helm source.
@@ -98,28 +99,28 @@ type sourceBuild struct {
 	charts []*chart.Chart
 	// env holds the build variables of the current source.
 	env buildEnv
-	// usesRevision and hasRepeats say whether revision and repeatValues can matter.
-	usesRevision, hasRepeats bool
+	// These say whether revision and repeatValues can affect the output.
+	usesRevision, hasRepeatedValuesFiles bool
 	// helmOptions and valuesFiles are the texts that give a chart its values.
 	helmOptions string
 	valuesFiles []string
-	// hidesValues is true if those texts are not all values of a chart.
-	hidesValues bool
+	// hasHiddenValues is true if a chart has further values that cannot be read.
+	hasHiddenValues bool
 }
 
-// isUnrelated lists what makes that certain: each source is a chart or only provides values,
-// all values are at hand, and no text names machines.
+// isUnrelated reports whether the Application certainly has nothing machine-related: each source is a
+// chart or only provides values, all values can be read, and no text names a machine kind.
 func (r *sourceBuild) isUnrelated() bool {
 	def := r.Definition()
-	onlyValues := func(from model.Value) bool {
-		return from.Find("ref").Exists() && from.Find("path").Text() == "" && from.Find("chart").Text() == ""
+	providesOnlyValues := func(source model.Value) bool {
+		return source.Find("ref").Exists() && source.Find("path").Text() == "" && source.Find("chart").Text() == ""
 	}
 	switch {
-	case r.hidesValues, r.valuesReadFiles(), len(r.Graph.Variables) > 0:
+	case r.hasHiddenValues, r.valuesReadFiles(), len(r.Graph.Variables) > 0:
 		return false
-	case !r.Remote && r.Content&^manifest.Values != 0: // a published chart counts as having any content
+	case !r.Remote && r.Content&^manifest.Values != 0: // Content says nothing for a published chart
 		return false
-	case len(r.charts) != len(slices.DeleteFunc(slices.Clone(sourcesOf(def.Find("spec"))), onlyValues)):
+	case len(r.charts) != len(slices.DeleteFunc(slices.Clone(sourcesOf(def.Find("spec"))), providesOnlyValues)):
 		return false
 	case slices.ContainsFunc(r.charts, func(c *chart.Chart) bool { return !c.IsUnrelated() }):
 		return false
@@ -147,42 +148,42 @@ func (r *sourceBuild) valuesReadFiles() bool {
 	return chart.ReadsFiles(r.helmOptions) || slices.ContainsFunc(r.valuesFiles, chart.ReadsFiles)
 }
 
-func (r *sourceBuild) sources() {
-	for _, from := range sourcesOf(r.Definition().Find("spec")) {
-		r.RecordField(from, "path", "repoURL", "targetRevision", "name")
-		r.NoteUnmodeled(r.Definition(), from, argoSourceFields)
-		r.source(from)
+func (r *sourceBuild) planSources() {
+	for _, source := range sourcesOf(r.Definition().Find("spec")) {
+		r.RecordField(source, "path", "repoURL", "targetRevision", "name")
+		r.NoteUnmodeled(r.Definition(), source, argoSourceFields)
+		r.planSource(source)
 	}
 }
 
-func (r *sourceBuild) source(from model.Value) {
-	src, name := gitSourceOf(from), from.Find("path").Text()
-	r.env = newBuildEnv(r.Definition(), from, r.revision)
-	if from.Find("chart").Text() != "" || strings.HasPrefix(src.URL, "oci://") {
-		r.publishedChart(from)
+func (r *sourceBuild) planSource(source model.Value) {
+	src, name := gitSourceOf(source), source.Find("path").Text()
+	r.env = newBuildEnv(r.Definition(), source, r.revision)
+	if source.Find("chart").Text() != "" || strings.HasPrefix(src.URL, "oci://") {
+		r.planPublishedChart(source)
 		return
 	}
-	if name == "" && from.Find("ref").Exists() {
+	if name == "" && source.Find("ref").Exists() {
 		return // it only provides values files
 	}
 	s, err := r.Open(src, name)
 	if err != nil {
-		r.readValuesFiles(from, new(chart.Release), "") // they may be in this repository
+		r.readValuesFiles(source, new(chart.Release), "") // they may be in this repository
 		r.AddGap(render.UnavailableGap(err))
 		return
 	}
-	r.sourceFolder(s, from)
+	r.planFolder(s, source)
 }
 
-// sourceFolder plans the folder that a source names, with the tool that Argo CD picks for it.
-func (r *sourceBuild) sourceFolder(s *render.Source, from model.Value) {
-	dir, ok := r.Folder(s, from.Find("path").Text())
+// planFolder plans the folder that a source names, with the tool that Argo CD picks for it.
+func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
+	dir, ok := r.Folder(s, source.Find("path").Text())
 	if !ok {
 		return
 	}
-	from = overridden(r.Recipe, s, dir, withoutEmptyOptions(from))
-	r.noteVariables(from)
-	tools := lists.Filter([]string{"plugin", "helm", "kustomize", "directory"}, func(tool string) bool { return from.Find(tool).Exists() })
+	source = applyOverrideFiles(r.Recipe, s, dir, withoutEmptyOptions(source))
+	r.noteVariables(source)
+	tools := lists.Filter([]string{"plugin", "helm", "kustomize", "directory"}, func(tool string) bool { return source.Find(tool).Exists() })
 	if len(tools) > 1 && tools[0] != "plugin" {
 		r.AddGap(render.Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "keep the options of one tool", Cause: render.Latent, Extent: render.OnlyFields})
 	}
@@ -190,45 +191,45 @@ func (r *sourceBuild) sourceFolder(s *render.Source, from model.Value) {
 	case "plugin":
 		planPlugin(r.Recipe, s, dir)
 	case "helm":
-		r.planHelm(from, &chart.Release{Chart: chart.WithoutExamples(r.Recipe, s, dir), Source: s}, dir)
+		r.planHelm(source, &chart.Release{Chart: chart.LocalWithoutExamples(r.Recipe, s, dir), Source: s}, dir)
 	case "kustomize":
 		r.ClaimFolder(s, dir)
-		r.planKustomize(s, dir, from.Find("kustomize"))
+		r.planKustomize(s, dir, source.Find("kustomize"))
 	default:
 		r.ClaimFolder(s, dir)
-		planDirectory(r.Recipe, s, dir, from.Find("directory"))
+		planDirectory(r.Recipe, s, dir, source.Find("directory"))
 	}
 }
 
-// publishedChart plans a source in a Helm repository or an OCI registry.
-func (r *sourceBuild) publishedChart(from model.Value) {
-	src, name := gitSourceOf(from), from.Find("chart").Text()
-	r.RecordField(from.Find("repoURL"))
-	r.noteVariables(from)
+// planPublishedChart plans a source in a Helm repository or an OCI registry.
+func (r *sourceBuild) planPublishedChart(source model.Value) {
+	src, name := gitSourceOf(source), source.Find("chart").Text()
+	r.RecordField(source.Find("repoURL"))
+	r.noteVariables(source)
 	if !strings.HasPrefix(src.URL, "oci://") {
 		if !strings.Contains(src.URL, "://") {
 			src.URL = "oci://" + src.URL
 		}
-		r.planHelm(from, &chart.Release{Chart: chart.Remote(r.Recipe, src.URL, name, src.Ref)}, "")
+		r.planHelm(source, &chart.Release{Chart: chart.Remote(r.Recipe, src.URL, name, src.Ref)}, "")
 		return
 	}
-	// With this scheme the URL names the artifact, and Argo CD ignores the field chart.
-	// Approvals hold that field all the same.
+	// With this scheme the URL names the artifact, and Argo CD ignores the field `chart`. Stored
+	// approvals still include that field.
 	c := chart.RemoteByURL(r.Recipe, src.URL, name, src.Ref)
 	r.Names = append(r.Names, name)
-	inside := from.Find("path")
+	inside := source.Find("path")
 	if path.Join("/", inside.Text()) == "/" {
-		r.planHelm(from, &chart.Release{Chart: c}, "")
+		r.planHelm(source, &chart.Release{Chart: c}, "")
 		return
 	}
 	r.Record(render.InCacheKey, inside.Text())
 	s, err := r.artifactFiles(src)
 	if err == nil {
-		r.sourceFolder(s, from)
+		r.planFolder(s, source)
 		return
 	}
 	r.UnmodeledField(r.Definition(), inside)
-	r.planHelm(from, &chart.Release{Chart: &chart.Chart{Load: func() (*helm.Chart, error) { return nil, err }}}, "")
+	r.planHelm(source, &chart.Release{Chart: &chart.Chart{Load: func() (*helm.Chart, error) { return nil, err }}}, "")
 }
 
 // artifactFiles downloads an OCI artifact. Unlike a git source, it is never taken for this repository.
@@ -246,26 +247,27 @@ func (r *sourceBuild) artifactFiles(src render.GitSource) (*render.Source, error
 	return s, nil
 }
 
-// withoutEmptyOptions drops the options that say nothing, as the application controller does.
-func withoutEmptyOptions(from model.Value) model.Value {
+// withoutEmptyOptions drops the tool sections that have only zero values, as the application controller
+// does.
+func withoutEmptyOptions(source model.Value) model.Value {
 	// These only modify other options.
 	modifiers := []string{"forceCommonLabels", "forceCommonAnnotations", "commonAnnotationsEnvsubst", "labelWithoutSelector", "labelIncludeTemplates"}
 	var empty []string
 	for _, tool := range []string{"helm", "kustomize", "directory"} {
-		says := false
-		for key, v := range from.Find(tool).Fields() {
+		hasEffect := false
+		for key, v := range source.Find(tool).Fields() {
 			if !slices.Contains(modifiers, key) && !isZero(key, v) {
-				says = true
+				hasEffect = true
 			}
 		}
-		if from.Find(tool).Present() && !says {
+		if source.Find(tool).Present() && !hasEffect {
 			empty = append(empty, tool)
 		}
 	}
 	if len(empty) == 0 {
-		return from
+		return source
 	}
-	root := from.Node()
+	root := source.Node()
 	for _, tool := range empty {
 		manifest.Set(root, []string{tool}, nil)
 	}
@@ -299,8 +301,8 @@ func detectTool(t *revision.Tree, dir string) string {
 	return tool
 }
 
-// overridden merges the override files of a folder into a source.
-func overridden(r *render.Recipe, s *render.Source, dir string, from model.Value) model.Value {
+// applyOverrideFiles merges the .argocd-source*.yaml files of a folder into a source.
+func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source model.Value) model.Value {
 	def := r.Definition()
 	for _, suffix := range []string{"", "-" + def.Name, "-" + def.Namespace + "_" + def.Name} {
 		name := path.Join(dir, ".argocd-source"+suffix+".yaml")
@@ -312,22 +314,22 @@ func overridden(r *render.Recipe, s *render.Source, dir string, from model.Value
 		if f.Err == nil && !f.Document().Exists() {
 			continue
 		}
-		original, _ := manifest.JSON(from) // merging fails without it
+		original, _ := manifest.JSON(source) // merging fails without it
 		patch, _ := manifest.JSON(f.Document())
 		merged, err := jsonpatch.MergePatch(original, patch)
 		if err != nil || f.Err != nil {
 			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(model.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
 			continue
 		}
-		from = r.Graph.Parse(name, merged, 0).Document()
+		source = r.Graph.Parse(name, merged, 0).Document()
 	}
-	return from
+	return source
 }
 
-// planPlugin records what a config management plugin is likely to read. Those files are
-// not claimed, so that plain manifests among them still get verdicts.
+// planPlugin records what a config management plugin is likely to read, and adds a gap (an unrendered
+// part). The plugin is not run, so plain manifests among those files are still checked by themselves.
 func planPlugin(r *render.Recipe, s *render.Source, dir string) {
-	r.Consult(s, lists.Filter(s.Tree.Files(dir), render.Configures)...)
+	r.Consult(s, lists.Filter(s.Tree.Files(dir), render.MayAffectOutput)...)
 	r.Consult(s, kustomize.Load(s.Tree, r.Graph.Store(), dir, model.Value{}).Inputs...)
 	manifest.Leaves(r.Definition().Find("spec"), func(v model.Value) {
 		for word := range strings.FieldsSeq(v.Text()) {
@@ -336,7 +338,7 @@ func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 	})
 	if s.Label == "" {
 		inputs := lists.Set(r.Inputs())
-		r.Own(dir, lists.Filter(render.Reached(r.Graph, inputs), func(name string) bool {
+		r.Own(dir, lists.Filter(render.ReferencedFiles(r.Graph, inputs), func(name string) bool {
 			_, isInput := slices.BinarySearch(inputs, name)
 			return !isInput
 		}), nil)

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ApplicationSet is the unit kind of the ApplicationSet controller.
+// ApplicationSet says how to plan an Argo CD ApplicationSet.
 var ApplicationSet = render.Kind{Plan: planApplicationSet, Paths: sourcePaths, Supplement: supplementSet}
 
 // planApplicationSet plans an ApplicationSet. Its objects are the Applications that it generates.
@@ -35,7 +35,7 @@ func planApplicationSet(r *render.Recipe) {
 		r.OwnPolicy = honorsOwnPolicy(r)
 	}
 	applications, globbing, err := set.generate()
-	set.recordRest(applications, err)
+	set.recordUngenerated(applications, err)
 	for _, a := range applications {
 		r.Record(render.InDigest, string(a.JSON), globbing[a.Name])
 	}
@@ -61,21 +61,21 @@ type applicationSet struct {
 	clusters []appset.Cluster
 	// hasPlainSecrets is false if only SealedSecrets and ExternalSecrets register those clusters.
 	hasPlainSecrets bool
-	// eitherGlobbing is true if the file globbing matters, and the input does not say which is on.
-	eitherGlobbing bool
+	// globbingUnknown is true if the file globbing matters, and the input does not say which is on.
+	globbingUnknown bool
 }
 
-// env gives the generators their data. Reader records the files that they read.
+// env gives the generators their data. reader is the recipe that records the files that they read.
 func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.Env {
 	g := set.Graph
 	return appset.Env{
 		Clusters: set.clusters,
 		Repository: func(url, ref string) (appset.Repository, error) {
-			probe := probe(g, set.globs)
-			if _, found := g.RootOf(probe); !found && g.IsOwnURL(url) {
-				probe = "." // the generator finds nothing yet
+			neededPath := probePath(g, set.globs)
+			if _, found := g.RootOf(neededPath); !found && g.IsOwnURL(url) {
+				neededPath = "." // the generator finds nothing yet
 			}
-			s, err := reader.Open(render.GitSource{URL: url, Ref: ref}, probe)
+			s, err := reader.Open(render.GitSource{URL: url, Ref: ref}, neededPath)
 			return generatorSource{reader, s}, err
 		},
 		NewGlobbing: sync.OnceValue(func() bool {
@@ -83,7 +83,7 @@ func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.E
 			if value, given := params[controllerPrefix+"enable.new.git.file.globbing"]; given {
 				return isTrue(value)
 			}
-			set.eitherGlobbing = true
+			set.globbingUnknown = true
 			return newGlobbing
 		}),
 	}
@@ -93,7 +93,7 @@ func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.E
 // Applications of both, and names the globbing of those that only one of them generates.
 func (set *applicationSet) generate() (applications []appset.Application, globbing map[string]string, err error) {
 	applications, err = appset.Generate(set.json, set.env(set.Recipe, false))
-	if !set.eitherGlobbing {
+	if !set.globbingUnknown {
 		return applications, nil, err
 	}
 	reader := set.Trial(set.Definition())
@@ -146,18 +146,18 @@ func usesClusters(v model.Value) bool {
 	})
 }
 
-// probe picks a folder that shows whether an ApplicationSet reads this repository.
-func probe(g *render.Graph, globs []string) string {
-	probe := "."
+// probePath picks a folder whose existence shows whether an ApplicationSet reads this repository.
+func probePath(g *render.Graph, globs []string) string {
+	fallback := "."
 	for _, pattern := range globs {
 		if top, _, _ := strings.Cut(pattern, "/"); !strings.ContainsAny(top, "*?[{") {
 			if _, found := g.RootOf(top); found {
 				return top
 			}
-			probe = top
+			fallback = top
 		}
 	}
-	return probe
+	return fallback
 }
 
 // generatorSource shows a git source to the generators, and records what they read.
@@ -171,8 +171,8 @@ func (s generatorSource) Files() []string {
 }
 
 func (s generatorSource) ReadFile(name string) ([]byte, error) {
-	unclaimed := *s.Source
-	unclaimed.Own = false // reading parameters from a file does not deliver it
-	s.recipe.Read(&unclaimed, s.Path(name))
+	undelivered := *s.Source
+	undelivered.Own = false // reading parameters from a file does not deliver it
+	s.recipe.Read(&undelivered, s.Path(name))
 	return s.Tree.ReadFile(s.Path(name))
 }

@@ -14,7 +14,7 @@ import (
 func (set *applicationSet) findClusters() {
 	var hidden []string
 	for _, o := range set.Find(render.ClusterSecrets) {
-		if manifest.MakesSecret(o.GroupKind()) && computesMetadata(o.Object) {
+		if manifest.MakesSecret(o.GroupKind()) && hasComputedMetadata(o.Object) {
 			hidden = append(hidden, o.Name, manifest.Canonical(o.Find("spec"), render.Scheduling...))
 			continue
 		}
@@ -29,9 +29,9 @@ func (set *applicationSet) findClusters() {
 	}
 }
 
-// computesMetadata reports whether labels or annotations come from a secret store.
-func computesMetadata(maker *model.Object) bool {
-	template := manifest.SecretTemplate(maker)
+// hasComputedMetadata reports whether labels or annotations come from a secret store.
+func hasComputedMetadata(secretSource *model.Object) bool {
+	template := manifest.SecretTemplate(secretSource)
 	for _, from := range template.Find("templateFrom").Items() {
 		if target := from.Find("target").Text(); target == "Labels" || target == "Annotations" {
 			return true
@@ -40,8 +40,8 @@ func computesMetadata(maker *model.Object) bool {
 	return template.Find("metadata").Exists() && strings.Contains(manifest.Canonical(template.Find("metadata")), "{{")
 }
 
-// clusterIn reads a cluster Secret, or what makes one. The name of the Secret stands in for a
-// field that cannot be read.
+// clusterIn reads a cluster Secret, or a SealedSecret or ExternalSecret for one. The Secret's name
+// replaces a field that cannot be read.
 func clusterIn(o *model.Object) appset.Cluster {
 	cluster := appset.Cluster{
 		Name:        secretField(o, "name"),
@@ -62,11 +62,11 @@ func clusterIn(o *model.Object) appset.Cluster {
 }
 
 func secretField(o *model.Object, key string) string {
-	standIn := manifest.SecretOf(o).Name
+	fallback := manifest.SecretOf(o).Name
 	if o.GroupKind() == manifest.Secret {
 		value := manifest.Data(o)[key]
 		if render.WhyHidden(value) != "" {
-			return standIn
+			return fallback
 		}
 		return value
 	}
@@ -74,26 +74,27 @@ func secretField(o *model.Object, key string) string {
 	value := manifest.SecretTemplate(o).Find("data", key).Text()
 	switch {
 	case strings.Contains(value, "{{"):
-		return standIn
+		return fallback
 	case value == "" && key != "project": // only the project is optional
-		return standIn
+		return fallback
 	}
 	return value
 }
 
 // MayNameAnotherCluster reports whether two versions of a SealedSecret or ExternalSecret that makes
 // a cluster Secret take a name or server that cannot be read from different sources.
-func MayNameAnotherCluster(old, now *model.Object) bool {
-	if !manifest.MakesSecret(now.GroupKind()) || !render.IsClusterSecret(now) {
+func MayNameAnotherCluster(old, current *model.Object) bool {
+	if !manifest.MakesSecret(current.GroupKind()) || !render.IsClusterSecret(current) {
 		return false
 	}
-	return hiddenSource(old, "name") != hiddenSource(now, "name") || hiddenSource(old, "server") != hiddenSource(now, "server")
+	return valueSourceDigest(old, "name") != valueSourceDigest(current, "name") || valueSourceDigest(old, "server") != valueSourceDigest(current, "server")
 }
 
-// hiddenSource stands for what gives a key of the Secret its value. It is empty if that can be read.
-func hiddenSource(maker *model.Object, key string) string {
-	spec := maker.Find("spec")
-	template := manifest.SecretTemplate(maker)
+// valueSourceDigest covers what gives a key of the Secret its value. It is empty if the value can be
+// read.
+func valueSourceDigest(secretSource *model.Object, key string) string {
+	spec := secretSource.Find("spec")
+	template := manifest.SecretTemplate(secretSource)
 	written := template.Find("data", key).Text()
 	if written != "" && !strings.Contains(written, "{{") {
 		return ""

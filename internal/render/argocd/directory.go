@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// planDirectory plans an Application's directory source. Jsonnet is not evaluated, and becomes a gap.
 func planDirectory(r *render.Recipe, s *render.Source, dir string, options model.Value) {
 	if resolved, err := s.Tree.Resolve(dir); err == nil {
 		dir = resolved
@@ -22,7 +23,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 	var files []*manifest.File
 	jsonnet := ""
 	for _, name := range s.Tree.Files(dir) {
-		if !takesFile(options, strings.TrimPrefix(name, dir+"/")) || !s.Tree.IsFile(name) {
+		if !isIncluded(options, strings.TrimPrefix(name, dir+"/")) || !s.Tree.IsFile(name) {
 			continue
 		}
 		resolved, _ := s.Tree.Resolve(name) // it is a file
@@ -53,8 +54,8 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 	})
 }
 
-// takesFile applies the options of a directory source to a path inside it.
-func takesFile(options model.Value, name string) bool {
+// isIncluded applies the options of a directory source to a path inside it.
+func isIncluded(options model.Value, name string) bool {
 	include, exclude := options.Find("include").Text(), options.Find("exclude").Text()
 	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
 	switch {
@@ -73,8 +74,8 @@ func matchesGlob(pattern, name string) bool {
 	return err == nil && compiled.Match(name)
 }
 
-// checkSyntax records a manifest of another kind that does not parse. Argo CD refuses the
-// whole Application for it, but skips broken files that do not look like manifests.
+// checkSyntax adds a gap for a manifest that does not parse and is not machine-related. Argo CD refuses
+// the whole Application for it, but skips broken files that do not look like manifests.
 func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.File) {
 	if f.Err == nil || f.Relevant || f.Unsafe {
 		return
@@ -82,7 +83,8 @@ func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.Fi
 	text, _ := s.Tree.ReadFile(name) // it was just parsed
 	if bytes.Contains(text, []byte("apiVersion:")) && bytes.Contains(text, []byte("kind:")) && bytes.Contains(text, []byte("metadata:")) {
 		gap := render.BrokenGap(f.Err)
-		gap.File, gap.Digest = s.Show(gap.File), s.Tree.ID(name)
+		gap.File = s.Show(gap.File)
+		gap.Digest = s.Tree.ID(name)
 		if r.Graph.Other == nil || f.Template {
 			gap.Cause = render.Unavailable
 		}

@@ -15,11 +15,11 @@ var (
 
 	argoSourceFields = slices.Concat(
 		strings.Fields(`repoURL path targetRevision chart ref name plugin`),
-		render.Below("directory", strings.Fields(`recurse include exclude disableExtensionFilter jsonnet`)),
-		render.Below("helm", strings.Fields(`
+		render.PrefixFields("directory", strings.Fields(`recurse include exclude disableExtensionFilter jsonnet`)),
+		render.PrefixFields("helm", strings.Fields(`
 			releaseName namespace valueFiles ignoreMissingValueFiles values valuesObject parameters fileParameters
 			kubeVersion apiVersions skipCrds skipSchemaValidation skipTests passCredentials version`)),
-		render.Below("kustomize", strings.Fields(`
+		render.PrefixFields("kustomize", strings.Fields(`
 			namePrefix nameSuffix namespace images patches components ignoreMissingComponents replicas
 			commonLabels forceCommonLabels labelWithoutSelector labelIncludeTemplates
 			commonAnnotations forceCommonAnnotations commonAnnotationsEnvsubst`)),

@@ -15,18 +15,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// planHelm plans a Helm source of an Application. Dir is the chart's folder in its git source.
-func (r *sourceBuild) planHelm(from model.Value, rel *chart.Release, dir string) {
-	def, options := r.Definition(), from.Find("helm")
+// planHelm plans a Helm source of an Application. dir is the chart's folder in its git source.
+func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir string) {
+	def, options := r.Definition(), source.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
 	rel.KubeVersion, rel.APIVersions = options.Find("kubeVersion").Text(), manifest.Texts(options.Find("apiVersions"))
 	rel.IncludeCRDs, rel.SkipSchema = !manifest.True(options.Find("skipCrds")), manifest.True(options.Find("skipSchemaValidation"))
-	rel.TemplateOnly, rel.SkipTests = true, manifest.True(options.Find("skipTests"))
+	rel.TemplateOnly = true
+	rel.SkipTests = manifest.True(options.Find("skipTests"))
 	r.Content |= chart.Mentioned(options)
-	files, hidden := r.readValuesFiles(from, rel, dir)
+
+	files, hiddenToken := r.readValuesFiles(source, rel, dir)
 	if options.Mentions("ARGOCD_APP_") {
-		// Approvals hold the variables of the first source.
+		// Stored approvals use the variables of the first source here, whichever source this is.
 		r.Record(render.InApproval, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
 	}
 	r.helmOptions += manifest.Canonical(options)
@@ -36,10 +38,11 @@ func (r *sourceBuild) planHelm(from model.Value, rel *chart.Release, dir string)
 	if r.valuesReadFiles() {
 		r.Content |= rel.Chart.Examples
 	}
-	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+
 	env := r.env
-	rel.Incomplete = rel.Incomplete || hidden != "" || len(def.Opaque) > 0
-	r.hidesValues = r.hidesValues || rel.Incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
+	rel.Incomplete = rel.Incomplete || hiddenToken != "" || len(def.Opaque) > 0
+	r.hasHiddenValues = r.hasHiddenValues || rel.Incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
 	rel.ReadValues = func(c *helm.Chart) (chart.Values, error) {
 		return r.mergeValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
 	}
@@ -51,10 +54,12 @@ func (r *sourceBuild) planHelm(from model.Value, rel *chart.Release, dir string)
 			}
 		}
 	}
-	r.lastChart, r.charts = rel.Chart, append(r.charts, rel.Chart)
+
+	r.lastChart = rel.Chart
+	r.charts = append(r.charts, rel.Chart)
 	chart.Plan(r.Recipe, rel)
-	if hidden != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hidden)
+	if hiddenToken != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
 	}
 }
 
@@ -64,48 +69,50 @@ type helmFile struct {
 	parameter string
 	// packaged is true for a file in a published chart, which is read when that is loaded.
 	packaged, missing bool
-	// matched is true if a glob selects the file.
-	matched bool
+	fromGlob          bool
 	// unreadable is true for values of which not even the keys are known.
 	unreadable bool
 }
 
-// hiddenFile takes the place of a file that cannot be read.
-func hiddenFile(name, parameter, token string) helmFile {
+// unreadableFile takes the place of a file that cannot be read.
+func unreadableFile(name, parameter, token string) helmFile {
 	if parameter == "" {
 		return helmFile{File: render.File{Name: name}, unreadable: true}
 	}
 	return helmFile{File: render.File{Name: name, Text: []byte(chart.HiddenValue(token))}, parameter: parameter}
 }
 
-// readValuesFiles reads the files that a Helm source names. It returns a token for those
-// that are remote, or encrypted as a whole.
-func (r *sourceBuild) readValuesFiles(from model.Value, rel *chart.Release, dir string) (files []helmFile, hidden string) {
-	options := from.Find("helm")
+// readValuesFiles reads the files that a Helm source names. hiddenToken changes with those that cannot
+// be read, because they are remote or encrypted as a whole.
+func (r *sourceBuild) readValuesFiles(source model.Value, rel *chart.Release, dir string) (files []helmFile, hiddenToken string) {
+	options := source.Find("helm")
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
 		name, parameter := cmp.Or(entry.Find("path").Text(), entry.Text()), entry.Find("name").Text()
 		if scheme, rest, ok := strings.Cut(name, "://"); ok && strings.HasPrefix(scheme, "secrets") {
 			name = rest[strings.LastIndex(rest, "?")+1:] // the helm-secrets plugin
 		} else if ok {
-			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
+			files = append(files, unreadableFile(name, parameter, name))
+			hiddenToken += name
 			continue
 		}
 		s, name, err := r.resolvePath(rel.Source, dir, name)
 		switch {
 		case err != nil:
 			r.AddGap(render.UnavailableGap(err))
-			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
+			files = append(files, unreadableFile(name, parameter, name))
+			hiddenToken += name
 			continue
 		case s == nil:
 			files = append(files, helmFile{File: render.File{Name: name}, parameter: parameter, packaged: true})
 			continue
 		}
+
 		names := []string{name}
-		matched := isGlob(name) && parameter == ""
+		isPattern := isGlob(name) && parameter == ""
 		if appset.IsOpaque(name) {
-			matched = true
+			isPattern = true
 		}
-		if matched {
+		if isPattern {
 			names = r.matchFiles(s, name)
 		}
 		if parameter == "" {
@@ -116,20 +123,22 @@ func (r *sourceBuild) readValuesFiles(from model.Value, rel *chart.Release, dir 
 		if len(names) == 0 && !appset.IsOpaque(name) {
 			files = append(files, helmFile{File: render.File{Name: s.Show(name)}, missing: true})
 		}
+
 		for _, name := range inGlobOrder(name, names) {
 			text, err := s.Tree.ReadFile(name)
 			r.Content |= manifest.Mentioned(string(text))
 			encrypted := render.WhyHidden(string(text)) != ""
 			rel.Incomplete = rel.Incomplete || encrypted
-			needsAll := parameter != "" || !chart.ReadableValues(string(text))
-			if encrypted && needsAll {
-				files, hidden = append(files, hiddenFile(s.Show(name), parameter, s.Tree.ID(name))), hidden+s.Tree.ID(name)
+			needsWholeText := parameter != "" || !chart.ReadableValues(string(text))
+			if encrypted && needsWholeText {
+				files = append(files, unreadableFile(s.Show(name), parameter, s.Tree.ID(name)))
+				hiddenToken += s.Tree.ID(name)
 			} else {
-				files = append(files, helmFile{File: render.File{Name: s.Show(name), Text: text}, parameter: parameter, missing: err != nil, matched: matched})
+				files = append(files, helmFile{File: render.File{Name: s.Show(name), Text: text}, parameter: parameter, missing: err != nil, fromGlob: isPattern})
 			}
 		}
 	}
-	return files, hidden
+	return files, hiddenToken
 }
 
 // resolvePath resolves a path from the chart, from the root, or from the source that $name refers to.
@@ -174,19 +183,22 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 			layers = append(layers, f.File)
 		}
 	}
-	merged, err := chart.MergeFiles(chart.AsRead(r.Recipe, layers...))
+
+	merged, err := chart.MergeFiles(chart.AsHelmReads(r.Recipe, layers...))
 	if err != nil {
 		return nil, err
 	}
+
 	text := []byte(options.Find("values").Text())
 	if object := options.Find("valuesObject"); object.Exists() {
 		text, err = manifest.JSON(object)
 	}
-	inline, invalid := helm.ParseValues(chart.AsRead(r.Recipe, render.File{Text: text})[0].Text)
+	inline, invalid := helm.ParseValues(chart.AsHelmReads(r.Recipe, render.File{Text: text})[0].Text)
 	if err != nil || invalid != nil {
 		return nil, manifest.Errorf(def.At(options), "the inline values are not valid YAML, or not a map")
 	}
 	merged = helm.MergeValues(merged, inline)
+	// The first pass applies --set, and the second --set-string.
 	for forceString, set := range []func(string, chart.Values) error{strvals.ParseInto, strvals.ParseIntoString} {
 		for _, p := range options.Find("parameters").Items() {
 			if manifest.True(p.Find("forceString")) == (forceString == 1) {

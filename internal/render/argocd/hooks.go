@@ -24,29 +24,29 @@ const (
 	SyncIgnores
 )
 
-// SyncRoleOf reads the hook annotations as Argo CD does, in any kind of source. It cannot tell
-// an install from an upgrade, and uses Helm's annotation only where its own names no phase.
+// SyncRoleOf reads the hook annotations as Argo CD does, in any kind of source. Argo CD does not
+// distinguish an install from an upgrade, and uses Helm's annotation only if its own names no phase.
 func SyncRoleOf(o *model.Object) SyncRole {
-	own, ofHelm := o.Find("metadata", "annotations", hookKey), o.Find("metadata", "annotations", chart.HookKey)
-	types, events := chart.HookTypes(own.Text()), chart.HookTypes(ofHelm.Text())
+	argoHook, helmHook := o.Find("metadata", "annotations", hookKey), o.Find("metadata", "annotations", chart.HookKey)
+	types, events := chart.HookTypes(argoHook.Text()), chart.HookTypes(helmHook.Text())
 	skip := slices.Contains(types, "Skip")
 	switch {
-	case namesAny(types, "PreSync", "Sync", "PostSync", "SyncFail"):
+	case containsAny(types, "PreSync", "Sync", "PostSync", "SyncFail"):
 		return SyncRecreates
-	case !skip && namesAny(events, chart.ApplyEvents...):
+	case !skip && containsAny(events, chart.ApplyEvents...):
 		return SyncRecreates
-	case namesAny(types, "PreDelete", "PostDelete"), namesAny(events, "pre-delete", "post-delete"):
+	case containsAny(types, "PreDelete", "PostDelete"), containsAny(events, "pre-delete", "post-delete"):
 		return SyncIgnores
 	case skip:
 		return SyncSkips
-	case own.Exists():
+	case argoHook.Exists():
 		return SyncIgnores
-	case ofHelm.Exists() && ofHelm.Text() != "crd-install":
+	case helmHook.Exists() && helmHook.Text() != "crd-install":
 		return SyncIgnores
 	}
 	return SyncApplies
 }
 
-func namesAny(types []string, wanted ...string) bool {
+func containsAny(types []string, wanted ...string) bool {
 	return slices.ContainsFunc(types, func(name string) bool { return slices.Contains(wanted, name) })
 }

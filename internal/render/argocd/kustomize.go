@@ -17,9 +17,9 @@ import (
 // planKustomize applies an Application's options as `kustomize edit` would.
 func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.Value) {
 	k := kustomization.Overlay{Base: r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()}
-	k.Common(options, s.Tree, dir)
+	k.AddCommonFields(options, s.Tree, dir)
 	k.Replace("namespace", options.Find("namespace"))
-	k.Images(lists.Map(lists.Map(manifest.Texts(options.Find("images")), r.env.expand), imageOverride))
+	k.MergeImages(lists.Map(lists.Map(manifest.Texts(options.Find("images")), r.env.expand), imageOverride))
 	for key, v := range options.Find("commonAnnotations").Fields() {
 		text := v.Text()
 		if manifest.True(options.Find("commonAnnotationsEnvsubst")) {

@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// supplementSet covers what the generators of an ApplicationSet read.
+// supplementSet adds digests of what an ApplicationSet's generators read, which its approval digest
+// omits.
 func supplementSet(r *render.Recipe, supplements map[string]string) {
 	supplements["the content of its files"] = contentOfInputs(r)
 	for ref, secrets := range r.Lookups() {

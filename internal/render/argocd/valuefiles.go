@@ -15,7 +15,8 @@ import (
 
 func isGlob(name string) bool { return strings.ContainsAny(name, "*?[") }
 
-// matchFiles lists the files that a glob or a path with opaque parameters names, sorted.
+// matchFiles lists the files that a glob, or a path with ApplicationSet placeholders, names. They are
+// sorted.
 func (r *sourceBuild) matchFiles(s *render.Source, pattern string) []string {
 	base, _ := doublestar.SplitPattern(pattern)
 	match := func(name string) bool { return doublestar.MatchUnvalidated(pattern, name) }
@@ -53,31 +54,31 @@ func unpack(files []helmFile, c *helm.Chart) []helmFile {
 		names := []string{f.Name}
 		if isGlob(f.Name) && f.parameter == "" {
 			matches := lists.Filter(c.FileNames(), func(name string) bool { return doublestar.MatchUnvalidated(f.Name, name) })
-			f.matched = len(matches) > 0
-			if f.matched {
+			f.fromGlob = len(matches) > 0
+			if f.fromGlob {
 				names = inGlobOrder(f.Name, matches)
 			}
 		}
 		for _, name := range names {
 			text, found := c.File(name)
-			out = append(out, helmFile{File: render.File{Name: name, Text: text}, parameter: f.parameter, missing: !found, matched: f.matched})
+			out = append(out, helmFile{File: render.File{Name: name, Text: text}, parameter: f.parameter, missing: !found, fromGlob: f.fromGlob})
 		}
 	}
 	return out
 }
 
-// withoutRepeats leaves each values file at one place: where it is first named, else where
-// a glob first matches it. With repeatNamed, it stays wherever it is named.
+// withoutRepeats keeps each values file once: where it is first named, else where a glob first matches
+// it. With repeatNamed, it stays wherever it is named.
 func withoutRepeats(files []helmFile, repeatNamed bool) []helmFile {
 	var out []helmFile
 	for _, f := range files {
 		same := func(other helmFile) bool { return other.Name == f.Name && other.parameter == "" }
-		named := func(other helmFile) bool { return same(other) && !other.matched }
+		named := func(other helmFile) bool { return same(other) && !other.fromGlob }
 		switch {
 		case f.parameter != "":
-		case f.matched && slices.ContainsFunc(files, named):
+		case f.fromGlob && slices.ContainsFunc(files, named):
 			continue
-		case !f.matched && repeatNamed:
+		case !f.fromGlob && repeatNamed:
 		case slices.ContainsFunc(out, same):
 			continue
 		}

@@ -12,25 +12,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Content is what an App of kapp-controller fetches. A higher one includes the lower ones.
+// Content classifies what an App of kapp-controller fetches. A higher value overrides a lower one.
 type Content int
 
-// The contents.
+// The kinds of content.
 const (
-	// AddOns are all at hand, and nothing of them is machine-related.
+	// AddOns can all be read, and contain nothing machine-related.
 	AddOns Content = iota
-	// Unseen is from an image, a chart, a URL or another repository.
-	Unseen
+	// Unavailable content comes from an image, a chart, a URL or another repository.
+	Unavailable
 	// Pools are machine-related objects, or Apps that fetch some.
 	Pools
 )
 
 // Fetches says what an App fetches.
 func Fetches(g *render.Graph, app *model.Object) Content {
-	return fetches(g, app, map[string]bool{})
+	return fetchedContent(g, app, map[string]bool{})
 }
 
-func fetches(g *render.Graph, app *model.Object, visited map[string]bool) Content {
+func fetchedContent(g *render.Graph, app *model.Object, visited map[string]bool) Content {
 	content := AddOns
 	for _, source := range app.Find("spec", "fetch").Items() {
 		if inline := source.Find("inline"); inline.Exists() {
@@ -40,10 +40,10 @@ func fetches(g *render.Graph, app *model.Object, visited map[string]bool) Conten
 
 		paths := fetchedPaths(g, app, source)
 		if len(paths) == 0 {
-			content = max(content, Unseen)
+			content = max(content, Unavailable)
 		}
 		for _, name := range lists.Concat(paths, g.Tree.Files) {
-			if !visited[name] && render.Configures(name) {
+			if !visited[name] && render.MayAffectOutput(name) {
 				visited[name] = true
 				content = max(content, contentOfFile(g, name, visited))
 			}
@@ -65,7 +65,7 @@ func contentOfInline(inline model.Value) Content {
 		}
 	}
 	if inline.Find("pathsFrom").Exists() {
-		return Unseen
+		return Unavailable
 	}
 	return AddOns
 }
@@ -86,9 +86,9 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 		case isMachineKind(o.GroupKind()), kinds.Embeds(o):
 			return Pools
 		case o.GroupKind() == manifest.KappApp:
-			content = max(content, fetches(g, o, visited))
+			content = max(content, fetchedContent(g, o, visited))
 		case manifest.IsUnit(o):
-			content = max(content, Unseen)
+			content = max(content, Unavailable)
 		}
 	}
 	return content

@@ -11,27 +11,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// Edit is the change of one file.
+// Edit is the change of one file between two revisions, Base and Head.
 type Edit struct {
 	File       string
 	Base, Head *render.Graph
-	// IsTaken reports whether a unit takes a ConfigMap or Secret of the file, and so accounts for it.
+	// IsTaken reports whether a Flux or Argo CD unit reads a ConfigMap or Secret, and so covers its
+	// change.
 	IsTaken func(model.Reference) bool
 }
 
-// Reaches says how the edit may reach a machine through ytt. It is empty if it does not.
+// Reaches says how the edit may affect machines through ytt. It is empty if it cannot.
 func (e Edit) Reaches() string {
 	base := ProjectOf(e.Base)
 	head := ProjectOf(e.Head)
-	return cmp.Or(e.reachesIn(head, base), e.reachesIn(base, head))
+	return cmp.Or(e.effectIn(head, base), e.effectIn(base, head))
 }
 
-// reachesIn judges what one revision has and the other one lacks.
-func (e Edit) reachesIn(p, other *Project) string {
+// effectIn is Reaches for what the revision p has and the other one lacks.
+func (e Edit) effectIn(p, other *Project) string {
 	if !p.g.Tree.IsFile(e.File) {
 		return ""
 	}
-	if user := p.users()[e.File]; user != "" && !e.editsOnlyComments(p, other) {
+	if user := p.machineTemplateByInput()[e.File]; user != "" && !e.editsOnlyComments(p, other) {
 		return "ytt gives it to " + p.g.Display(user) + ", which writes machine-related objects"
 	}
 
@@ -40,8 +41,8 @@ func (e Edit) reachesIn(p, other *Project) string {
 	}
 	hasTemplates := len(p.machineTemplates()) > 0
 	if p.hasCode(e.File) || hasTemplates && e.mayBePlainValues(p) {
-		if why := p.judge(p.sourceOf(e.File), other.sourceOf(e.File)); why != "" {
-			return why
+		if effect := p.effectOfChange(p.sourceOf(e.File), other.sourceOf(e.File)); effect != "" {
+			return effect
 		}
 	}
 
@@ -52,14 +53,15 @@ func (e Edit) reachesIn(p, other *Project) string {
 		if !hasTemplates && !s.isTemplate() {
 			continue
 		}
-		if why := p.judge(s, cmp.Or(others[name], newSource(e.File, ""))); why != "" && !e.IsTaken(name.object) {
-			return why
+		if effect := p.effectOfChange(s, cmp.Or(others[name], newSource(e.File, ""))); effect != "" && !e.IsTaken(name.object) {
+			return effect
 		}
 	}
 	return ""
 }
 
-// hasCode also looks into files that discovery skips, such as hidden ones, if the revision uses ytt.
+// hasCode reports whether a file has ytt code. It also reads files that discovery skips, if the
+// revision uses ytt.
 func (p *Project) hasCode(name string) bool {
 	if f := p.g.Manifests(name); f != nil {
 		return f.Ytt
@@ -67,7 +69,8 @@ func (p *Project) hasCode(name string) bool {
 	return len(p.sources) > 0 && p.sourceOf(name).code != ""
 }
 
-// editsOnlyComments is false for a file that may be read as text.
+// editsOnlyComments reports whether only comments change in a YAML library. Other files may be read as
+// text.
 func (e Edit) editsOnlyComments(p, other *Project) bool {
 	isLibrary := isYAML(e.File) && strings.Contains(path.Base(e.File), ".lib.")
 	return isLibrary && p.sourceOf(e.File).sameText(other.sourceOf(e.File))
@@ -85,8 +88,8 @@ func (e Edit) mayBePlainValues(p *Project) bool {
 	return hasKeyKind || len(render.KeysIn(p.g, p.g.Tree, e.File)) > 0
 }
 
-// judge compares a source with that of the other revision.
-func (p *Project) judge(s, other *source) string {
+// effectOfChange says how the difference between two versions of a source may affect machines, or "".
+func (p *Project) effectOfChange(s, other *source) string {
 	if s.text == other.text {
 		return ""
 	}
@@ -99,11 +102,11 @@ func (p *Project) judge(s, other *source) string {
 		return "it changes the ytt data value " + string(key) + ", from which " + p.g.Display(reader.file) + " writes machine-related objects"
 	}
 
-	// The rules judge the fields that no code touches. An App without a name is no unit.
+	// The rules check the fields that no code touches. They cannot check an App without a name.
 	isNameless := func(app *model.Object) bool { return app.Name == "" }
-	isJudged := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
+	isCheckedByRules := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
 	switch {
-	case s.sameText(other), isJudged && s.sameCode(other), !p.newTemplate(s).writesMachines:
+	case s.sameText(other), isCheckedByRules && s.sameCode(other), !p.newTemplate(s).writesMachines:
 		return ""
 	case s.isOverlay():
 		return "it changes a ytt overlay for pools, and ytt is not run"

@@ -8,19 +8,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// An overlay applies to every document that ytt gets with it. Only the forms of a matcher that this
-// file lists show that it leaves machines alone.
+// A ytt overlay applies to every document that ytt gets with it. It is assumed to match machines,
+// unless its matcher has one of the forms below and names another kind.
 
 var (
-	call        = regexp.MustCompile(`^([\w.]+)\((.*)\)$`)
-	byArgument  = regexp.MustCompile(`^by\s*=\s*(.*)`)
-	kindEntry   = regexp.MustCompile(`^["']kind["']\s*:\s*["'](\w+)["']$`)
-	kindLambda  = regexp.MustCompile(`^lambda \w+,\s*\w+,\s*\w+\s*:\s*\w+\[["']kind["']\]\s*==\s*["'](\w+)["']$`)
-	literalKind = regexp.MustCompile(`^kind:\s*["']?(\w+)["']?$`)
-	assignment  = regexp.MustCompile(`(?m)^\s*(\w+)\s*=\s*(.*)$`)
+	callExpression = regexp.MustCompile(`^([\w.]+)\((.*)\)$`)
+	byArgument     = regexp.MustCompile(`^by\s*=\s*(.*)`)
+	kindEntry      = regexp.MustCompile(`^["']kind["']\s*:\s*["'](\w+)["']$`)
+	kindLambda     = regexp.MustCompile(`^lambda \w+,\s*\w+,\s*\w+\s*:\s*\w+\[["']kind["']\]\s*==\s*["'](\w+)["']$`)
+	literalKind    = regexp.MustCompile(`^kind:\s*["']?(\w+)["']?$`)
+	assignment     = regexp.MustCompile(`(?m)^\s*(\w+)\s*=\s*(.*)$`)
 )
 
-// maxNesting ends a matcher that is defined by itself.
+// maxNesting stops the resolution of a matcher that refers to itself.
 const maxNesting = 8
 
 // overlaysMachines reports whether a template has an overlay that may match a machine-related object.
@@ -43,7 +43,7 @@ func (s *source) documentMatchers() []string {
 		if l.startsDocument() {
 			matchers = append(matchers, pending...)
 		}
-		if !l.isAlone() {
+		if !l.isOnlyCode() {
 			pending = nil
 		}
 	}
@@ -71,7 +71,7 @@ func (t *template) matchedKinds(expression string, nesting int) []string {
 		return []string{kindOfDictionary(expression)}
 	}
 
-	match := call.FindStringSubmatch(expression)
+	match := callExpression.FindStringSubmatch(expression)
 	if match == nil {
 		return t.kindsOfAll(t.assignedTo(expression), nesting-1)
 	}
@@ -131,7 +131,7 @@ func (t *template) assignedTo(variable string) []string {
 	return expressions
 }
 
-// kindOfFragment is that of a function which returns YAML, if no statement comes before it.
+// kindOfFragment returns the kind in the YAML that a function returns, if no statement precedes it.
 func (t *template) kindOfFragment(function string) string {
 	for _, part := range t.parts {
 		start := slices.IndexFunc(part.lines, func(l line) bool { return strings.HasPrefix(l.code, "def "+function+"(") })
@@ -140,7 +140,7 @@ func (t *template) kindOfFragment(function string) string {
 		}
 
 		for _, l := range part.lines[start+1:] {
-			if l.isAlone() {
+			if l.isOnlyCode() {
 				return unknownKind
 			}
 			if match := literalKind.FindStringSubmatch(l.text); match != nil {

@@ -13,34 +13,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Project is what a revision holds for ytt. Each part is found when first needed.
+// Project is the ytt templates and values of a revision. The function fields are computed lazily.
 type Project struct {
 	g         *render.Graph
 	manifests []string
-	// sources are those with code.
-	sources []*source
-	byFile  manifest.Memo[string, *source]
-	uses    manifest.Memo[*source, []string]
+	// sources are the files and ConfigMap or Secret entries that contain ytt code.
+	sources   []*source
+	byFile    manifest.Memo[string, *source]
+	usedFiles manifest.Memo[*source, []string]
 
-	files func() []string
-	// machineKinds are those of the machine-related objects in the manifests.
+	files                       func() []string
 	machineKinds                func() map[string]bool
 	templates, machineTemplates func() []*template
-	// users names a template for machines for each file that reaches one.
-	users func() map[string]string
+	// machineTemplateByInput maps a file to a template that uses it and writes machine-related objects.
+	machineTemplateByInput func() map[string]string
 }
 
 // template is a source that gives objects, with all that it loads.
 type template struct {
 	*source
 	parts          []*source
-	reads          reads
+	valueReads     valueReads
 	writesMachines bool
 }
 
 type projectKey struct{}
 
-// ProjectOf returns that of a revision. It reads only the files that have ytt's marker.
+// ProjectOf returns the Project of a revision. It reads only the files that have ytt's marker, "#@".
 func ProjectOf(g *render.Graph) *Project {
 	return render.OncePerGraph(g, projectKey{}, func() *Project { return newProject(g) })
 }
@@ -62,7 +61,7 @@ func newProject(g *render.Graph) *Project {
 	p.machineTemplates = sync.OnceValue(func() []*template {
 		return lists.Filter(p.templates(), func(t *template) bool { return t.writesMachines })
 	})
-	p.users = sync.OnceValue(p.findUsers)
+	p.machineTemplateByInput = sync.OnceValue(p.indexMachineTemplateInputs)
 	return p
 }
 
@@ -104,13 +103,13 @@ func sortedEntries(entries map[entry]*source) []entry {
 }
 
 func (p *Project) newTemplate(s *source) *template {
-	t := &template{source: s, parts: p.withUsed(s)}
-	t.reads = readsOf(strings.Join(lists.Map(t.parts, func(part *source) string { return part.code }), "\n"))
+	t := &template{source: s, parts: p.withDependencies(s)}
+	t.valueReads = valueReadsOf(strings.Join(lists.Map(t.parts, func(part *source) string { return part.code }), "\n"))
 	t.writesMachines = slices.ContainsFunc(t.parts, p.writesMachines) || p.overlaysMachines(t)
 	return t
 }
 
-func (p *Project) findUsers() map[string]string {
+func (p *Project) indexMachineTemplateInputs() map[string]string {
 	users := map[string]string{}
 	add := func(parts []*source, user *template) {
 		for _, part := range parts[1:] {
@@ -126,7 +125,7 @@ func (p *Project) findUsers() map[string]string {
 	for _, s := range lists.Filter(p.sources, (*source).isValues) {
 		v := p.valuesIn(s)
 		if reader, _ := p.readerOf(v.paths()); reader != nil {
-			add(p.withUsed(s), reader)
+			add(p.withDependencies(s), reader)
 		}
 	}
 	return users

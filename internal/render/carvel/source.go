@@ -39,7 +39,7 @@ type source struct {
 
 type line struct {
 	text string
-	// code is what follows the marker.
+	// code is what follows ytt's marker, "#@".
 	code     string
 	inString bool
 }
@@ -73,17 +73,17 @@ func isYAML(name string) bool {
 func splitLines(text string) []line {
 	const noString = -1
 	var lines []line
-	stringAfter := noString // the indentation that the lines of a block scalar exceed
+	blockIndent := noString // the indentation that the lines of a block scalar exceed
 	for raw := range strings.Lines(text) {
 		raw = strings.TrimRight(raw, "\r\n")
 		content := strings.TrimLeft(raw, " \t")
-		isIndented := content == "" || len(raw)-len(content) > stringAfter
-		if stringAfter != noString && isIndented {
+		isIndented := content == "" || len(raw)-len(content) > blockIndent
+		if blockIndent != noString && isIndented {
 			lines = append(lines, line{text: raw, inString: true})
 			continue
 		}
 
-		stringAfter = noString
+		blockIndent = noString
 		isComment := strings.HasPrefix(content, "#") && !strings.HasPrefix(content, manifest.YttMarker)
 		if content == "" || isComment {
 			continue
@@ -95,17 +95,16 @@ func splitLines(text string) []line {
 		lines = append(lines, l)
 
 		if match := blockScalar.FindStringSubmatch(raw); match != nil {
-			stringAfter = len(match[1])
-			if isItem := strings.ContainsAny(raw[stringAfter:stringAfter+1], "|>"); isItem {
-				stringAfter = len(raw) - len(content)
+			blockIndent = len(match[1])
+			if isItem := strings.ContainsAny(raw[blockIndent:blockIndent+1], "|>"); isItem {
+				blockIndent = len(raw) - len(content)
 			}
 		}
 	}
 	return lines
 }
 
-// isAlone reports whether a line holds nothing but code.
-func (l line) isAlone() bool {
+func (l line) isOnlyCode() bool {
 	return l.code != "" && strings.HasPrefix(strings.TrimSpace(l.text), manifest.YttMarker)
 }
 
@@ -113,7 +112,7 @@ func (l line) isLoad() bool { return strings.HasPrefix(l.code, "load(") }
 
 func (l line) isStatement() bool {
 	isAnnotation := annotation.MatchString(strings.TrimSpace(l.text))
-	return l.isAlone() && !l.isLoad() && !isAnnotation
+	return l.isOnlyCode() && !l.isLoad() && !isAnnotation
 }
 
 func (l line) startsDocument() bool { return strings.HasPrefix(l.text, "---") }
@@ -130,12 +129,13 @@ func (s *source) isTemplate() bool { return s.code != "" && !s.isValues() }
 
 func (s *source) isOverlay() bool { return strings.Contains(s.code, "overlay/match") }
 
-// onlyFillsFields reports whether the rest of the text means what it would without ytt.
+// onlyFillsFields reports whether code only computes single values, so that the rest reads as plain
+// YAML.
 func (s *source) onlyFillsFields() bool {
 	if s.isOverlay() {
 		return false
 	}
-	return !slices.ContainsFunc(s.lines, func(l line) bool { return l.isAlone() && !l.isLoad() })
+	return !slices.ContainsFunc(s.lines, func(l line) bool { return l.isOnlyCode() && !l.isLoad() })
 }
 
 // sameText reports whether two sources differ only in comments.
@@ -143,10 +143,10 @@ func (s *source) sameText(other *source) bool { return slices.Equal(s.lines, oth
 
 // sameCode reports whether two sources have the same code at the same keys.
 func (s *source) sameCode(other *source) bool {
-	return slices.Equal(s.placedCode(), other.placedCode())
+	return slices.Equal(s.codeWithPositions(), other.codeWithPositions())
 }
 
-func (s *source) placedCode() []string {
+func (s *source) codeWithPositions() []string {
 	var placed []string
 	document := 0
 	for i, l := range s.lines {
@@ -158,7 +158,7 @@ func (s *source) placedCode() []string {
 		}
 
 		placed = append(placed, strconv.Itoa(document), l.text)
-		if l.isAlone() && i+1 < len(s.lines) {
+		if l.isOnlyCode() && i+1 < len(s.lines) {
 			key, _, _ := strings.Cut(s.lines[i+1].text, ":")
 			placed = append(placed, key)
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file says what one template writes, and which files it uses.
+// This file says what one ytt template writes, and which files it uses.
 
 var (
 	kindInCode   = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
@@ -44,7 +44,7 @@ func (p *Project) configuresNodePools(s *source, gk model.GroupKind) bool {
 	return gk == manifest.ConfigMap && p.machineKinds()["NodePool"] && strings.Contains(s.text, ".openshift.io/v")
 }
 
-// unknownKind is a computed one.
+// unknownKind stands for a kind that code computes.
 const unknownKind = "?"
 
 // unknownGroup is that of a fragment without an apiVersion, or with a computed one.
@@ -86,8 +86,8 @@ func isMachineKind(gk model.GroupKind) bool {
 	return role == kinds.Product || kinds.InAPI(gk.Group) && role != kinds.Auxiliary
 }
 
-// namesMachineKind is for a kind without a group. Add-ons have names like Cluster too, so those of the
-// repository decide, if it has some.
+// namesMachineKind reports whether a kind without a group may be machine-related. Add-ons have kinds
+// like Cluster too, so the repository's own objects of that kind decide, if there are any.
 func (p *Project) namesMachineKind(kind string) bool {
 	switch {
 	case kind == unknownKind:
@@ -143,8 +143,8 @@ var (
 
 const libraryFolder = "_ytt_lib"
 
-// usedBy lists the files that a source loads or reads, and those of its libraries.
-func (p *Project) usedBy(s *source) []string {
+// filesUsedBy lists the files that a source loads or reads, and those of its libraries.
+func (p *Project) filesUsedBy(s *source) []string {
 	var files []string
 	for _, match := range loadCall.FindAllStringSubmatch(s.code, -1) {
 		name := match[1]
@@ -174,11 +174,12 @@ func (p *Project) usedBy(s *source) []string {
 	return lists.Set(files)
 }
 
-// mayBeData leaves out manifests and templates, which are judged as such.
+// mayBeData reports whether data.read may mean a file. Manifests and templates are checked by
+// themselves.
 func (p *Project) mayBeData(name string) bool {
 	f := p.g.Manifests(name)
-	isJudged := f != nil && (f.Ytt || f.Stats.Documents > 0)
-	return render.Configures(name) && !isJudged
+	isManifestOrTemplate := f != nil && (f.Ytt || f.Stats.Documents > 0)
+	return render.MayAffectOutput(name) && !isManifestOrTemplate
 }
 
 // resolve finds a file, or those in a folder. Which folders ytt gets is not known, and it merges them,
@@ -186,7 +187,7 @@ func (p *Project) mayBeData(name string) bool {
 func (p *Project) resolve(from, name string) []string {
 	for dir := range revision.Ancestors(path.Dir(from)) {
 		if found := path.Join(dir, name); p.g.Tree.Exists(found) {
-			return lists.Filter(p.g.Tree.Files(found), render.Configures)
+			return lists.Filter(p.g.Tree.Files(found), render.MayAffectOutput)
 		}
 	}
 
@@ -194,12 +195,12 @@ func (p *Project) resolve(from, name string) []string {
 	return lists.Filter(p.files(), func(file string) bool { return strings.Contains("/"+file+"/", part) })
 }
 
-// withUsed lists a source with those that it uses, through any number of others.
-func (p *Project) withUsed(s *source) []*source {
+// withDependencies returns a source and all that it uses, directly or not.
+func (p *Project) withDependencies(s *source) []*source {
 	all := []*source{s}
 	seen := map[string]bool{s.file: true}
 	for i := 0; i < len(all); i++ {
-		for _, name := range p.uses.Get(all[i], func() []string { return p.usedBy(all[i]) }) {
+		for _, name := range p.usedFiles.Get(all[i], func() []string { return p.filesUsedBy(all[i]) }) {
 			if !seen[name] {
 				seen[name] = true
 				all = append(all, p.sourceOf(name))

@@ -27,32 +27,32 @@ func (k keyPath) overlaps(other keyPath) bool {
 	return strings.HasPrefix(string(k)+".", string(other)+".") || strings.HasPrefix(string(other)+".", string(k)+".")
 }
 
-// reads are the data values that some code uses.
-type reads struct {
+// valueReads are the data values that some code uses.
+type valueReads struct {
 	paths []keyPath
-	// whole is true if it may take any of them, as in `yaml.encode(data.values)`.
-	whole bool
+	// readsAll is true if it may take any of them, as in `yaml.encode(data.values)`.
+	readsAll bool
 }
 
-const steps = `\b((?:\.\w+|\[["'][\w.-]+["']\])*)(\(?)`
+const keySteps = `\b((?:\.\w+|\[["'][\w.-]+["']\])*)(\(?)`
 
 var (
-	valuesUse    = regexp.MustCompile(`\w\.values` + steps)
+	valuesUse    = regexp.MustCompile(`\w\.values` + keySteps)
 	valuesAlias  = regexp.MustCompile(`(?m)^\s*(\w+)\s*=\s*\w+\.values[ \t]*$`)
 	valuesByName = regexp.MustCompile(`getattr\(\s*\w+\s*,\s*["']values["']`)
 	keyStep      = regexp.MustCompile(`[\w-]+`)
 )
 
-func readsOf(code string) reads {
+func valueReadsOf(code string) valueReads {
 	aliases := valuesAlias.FindAllStringSubmatch(code, -1)
 	code = valuesAlias.ReplaceAllString(code, "")
 
 	uses := valuesUse.FindAllStringSubmatch(code, -1)
 	for _, alias := range aliases {
-		uses = append(uses, regexp.MustCompile(`\b`+alias[1]+steps).FindAllStringSubmatch(code, -1)...)
+		uses = append(uses, regexp.MustCompile(`\b`+alias[1]+keySteps).FindAllStringSubmatch(code, -1)...)
 	}
 
-	r := reads{whole: valuesByName.MatchString(code)}
+	r := valueReads{readsAll: valuesByName.MatchString(code)}
 	for _, match := range uses {
 		keys := keyStep.FindAllString(match[1], -1)
 		if isCall := match[2] != ""; isCall {
@@ -63,7 +63,7 @@ func readsOf(code string) reads {
 		}
 
 		if len(keys) == 0 {
-			r.whole = true
+			r.readsAll = true
 		} else {
 			r.paths = append(r.paths, keyPath(strings.Join(keys, ".")))
 		}
@@ -71,28 +71,28 @@ func readsOf(code string) reads {
 	return r
 }
 
-// among returns a value that the code may take from one of the paths, or "".
-func (r reads) among(paths []keyPath) keyPath {
+// firstOverlap returns a value that the code may take from one of the paths, or "".
+func (r valueReads) firstOverlap(paths []keyPath) keyPath {
 	for _, read := range r.paths {
 		if slices.ContainsFunc(paths, read.overlaps) {
 			return read
 		}
 	}
-	if r.whole && len(paths) > 0 {
+	if r.readsAll && len(paths) > 0 {
 		return keyPath(paths[0].top())
 	}
 	return ""
 }
 
-// values is a source that sets data values, or may be given as a plain file of them.
-type values struct {
+// dataValues is a source that sets data values, or may be given as a plain file of them.
+type dataValues struct {
 	*source
 	// leaves has the content of each path that leads to no mapping.
 	leaves map[keyPath]string
 }
 
-func (p *Project) valuesIn(s *source) values {
-	v := values{source: s, leaves: map[keyPath]string{}}
+func (p *Project) valuesIn(s *source) dataValues {
+	v := dataValues{source: s, leaves: map[keyPath]string{}}
 	if s.isTemplate() {
 		return v
 	}
@@ -114,28 +114,28 @@ func (p *Project) valuesIn(s *source) values {
 
 var topLevelKey = regexp.MustCompile(`(?m)^([\w-]+):`)
 
-func (v values) add(at keyPath, field model.Value) {
-	if at == "sops" {
+func (v dataValues) add(fieldPath keyPath, field model.Value) {
+	if fieldPath == "sops" {
 		return
 	}
 
 	isLeaf := true
 	for key, inner := range field.Fields() {
 		isLeaf = false
-		v.add(at+"."+keyPath(key), inner)
+		v.add(fieldPath+"."+keyPath(key), inner)
 	}
 	if isLeaf {
-		v.leaves[at] += manifest.Canonical(field) + "\n"
+		v.leaves[fieldPath] += manifest.Canonical(field) + "\n"
 	}
 }
 
-func (v values) paths() []keyPath { return slices.Sorted(maps.Keys(v.leaves)) }
+func (v dataValues) paths() []keyPath { return slices.Sorted(maps.Keys(v.leaves)) }
 
 // dropsSiblings matches the annotations with which values also change keys that they do not have.
 var dropsSiblings = regexp.MustCompile(`overlay/(replace|remove)|schema/(default|nullable)`)
 
 // changedSince lists the paths that may have another value than in another revision of the source.
-func (v values) changedSince(other values) []keyPath {
+func (v dataValues) changedSince(other dataValues) []keyPath {
 	if v.sameText(other.source) {
 		return nil
 	}
@@ -143,7 +143,7 @@ func (v values) changedSince(other values) []keyPath {
 		return lists.Map(v.paths(), func(at keyPath) keyPath { return keyPath(at.top()) })
 	}
 	if !v.sameCode(other.source) || slices.ContainsFunc(v.lines, line.isStatement) {
-		return v.paths() // code may take any of them anywhere
+		return v.paths() // code may compute any value from any other
 	}
 	return lists.Filter(v.paths(), func(at keyPath) bool { return v.leaves[at] != other.leaves[at] })
 }
@@ -151,7 +151,7 @@ func (v values) changedSince(other values) []keyPath {
 // readerOf finds a template for machines that may read one of the paths. It is nil if none does.
 func (p *Project) readerOf(paths []keyPath) (reader *template, key keyPath) {
 	for _, t := range p.machineTemplates() {
-		if key := t.reads.among(paths); key != "" {
+		if key := t.valueReads.firstOverlap(paths); key != "" {
 			return t, key
 		}
 	}

@@ -11,12 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A chart may write a pool in one of several forms, such as a MachineDeployment or a
-// MachinePool. If hidden values could choose another form, that is a hidden branch of the
-// pool that is rendered, and not a further object.
+// A chart may write a pool in one of several forms, such as a MachineDeployment or a MachinePool.
+// If hidden values (ones that cannot be read) could choose another form, that form is recorded as an
+// unknown field of the rendered pool, and not as a further object.
 
-// findAlternatives notes each name of a pool. Its entry is the rendered pool if that has another form.
-func (u *unknownMarker) findAlternatives() {
+// indexAlternatives gives u.alternatives a key for each pool name. The value is the rendered pool if
+// the chart has another form of it, and nil otherwise. A document without Text is one that is not
+// rendered.
+func (u *unknownMarker) indexAlternatives() {
 	u.alternatives = map[string]*render.Object{}
 	rendered := map[string][]*render.Object{}
 	for _, o := range u.out.Objects {
@@ -39,10 +41,10 @@ func (u *unknownMarker) findAlternatives() {
 	}
 }
 
-// poolOf returns the rendered pool of which a document is another form, or the bootstrap
-// configuration or infrastructure of that form.
-func (u *unknownMarker) poolOf(d partial.Document) *render.Object {
-	if d.Text != "" || allFields(d).Causes.Has(^(partial.Assumed | partial.Capability)) {
+// renderedPoolFor returns the rendered pool of which an unrendered document is another form, or is that
+// form's bootstrap configuration or infrastructure. It returns nil for any other document.
+func (u *unknownMarker) renderedPoolFor(d partial.Document) *render.Object {
+	if d.Text != "" || combinedFields(d).Causes.Has(^(partial.Assumed | partial.Capability)) {
 		return nil
 	}
 	switch {
@@ -61,14 +63,14 @@ func (u *unknownMarker) poolOf(d partial.Document) *render.Object {
 
 func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 	all := kindsOf(d)
-	other := func(gk model.GroupKind) bool { return kinds.RoleOf(gk) != role }
-	return len(all) > 0 && !slices.ContainsFunc(all, other) && !slices.ContainsFunc(d.Kinds, isComputed)
+	hasOtherRole := func(gk model.GroupKind) bool { return kinds.RoleOf(gk) != role }
+	return len(all) > 0 && !slices.ContainsFunc(all, hasOtherRole) && !slices.ContainsFunc(d.Kinds, isComputed)
 }
 
 func (u *unknownMarker) markAlternative(pool *render.Object, template string, d partial.Document) {
-	content := allFields(d)
+	content := combinedFields(d)
 	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: content.Token, Layout: content.Layout, Reason: u.reason(content.Causes), Assumed: true, Computed: true})
-	// A base without the release has no token to compare, and may hold the other form. So a
-	// gap remains, which is the same in all revisions.
-	u.missing(template, d, partial.Field{Token: manifest.Hash("another form", d.Kinds[0].Text), Causes: content.Causes})
+	// A base revision without this release has no token to compare, and may have the other form. So a
+	// gap (an unrendered part) remains, whose digest is the same in all revisions.
+	u.addUnrenderedGap(template, d, partial.Field{Token: manifest.Hash("another form", d.Kinds[0].Text), Causes: content.Causes})
 }

@@ -16,13 +16,13 @@ import (
 
 type archiveKey string
 
-// packagedChart returns the chart in a committed archive, or nil if the file is none.
+// packagedChart returns the chart in a committed archive, or nil if the file is not a chart archive.
 func packagedChart(g *render.Graph, name string) *helm.Chart {
 	if !strings.HasSuffix(name, ".tgz") {
 		return nil
 	}
 	return render.OncePerRenderer(g, archiveKey(g.Tree.ID(name)), func() *helm.Chart {
-		data, _ := g.Tree.ReadFile(name) // then it is read as manifests, which reports that
+		data, _ := g.Tree.ReadFile(name) // an unreadable file is then read as manifests, which reports it
 		c, _ := helm.LoadArchive(data)
 		return c
 	})
@@ -36,15 +36,16 @@ func IsCandidate(g *render.Graph, c discover.Candidate) bool {
 	return c.Kind == discover.Chart
 }
 
-// archiveTarget keeps the versions of a chart in one folder apart. The newest one has the
-// same target in every revision, so that a new version is compared with the one before.
-func archiveTarget(g *render.Graph, name string) string {
-	own := packagedChart(g, name)
-	ownVersion, err := version.NewVersion(own.Version())
+// archiveDestination returns the key by which an archive is paired with one in the other revision. The
+// newest version of a chart in a folder always has the same key, so that it is compared with the
+// previous newest. Older versions use their file name.
+func archiveDestination(g *render.Graph, name string) string {
+	thisChart := packagedChart(g, name)
+	ownVersion, err := version.NewVersion(thisChart.Version())
 	entries, _ := g.Tree.ReadDir(path.Dir(name)) // it holds the archive
 	for _, entry := range entries {
 		other := packagedChart(g, path.Join(path.Dir(name), entry.Name()))
-		if other == nil || other.Name() != own.Name() {
+		if other == nil || other.Name() != thisChart.Name() {
 			continue
 		}
 		if err != nil {
@@ -54,13 +55,13 @@ func archiveTarget(g *render.Graph, name string) string {
 			return path.Base(name)
 		}
 	}
-	return "packaged " + own.Name()
+	return "packaged " + thisChart.Name()
 }
 
-// packagedTemplates stands for the templates of an archive that may describe machines. Its
-// defaults need not exercise what changes in them.
-func packagedTemplates(g *render.Graph, name string, c *helm.Chart) []render.Gap {
-	machines, templates := surveyOf(g, c).machines, c.Templates()
+// packagedTemplateGaps returns a gap (a part that is not rendered) that changes with the templates that
+// may describe machines. Rendering with the default values need not show such a change.
+func packagedTemplateGaps(g *render.Graph, name string, c *helm.Chart) []render.Gap {
+	machines, templates := surveyOf(g, c).machineTemplates, c.Templates()
 	if len(machines) == 0 {
 		return nil
 	}

@@ -1,5 +1,6 @@
 // Package chart plans and renders Helm releases for Flux, Argo CD, kustomize, and charts that
-// no unit names. It turns what depends on hidden inputs into opaque fields and gaps.
+// no unit names. What depends on hidden inputs, such as encrypted values, becomes an opaque
+// (unknown) field or a gap (a part that is not rendered).
 package chart
 
 import (
@@ -22,45 +23,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Values are those of a chart, whose shape only the chart knows.
+// Values are Helm values.
 type Values = map[string]any
 
 // Chart is a Helm chart that is loaded when it is first rendered.
 type Chart struct {
 	Load func() (*helm.Chart, error)
-	// downloads is nil if they are not known.
-	downloads func() (digest string, ok bool)
-	// unrelated answers IsUnrelated.
-	unrelated func() bool
-	// anyText, if set, reports whether a text that the output may come from matches, or cannot be read.
-	anyText func(matches func(text string) bool) bool
-	// machineKeys answers KeysOf.
+	// downloads returns a digest of what the chart downloads. It is nil if that is not known.
+	downloads   func() (digest string, ok bool)
+	isUnrelated func() bool
+	// anyTextMatches, if set, reports whether a source text of the chart matches, or cannot be read.
+	anyTextMatches func(matches func(text string) bool) bool
+	// machineKeys returns the value keys that machine-related templates read.
 	machineKeys func() (keys *valuesfile.Chart, ok bool)
-	// poolsAtHand answers PoolsAtHand, and is nil if Load downloads nothing. poolsInParts, if set,
-	// searches a chart that does not load.
-	poolsAtHand, poolsInParts func() bool
-	// loadedPools keeps the search of the loaded chart, which many units share.
+	// hasPoolsOffline is nil if Load downloads nothing. hasPoolsInDependencies, if set, searches a
+	// chart that fails to load.
+	hasPoolsOffline, hasPoolsInDependencies func() bool
+	// loadedPools caches whether the loaded chart has pools.
 	loadedPools manifest.Memo[*helm.Chart, bool]
-	// The rest is known only of a chart in a git source.
+	// The remaining fields are set only for a chart in git.
 	// loadLocked, if set, follows a Chart.lock that is out of date, as Flux does.
 	loadLocked func() (*helm.Chart, error)
 	name       string
 	files      []string
-	// Digest covers the files that may change the output, and exact all of them.
-	Digest, exact string
-	facts
-	// Examples is the content of the files that no template reads, unless its values tell it to.
+	// Digest covers the files that may change the output, and exactDigest all of them.
+	Digest, exactDigest string
+	textFacts
+	// Examples classifies all files, including those that templates read only if a value tells them to.
 	Examples manifest.Content
 	// remote is true if a dependency has to be downloaded.
 	remote bool
-	// keys are the top-level values that have a default, or that a template names.
-	keys func() map[string]bool
-	// ownKeys is KeysOf without the dependencies that have to be downloaded.
-	ownKeys func() *valuesfile.Chart
+	// topLevelKeys are the top-level values that have a default, or that a template names.
+	topLevelKeys func() map[string]bool
+	// localMachineKeys is machineKeys without the dependencies that have to be downloaded.
+	localMachineKeys func() *valuesfile.Chart
 }
 
-// IsUnrelated reports whether all of the chart is at hand, and NamesMachines is false for it.
-func (c *Chart) IsUnrelated() bool { return c.unrelated != nil && c.unrelated() }
+// IsUnrelated reports whether all of the chart is available, and none of its texts names a machine
+// kind.
+func (c *Chart) IsUnrelated() bool { return c.isUnrelated != nil && c.isUnrelated() }
 
 // Prefetch implements render.Chart.
 func (c *Chart) Prefetch() { _, _ = c.Load() }
@@ -76,7 +77,7 @@ func (c *Chart) Downloads() (digest string, ok bool) {
 	return c.downloads()
 }
 
-// chartKey identifies a chart in all revisions, and folderKey a chart of one.
+// chartKey identifies a chart across revisions, and folderKey a chart within one revision.
 type chartKey string
 
 type folderKey struct {
@@ -84,36 +85,37 @@ type folderKey struct {
 	dir  string
 }
 
-// Local records a chart in a git source as an input.
+// Local records a chart in a git source as an input of a unit, and returns it.
 func Local(r *render.Recipe, s *render.Source, dir string) *Chart {
-	c := WithoutExamples(r, s, dir)
+	c := LocalWithoutExamples(r, s, dir)
 	r.Content |= c.Examples
 	return c
 }
 
-// WithoutExamples is Local for a caller that adds Chart.Examples if ReadsFiles is true for its values.
-func WithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart {
+// LocalWithoutExamples is Local without adding Chart.Examples to the recipe's Content. The caller must
+// add it if ReadsFiles is true for its values.
+func LocalWithoutExamples(r *render.Recipe, s *render.Source, dir string) *Chart {
 	g := r.Graph
-	c := render.OncePerGraph(g, folderKey{s.Tree, dir}, func() *Chart { return inspect(g, s.Tree, dir) })
+	c := render.OncePerGraph(g, folderKey{s.Tree, dir}, func() *Chart { return inspectFolder(g, s.Tree, dir) })
 	r.Record(s.Coverage(), c.Digest)
-	r.Record(render.InCacheKey, c.exact)
+	r.Record(render.InCacheKey, c.exactDigest)
 	r.Names = append(r.Names, c.name)
 	r.Content |= c.content
 	if c.readsFiles {
-		r.Record(render.Incidental, c.exact)
+		r.Record(render.Incidental, c.exactDigest)
 	}
 	r.Remote = r.Remote || c.remote
 	r.ListFiles(s, c.files, lists.Filter(c.files, func(name string) bool { return name == dir || path.Base(name) == discover.ChartFile }))
 	return c
 }
 
-// inspect finds the files of a chart and of its local dependencies.
-func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
+// inspectFolder finds the files of a chart and of its local dependencies. Charts with equal files are
+// shared.
+func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	c := &Chart{name: g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text()}
 	var digest, exact []string
 	seen := map[string]bool{}
-	// A chart is spread if it has links or local dependencies, and whole if it needs no download.
-	spread, whole := false, true
+	readsOutsideFolder, needsNoDownload := false, true
 	for queue := t.Files(dir); len(queue) > 0; queue = queue[1:] {
 		name := queue[0]
 		if seen[name] {
@@ -122,15 +124,16 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		seen[name] = true
 		resolved, _ := t.Resolve(name) // a broken link has no content
 		if resolved != name && resolved != "" {
-			queue, spread = append(queue, t.Files(resolved)...), true
+			queue = append(queue, t.Files(resolved)...)
+			readsOutsideFolder = true
 		}
 		exact = append(exact, name, resolved, t.ID(name))
-		spread = spread || !revision.Within(name, dir)
-		if !render.Configures(name) {
+		readsOutsideFolder = readsOutsideFolder || !revision.Within(name, dir)
+		if !render.MayAffectOutput(name) {
 			continue
 		}
 		c.files = append(c.files, name)
-		// A unit that uses a values file records it.
+		// An additional values file is recorded by the units that use it.
 		if !isValuesFile(dir, name) && !g.IsApproval(t, name) {
 			digest = append(digest, strings.TrimPrefix(name, dir+"/"), contentID(g, t, name))
 		}
@@ -140,48 +143,55 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		for _, dependency := range g.Store().File(t, name).Document().Find("dependencies").Items() {
 			url := dependency.Find("repository").Text()
 			if local, ok := strings.CutPrefix(url, "file://"); ok {
-				queue, spread = append(queue, t.Files(path.Join(path.Dir(name), local))...), true
+				queue = append(queue, t.Files(path.Join(path.Dir(name), local))...)
+				readsOutsideFolder = true
 			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) {
-				c.remote, c.content, whole = true, render.AnyContent, false
+				c.remote = true
+				c.content = render.AnyContent
+				needsNoDownload = false
 			} else if url != "" && path.Dir(name) == dir { // Helm downloads none for a subchart
-				whole = whole && isVendored(g, t, dir, dependency)
+				needsNoDownload = needsNoDownload && isVendored(g, t, dir, dependency)
 			}
-			if t != g.Other { // a base does not vouch for a chart of the change
+			if t != g.Other { // a host that only the other revision names must not become trusted
 				g.NoteURL(url)
 			}
 		}
 	}
-	c.Digest, c.exact = manifest.Hash(digest...), manifest.Hash(exact...)
-	return render.OncePerRenderer(g, chartKey(c.exact), func() *Chart {
-		c.keys = sync.OnceValue(func() map[string]bool { return keysOf(g, t, dir, c.files) })
+
+	c.Digest, c.exactDigest = manifest.Hash(digest...), manifest.Hash(exact...)
+	return render.OncePerRenderer(g, chartKey(c.exactDigest), func() *Chart {
+		c.topLevelKeys = sync.OnceValue(func() map[string]bool { return findTopLevelKeys(g, t, dir, c.files) })
 		reachable := c.files
-		if !spread {
+		if !readsOutsideFolder {
 			reachable = reachableFiles(g, t, dir, c.files)
 		}
-		all := factsOf(g, t, c.files)
+		all := scanFiles(g, t, c.files)
 		c.Examples = all.content
-		all.content &= factsOf(g, t, reachable).content | ^manifest.Definitions // an example defines no unit
+		all.content &= scanFiles(g, t, reachable).content | ^manifest.Definitions // an example defines no unit
 		c.add(all)
-		if c.readsFiles { // hidden ones too
+		if c.readsFiles { // .Files can read dotfiles too
 			reachable = lists.Filter(slices.Sorted(maps.Keys(seen)), func(name string) bool { return path.Ext(name) != ".md" })
 		}
-		c.anyText = func(matches func(string) bool) bool { return anyTextOf(t, reachable, matches) }
-		c.unrelated = sync.OnceValue(func() bool {
-			return whole && !slices.ContainsFunc(reachable, func(name string) bool { return fileNamesMachines(g, t, name) })
+
+		c.anyTextMatches = func(matches func(string) bool) bool { return anyFileMatches(t, reachable, matches) }
+		c.isUnrelated = sync.OnceValue(func() bool {
+			return needsNoDownload && !slices.ContainsFunc(reachable, func(name string) bool { return fileNamesMachines(g, t, name) })
 		})
-		c.ownKeys = sync.OnceValue(func() *valuesfile.Chart { return keysInTree(g, t, dir, c.files) })
+		c.localMachineKeys = sync.OnceValue(func() *valuesfile.Chart { return keysInTree(g, t, dir, c.files) })
 		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) {
-			if whole {
-				return c.ownKeys(), true
+			if needsNoDownload {
+				return c.localMachineKeys(), true
 			}
 			keys, ok := keysInPackage(g, c)
-			return cmp.Or(keys, c.ownKeys()), ok || c.ownKeys() != nil
+			return cmp.Or(keys, c.localMachineKeys()), ok || c.localMachineKeys() != nil
 		})
+
 		showsPools := func(ctx context.Context) bool {
-			return c.ownKeys() != nil || !whole && dependenciesShowPools(ctx, g, t, dir)
+			return c.localMachineKeys() != nil || !needsNoDownload && dependenciesShowPools(ctx, g, t, dir)
 		}
-		c.poolsAtHand = sync.OnceValue(func() bool { return showsPools(fetch.Offline(g.Context())) })
-		c.poolsInParts = sync.OnceValue(func() bool { return showsPools(g.Context()) })
+		c.hasPoolsOffline = sync.OnceValue(func() bool { return showsPools(fetch.Offline(g.Context())) })
+		c.hasPoolsInDependencies = sync.OnceValue(func() bool { return showsPools(g.Context()) })
+
 		declared := dependenciesOf(g, t, dir)
 		c.downloads = func() (string, bool) { return declared.digest(g) }
 		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir, declared) })
@@ -192,7 +202,7 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	})
 }
 
-func keysOf(g *render.Graph, t *revision.Tree, dir string, files []string) map[string]bool {
+func findTopLevelKeys(g *render.Graph, t *revision.Tree, dir string, files []string) map[string]bool {
 	keys := map[string]bool{}
 	for key := range g.Store().File(t, path.Join(dir, "values.yaml")).Document().Fields() {
 		keys[key] = true

@@ -9,9 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 )
 
-// setCapabilities completes those that the definition of a release gives.
-func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s survey) {
-	cluster, live := clusterOf(r.Graph), render.Capabilities{}
+// setCapabilities fills in the Kubernetes version and APIs that a release does not set itself: from the
+// user's flags, else from the live cluster, else from the APIs that the chart's templates test for.
+func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s templateSurvey) {
+	cluster := clusterOf(r.Graph)
+	live := render.Capabilities{}
 	if cluster.Discover != nil && r.Destination() == "" && s.usesCapabilities {
 		live = cluster.Discover()
 	}
@@ -25,38 +27,42 @@ func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s su
 	case len(options.APIVersions) > 0:
 	case len(given) == 0 && len(live.APIVersions) > 0:
 		// Argo CD passes them to `helm template`, which keeps its built-in list.
-		options.APIVersions, options.Discovered = live.APIVersions, !rel.TemplateOnly
-	case slices.ContainsFunc(given, servesMachines):
+		options.APIVersions = live.APIVersions
+		options.Discovered = !rel.TemplateOnly
+	case slices.ContainsFunc(given, isMachineAPI):
 		options.APIVersions = given
-	case len(given) > 0: // its pools would vanish from both sides
+	case len(given) > 0: // without the machine APIs, the chart's pools would vanish from both revisions
 		options.APIVersions = slices.Concat(given, s.apiVersions)
 	default:
-		options.APIVersions, options.Serves, options.OtherAPIs = s.apiVersions, servesMachines, helm.ProbablyNotServed
+		options.APIVersions = s.apiVersions
+		options.Serves = isMachineAPI
+		options.OtherAPIs = helm.ProbablyNotServed
 	}
 }
 
-func servesMachines(apiVersion string) bool { return machineAPI.MatchString(apiVersion) }
+func isMachineAPI(apiVersion string) bool { return machineAPI.MatchString(apiVersion) }
 
-// renderBothWays renders a release. If it makes machines only where the cluster serves
-// further APIs, it takes those for served, so that the machines get a verdict.
-func renderBothWays(g *render.Graph, c *helm.Chart, options helm.Release) result {
+// renderAssumingAPIs renders a release. If it makes machines only where the cluster serves further
+// APIs, those are assumed to be served, so that the machines are compared.
+func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) renderResult {
 	rendered, err := c.Render(g.Context(), options)
 	if err != nil {
-		return result{err: err}
+		return renderResult{err: err}
 	}
-	if options.OtherAPIs == helm.ProbablyNotServed && needingAPIs(rendered) > 0 {
+	if options.OtherAPIs == helm.ProbablyNotServed && countMachinesNeedingAPIs(rendered) > 0 {
 		served := options
 		served.OtherAPIs = helm.ProbablyServed
-		if other, err := c.Render(g.Context(), served); err == nil && needingAPIs(other) < needingAPIs(rendered) {
+		if other, err := c.Render(g.Context(), served); err == nil && countMachinesNeedingAPIs(other) < countMachinesNeedingAPIs(rendered) {
 			options, rendered = served, other
 		}
 	}
 	dropUnparsed(g, rendered)
-	return result{rendered: rendered, otherAPIs: options.OtherAPIs}
+	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs}
 }
 
-// needingAPIs counts the objects that describe machines, and that other capabilities would give.
-func needingAPIs(rendered *helm.Output) (count int) {
+// countMachinesNeedingAPIs counts the machine-related objects that only other capabilities would
+// render.
+func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
 			if d.Text == "" && d.Guard.Causes.Has(partial.Capability) && slices.ContainsFunc(kindsOf(d), kinds.Describes) {

@@ -18,14 +18,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// dump is the content of the --lookup files.
+// dump holds the objects of the --lookup files, which answer Helm's `lookup`.
 type dump struct {
 	objects []unstructured.Unstructured
-	// listed are the kinds and namespaces that a list holds. An empty typed list has no namespace.
+	// listed are the kinds and namespaces of which a list gives all objects. An empty typed list has no
+	// namespace.
 	listed []partial.Call
 }
 
-// CheckLookup returns an error for a file that is no dump of objects.
+// CheckLookup returns an error if a --lookup file does not hold Kubernetes objects.
 func CheckLookup(f render.File) error { return new(dump).read(f) }
 
 func (d *dump) read(f render.File) error {

@@ -12,11 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxExamples bounds the renders that look for values.
+// maxExamples limits how many example files are rendered.
 const maxExamples = 20
 
-// ExampleRelease proposes an entry of releases for a chart that no unit installs. Its values are
-// the first test or example file with which the chart gives pools, if there is one.
+// ExampleRelease proposes an entry of the setting `releases` for a chart that no unit installs. Its
+// values are the first test or example file with which the chart gives pools, if there is one.
 func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 	charts := render.ChartsOf(u)
 	if u.Kind != string(discover.Chart) || len(charts) == 0 {
@@ -45,7 +45,7 @@ func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
 
 // exampleFiles lists the files that set a value of the chart, those in its folder first.
 func (sc standalone) exampleFiles(g *render.Graph, c *Chart) []string {
-	elsewhere := lists.Filter(g.Tree.Files("."), example.MatchString)
+	elsewhere := lists.Filter(g.Tree.Files("."), examplePath.MatchString)
 
 	var found []string
 	for _, name := range lists.Distinct(slices.Concat(g.Tree.Files(sc.dir), elsewhere, g.LooseValues())) {
@@ -62,7 +62,7 @@ func (c *Chart) readsKeyOf(f *manifest.File) bool {
 		return false
 	}
 	for key := range f.Document().Fields() {
-		if c.keys()[key] {
+		if c.topLevelKeys()[key] {
 			return true
 		}
 	}

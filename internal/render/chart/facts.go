@@ -18,18 +18,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
-// facts are what the text of some files of a chart shows.
-type facts struct {
+// textFacts are what the files of a chart show without being rendered.
+type textFacts struct {
 	content manifest.Content
 	// readsFiles is true if a template may read any file of the chart.
 	readsFiles bool
 	usesLookup bool
 }
 
-// unknownFacts are those of a file that cannot be read.
-var unknownFacts = facts{content: render.AnyContent, readsFiles: true, usesLookup: true}
+// unknownFacts are assumed for a file that cannot be read.
+var unknownFacts = textFacts{content: render.AnyContent, readsFiles: true, usesLookup: true}
 
-func (f *facts) add(other facts) {
+func (f *textFacts) add(other textFacts) {
 	f.content |= other.content
 	f.readsFiles = f.readsFiles || other.readsFiles
 	f.usesLookup = f.usesLookup || other.usesLookup
@@ -40,11 +40,11 @@ type factsKey struct{ id, name string }
 
 var lookupCall = newLineSearch(`(?m:^|[ \t\r({])lookup\s+["($.]`, "lookup")
 
-func factsOf(g *render.Graph, t *revision.Tree, names []string) (all facts) {
+func scanFiles(g *render.Graph, t *revision.Tree, names []string) (all textFacts) {
 	for _, name := range names {
-		all.add(render.OncePerRenderer(g, factsKey{t.ID(name), path.Base(name)}, func() (f facts) {
-			complete := eachText(t, name, 0, func(_, text string) {
-				f.add(facts{content: manifest.Mentioned(text), readsFiles: ReadsFiles(text), usesLookup: lookupCall.MatchString(text)})
+		all.add(render.OncePerRenderer(g, factsKey{t.ID(name), path.Base(name)}, func() (f textFacts) {
+			complete := visitTexts(t, name, 0, func(_, text string) {
+				f.add(textFacts{content: manifest.Mentioned(text), readsFiles: ReadsFiles(text), usesLookup: lookupCall.MatchString(text)})
 			})
 			if !complete {
 				return unknownFacts
@@ -62,8 +62,8 @@ func ReadsFiles(text string) bool { return strings.Contains(text, ".Files") }
 // maxArchiveDepth bounds archives inside archives.
 const maxArchiveDepth = 2
 
-// eachText visits a file, or the files of a packaged chart. It reports whether all could be read.
-func eachText(t *revision.Tree, name string, depth int, visit func(name, text string)) bool {
+// visitTexts visits a file, or the files of a packaged chart. It reports whether all could be read.
+func visitTexts(t *revision.Tree, name string, depth int, visit func(name, text string)) bool {
 	data, err := t.ReadFile(name)
 	if !revision.IsArchive(name) {
 		visit(name, unsafe.String(unsafe.SliceData(data), len(data))) // nothing modifies a file of a revision
@@ -76,8 +76,8 @@ func eachText(t *revision.Tree, name string, depth int, visit func(name, text st
 	if err != nil {
 		return false
 	}
-	for _, inside := range lists.Filter(archive.Files("."), render.Configures) {
-		if !eachText(archive, inside, depth+1, visit) {
+	for _, inside := range lists.Filter(archive.Files("."), render.MayAffectOutput) {
+		if !visitTexts(archive, inside, depth+1, visit) {
 			return false
 		}
 	}
@@ -90,24 +90,25 @@ var usedFile = regexp.MustCompile(`^(?:charts/[^/]+/)*(?:(?:templates|crds)/.*|(
 // reachableFiles leaves out the files that no template can read, such as examples.
 func reachableFiles(g *render.Graph, t *revision.Tree, dir string, files []string) []string {
 	used := lists.Filter(files, func(name string) bool { return usedFile.MatchString(strings.TrimPrefix(name, dir+"/")) })
-	if factsOf(g, t, used).readsFiles || !shortcut.Allowed() {
+	if scanFiles(g, t, used).readsFiles || !shortcut.Allowed() {
 		return files
 	}
 	return used
 }
 
-// encodedManifest is "apiVersion" in base64, at each of its three offsets. `b64dec` may give any object.
+// encodedManifest matches "apiVersion" in base64, at each of its three offsets. `b64dec` may give any
+// object.
 var encodedManifest = words.New("YXBpVmVyc2lv", "FwaVZlcnNpb2", "hcGlWZXJzaW9u")
 
-// NamesMachines reports whether a text of a chart or its values may give something that bears on
-// objects of Cluster API: one of those or their CRDs, a controller, a unit or an approval.
-// A chart that does not render passes the gate on a weaker test; see limits.
+// NamesMachines reports whether a text of a chart or its values may produce something that affects
+// Cluster API objects: such an object or its CRD, a controller, a Flux or Argo CD object, or an
+// approval. A chart that does not render passes the gate on a weaker test; see outputBounds.
 func NamesMachines(text string) bool {
 	if words.In(encodedManifest, text) {
 		return true
 	}
-	var l limits
-	l.widenTypes(text)
+	var l outputBounds
+	l.addTypes(text)
 	return l.unbounded || l.namesMachineTypes || install.MayDefine(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
 
@@ -120,11 +121,11 @@ func SpecNamesMachines(spec model.Value) (found bool) {
 type namesMachinesKey factsKey
 
 func fileNamesMachines(g *render.Graph, t *revision.Tree, name string) bool {
-	return render.OncePerRenderer(g, namesMachinesKey{t.ID(name), path.Base(name)}, func() bool { return anyTextOf(t, []string{name}, NamesMachines) })
+	return render.OncePerRenderer(g, namesMachinesKey{t.ID(name), path.Base(name)}, func() bool { return anyFileMatches(t, []string{name}, NamesMachines) })
 }
 
-// anyTextOf reports whether the text of one of some files matches, or cannot be read.
-func anyTextOf(t *revision.Tree, names []string, matches func(text string) bool) bool {
+// anyFileMatches reports whether the text of one of some files matches, or cannot be read.
+func anyFileMatches(t *revision.Tree, names []string, matches func(text string) bool) bool {
 	found := false
 	visit := func(name, text string) {
 		if path.Base(name) == "values.yaml" {
@@ -134,7 +135,7 @@ func anyTextOf(t *revision.Tree, names []string, matches func(text string) bool)
 	}
 
 	for _, name := range names {
-		complete := eachText(t, name, 0, visit)
+		complete := visitTexts(t, name, 0, visit)
 		if found || !complete {
 			return true
 		}
@@ -142,13 +143,13 @@ func anyTextOf(t *revision.Tree, names []string, matches func(text string) bool)
 	return false
 }
 
-// anyTextOfArchive reads all of a published chart but its Markdown files.
-func anyTextOfArchive(data []byte, matches func(text string) bool) bool {
+// anyArchiveFileMatches searches all files of a packaged chart except Markdown.
+func anyArchiveFileMatches(data []byte, matches func(text string) bool) bool {
 	t, err := revision.Archive(data)
 	if err != nil {
 		return true
 	}
-	return anyTextOf(t, lists.Filter(t.Files("."), func(name string) bool { return path.Ext(name) != ".md" }), matches)
+	return anyFileMatches(t, lists.Filter(t.Files("."), func(name string) bool { return path.Ext(name) != ".md" }), matches)
 }
 
 // isVendored reports whether the folder of a chart holds one of its dependencies.

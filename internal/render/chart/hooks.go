@@ -27,8 +27,8 @@ func containsAny(list []string, wanted ...string) bool {
 	return slices.ContainsFunc(list, func(item string) bool { return slices.Contains(wanted, item) })
 }
 
-// keeps reports whether an object of a chart's output reaches the controller that applies it.
-func (rel *Release) keeps(o *model.Object) bool {
+// isApplied reports whether an object of a chart's output is applied on an install or upgrade.
+func (rel *Release) isApplied(o *model.Object) bool {
 	annotation, isHook := o.Annotation(HookKey)
 	if !isHook {
 		return true

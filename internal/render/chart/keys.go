@@ -18,27 +18,27 @@ import (
 
 // This file finds the keys that a chart reads, by which its values files are recognized.
 
-// KeysOf returns those of a chart of a unit that is not pending. It is nil if the chart has no
-// machine-related template, and not ok if it is not at hand.
+// KeysOf returns the value keys that the machine-related templates of a rendered unit's chart read.
+// keys is nil if there is no such template, and ok is false if the chart is not available.
 func KeysOf(c render.Chart) (keys *valuesfile.Chart, ok bool) {
-	own, isHelm := c.(*Chart)
-	if !isHelm || own.machineKeys == nil {
+	helmChart, isHelm := c.(*Chart)
+	if !isHelm || helmChart.machineKeys == nil {
 		return nil, false
 	}
-	return own.machineKeys()
+	return helmChart.machineKeys()
 }
 
 // MayReadFiles reports whether a template of a chart in git may read any of its files.
 func MayReadFiles(c render.Chart) bool {
-	own, isHelm := c.(*Chart)
-	return isHelm && own.readsFiles
+	helmChart, isHelm := c.(*Chart)
+	return isHelm && helmChart.readsFiles
 }
 
 // keysInTree reads a chart in git without loading it, which may need a download.
 func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string) *valuesfile.Chart {
 	templates := map[string]string{}
 	for _, file := range files {
-		eachText(t, file, 0, func(name, text string) {
+		visitTexts(t, file, 0, func(name, text string) {
 			if strings.Contains("/"+name, "/templates/") {
 				templates[file+name] = text
 			}
@@ -64,7 +64,7 @@ func keysInPackage(g *render.Graph, c *Chart) (keys *valuesfile.Chart, ok bool) 
 }
 
 func findKeys(g *render.Graph, templates map[string]string, defaults, metadata []byte) *valuesfile.Chart {
-	texts := textsBehindPools(templates)
+	texts := machineTemplates(templates)
 	if len(texts) == 0 {
 		return nil
 	}
@@ -82,9 +82,9 @@ func findKeys(g *render.Graph, templates map[string]string, defaults, metadata [
 
 var calledTemplate = regexp.MustCompile(`\b(?:include|template)\s+"([^"]*)"`)
 
-// textsBehindPools lists the templates that may give something machine-related, with the named
+// machineTemplates lists the templates that may give something machine-related, with the named
 // templates that they call. It is empty if the chart has no such object.
-func textsBehindPools(templates map[string]string) []string {
+func machineTemplates(templates map[string]string) []string {
 	all := slices.Collect(maps.Values(templates))
 	if !slices.ContainsFunc(all, mayGiveMachines) {
 		return nil
@@ -95,7 +95,7 @@ func textsBehindPools(templates map[string]string) []string {
 		related |= manifest.Values // NodePools refer to ConfigMaps and Secrets
 	}
 	var texts []string
-	defined := definitions{}
+	defined := namedTemplates{}
 	for _, text := range all {
 		defined.add(text)
 		if mayGiveMachines(text) || manifest.Mentioned(text).Has(related) {

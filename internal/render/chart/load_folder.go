@@ -15,24 +15,24 @@ import (
 
 type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
 
-// loadFolder loads a chart with its remote dependencies. One that is missing keeps all of the chart
-// from rendering, so the error is about one that --unrelated does not name, if there is any.
+// loadFolder loads a chart with its remote dependencies. Any missing dependency fails the whole chart,
+// so the error prefers one that --unrelated does not name.
 func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
-	got := newResolver(g, declared)
-	loaded, err := load(g.Context(), t, dir, got.resolve)
+	downloader := newResolver(g, declared)
+	loaded, err := load(g.Context(), t, dir, downloader.resolve)
 
 	first, isMissing := errors.AsType[*render.RemoteError](err)
-	if isMissing && g.IsUnrelated(first.Name) && len(got.unexcused) > 0 {
-		return nil, got.unexcused[slices.Min(slices.Collect(maps.Keys(got.unexcused)))]
+	if isMissing && g.IsUnrelated(first.Name) && len(downloader.relevantFailures) > 0 {
+		return nil, downloader.relevantFailures[slices.Min(slices.Collect(maps.Keys(downloader.relevantFailures)))]
 	}
 	return loaded, err
 }
 
-// dependenciesShowPools searches the remote dependencies that can be had.
+// dependenciesShowPools reports whether a remote dependency that can be downloaded has machine pools.
 func dependenciesShowPools(ctx context.Context, g *render.Graph, t *revision.Tree, dir string) bool {
-	got := newResolver(g, new(declaredDependencies))
-	_, _ = helm.LoadLocked(ctx, t, dir, got.resolve) // it asks for all, also if one is missing
-	return slices.ContainsFunc(slices.Collect(maps.Values(got.archives)), archiveShowsPools)
+	downloader := newResolver(g, new(declaredDependencies))
+	_, _ = helm.LoadLocked(ctx, t, dir, downloader.resolve) // it requests all, even if one is missing
+	return slices.ContainsFunc(slices.Collect(maps.Values(downloader.archives)), archiveShowsPools)
 }
 
 // resolver downloads dependencies, and keeps the results by name and version.
@@ -42,16 +42,16 @@ type resolver struct {
 
 	mu       sync.Mutex
 	archives map[string][]byte
-	// unexcused are the failures of those that --unrelated does not name.
-	unexcused map[string]error
+	// relevantFailures are the errors of the dependencies that --unrelated does not name.
+	relevantFailures map[string]error
 }
 
 func newResolver(g *render.Graph, declared *declaredDependencies) *resolver {
-	return &resolver{g: g, declared: declared, archives: map[string][]byte{}, unexcused: map[string]error{}}
+	return &resolver{g: g, declared: declared, archives: map[string][]byte{}, relevantFailures: map[string]error{}}
 }
 
 func (r *resolver) resolve(ctx context.Context, d helm.Dependency) ([]byte, error) {
-	r.declared.note(d)
+	r.declared.noteRequested(d)
 	archive, err := download(ctx, r.g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
 
 	r.mu.Lock()
@@ -61,7 +61,7 @@ func (r *resolver) resolve(ctx context.Context, d helm.Dependency) ([]byte, erro
 	case err == nil:
 		r.archives[key] = archive
 	case !r.g.IsUnrelated(d.Name):
-		r.unexcused[key] = err
+		r.relevantFailures[key] = err
 	}
 	return archive, err
 }

@@ -17,20 +17,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// What a chart looks up shows only when it is rendered, so the answers enter the digest of its
-// unit afterwards. Revisions share a render only if they give the same answers.
+// This file answers Helm's `lookup`. The calls are known only after rendering, so the answers enter
+// the unit's digest afterwards. Revisions share a render only if they give the same answers.
 
 // maxLookups bounds the calls of one unit that get an answer.
 const maxLookups = 200
 
-// answers are the results of the calls of `lookup` that a release makes.
-type answers struct {
+// lookupAnswers are the results of the calls of `lookup` that a release makes.
+type lookupAnswers struct {
 	recipe *render.Recipe
 	found  map[partial.Call]partial.Answer
 }
 
-// lookupFunction answers calls, and notes them.
-func (a *answers) lookupFunction(out *render.Output) func(partial.Call) partial.Answer {
+// lookupFunction returns the function that answers calls. It records them in out.
+func (a *lookupAnswers) lookupFunction(out *render.Output) func(partial.Call) partial.Answer {
 	return func(call partial.Call) partial.Answer {
 		if !slices.Contains(out.Asked, call) {
 			if len(out.Asked) == maxLookups {
@@ -42,17 +42,17 @@ func (a *answers) lookupFunction(out *render.Output) func(partial.Call) partial.
 	}
 }
 
-func (a *answers) get(call partial.Call) partial.Answer {
+func (a *lookupAnswers) get(call partial.Call) partial.Answer {
 	found, asked := a.found[call]
 	if !asked {
-		found = answer(a.recipe, call)
+		found = answerLookup(a.recipe, call)
 		a.found[call] = found
 	}
 	return found
 }
 
 // record makes the answers to some calls an input of the unit, and returns their digest.
-func (a *answers) record(calls []partial.Call) (answered string) {
+func (a *lookupAnswers) record(calls []partial.Call) (answered string) {
 	for _, call := range calls {
 		if found := a.get(call); found.Known {
 			text, _ := json.Marshal(found) // it was decoded from JSON
@@ -76,9 +76,9 @@ var setByServer = [][]string{
 	{"metadata", "managedFields"},
 }
 
-// answer asks the dumps, then the live cluster. What the repository delivers goes on top of
-// that, since it is what the object will be.
-func answer(r *render.Recipe, call partial.Call) partial.Answer {
+// answerLookup asks the --lookup files, then the live cluster. An object that the repository delivers
+// overrides theirs, since it is what the object will be. Secrets are never answered.
+func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 	g := r.Graph
 	if isSecret(call) {
 		return partial.Answer{}
@@ -133,9 +133,9 @@ func dumpOf(g *render.Graph) *dump {
 	})
 }
 
-// wantsChart is false for the charts that a catalog leaves out: those that would have to be
-// downloaded, or that may wait for an answer themselves.
-func wantsChart(g *render.Graph, c *Chart) bool {
+// shouldRenderChart is false for the charts that a catalog (the graph that answers `lookup`) leaves
+// out: those that need a download, or that call `lookup` themselves.
+func shouldRenderChart(g *render.Graph, c *Chart) bool {
 	if !g.IsCatalog() {
 		return true
 	}
@@ -152,8 +152,9 @@ func describeCall(call partial.Call) string {
 	return call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name
 }
 
-// supplyingCommand prints the object that answers a call.
-func supplyingCommand(call partial.Call) (string, bool) {
+// kubectlCommandFor returns the command that prints the answer to a call, and whether it may be
+// suggested.
+func kubectlCommandFor(call partial.Call) (string, bool) {
 	words := []string{"kubectl", "get", call.Kind}
 	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {
 		words[2] += "." + version + "." + group
@@ -167,8 +168,8 @@ func supplyingCommand(call partial.Call) (string, bool) {
 		words = append(words, "-A")
 	}
 	// A chart chooses the words, and the user pastes them into a shell.
-	plain := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
-	return strings.Join(append(words, "-o", "yaml"), " "), plain && !call.Indirect && !isSecret(call)
+	isShellSafe := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
+	return strings.Join(append(words, "-o", "yaml"), " "), isShellSafe && !call.Indirect && !isSecret(call)
 }
 
 var plainName = regexp.MustCompile(`^\w[\w.:-]*$`)

@@ -15,17 +15,18 @@ type namesKindKey struct {
 	kind  string
 }
 
-// NamesKind reports whether a text of the chart has the name of a kind, or is not at hand.
+// NamesKind reports whether a text of the chart has the name of a kind. It is true if the chart is
+// unavailable.
 func (c *Chart) NamesKind(g *render.Graph, kind string) bool {
-	if c.anyText == nil {
+	if c.anyTextMatches == nil {
 		return true
 	}
 
 	matches := func(text string) bool { return NamesKind(text, kind) }
-	return render.OncePerRenderer(g, namesKindKey{c, kind}, func() bool { return c.anyText(matches) })
+	return render.OncePerRenderer(g, namesKindKey{c, kind}, func() bool { return c.anyTextMatches(matches) })
 }
 
-// SpecNamesKind is NamesKind for the definition of a unit.
+// SpecNamesKind is NamesKind for the spec of a Flux or Argo CD object.
 func SpecNamesKind(spec model.Value, kind string) (found bool) {
 	manifest.Leaves(spec, func(v model.Value) { found = found || NamesKind(v.Text(), kind) })
 	return found

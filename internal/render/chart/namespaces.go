@@ -13,22 +13,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A chart that is not rendered may give a Namespace any name, and so that of a pool. This file
-// lists when the names are known all the same: each is literal or one plain value, no template
-// modifies values, and all values are at hand.
+// An unrendered chart that has a Namespace may give it any name, including the namespace of a pool.
+// This file finds the names in the simple case: each is literal or one plain value, no template
+// modifies values, and all values can be read.
 
 var (
 	// namedNamespace matches the literal name, or the last key of the value.
 	namedNamespace = regexp.MustCompile(`(?m)^kind: *Namespace *\nmetadata: *\n +name: *["']?` +
 		`(?:([a-z0-9-]+)|\{\{ *\$?\.Values(?:\.\w+)*\.(\w+) *(?:\| *quote *)?\}\})["']? *$`)
-	// makesValues matches what can modify values, or put others in their place.
-	makesValues   = regexp.MustCompile(`\b(?:set|\w*[mM]erge\w*)\s+[$.(]|\bValues["'\x60:]`)
-	namespaceName = regexp.MustCompile(`^[a-z0-9-]+$`)
+	// modifiesValues matches what can modify values, or put others in their place.
+	modifiesValues = regexp.MustCompile(`\b(?:set|\w*[mM]erge\w*)\s+[$.(]|\bValues["'\x60:]`)
+	namespaceName  = regexp.MustCompile(`^[a-z0-9-]+$`)
 )
 
-// NameNamespaces narrows what Bound says of Namespaces. Files are all values files that a release
-// may take, and options the text of whatever else sets values.
-func NameNamespaces(gap render.Gap, c *helm.Chart, options string, files []string) render.Gap {
+// NarrowNamespaces replaces "any Namespace" in the Holds of a gap (an unrendered part) by the actual
+// names, if they are known. files are the texts of all values files, and options the text of any other
+// values.
+func NarrowNamespaces(gap render.Gap, c *helm.Chart, options string, files []string) render.Gap {
 	anyName := kinds.Link{Kind: manifest.Namespace.Kind}
 	if !slices.Contains(gap.Holds, anyName) {
 		return gap
@@ -55,7 +56,7 @@ func namespacesOf(c *helm.Chart, options string, files []string) (names []string
 	for _, text := range texts {
 		named := namedNamespace.FindAllStringSubmatch(text, -1)
 		all := lists.Filter(kindLine.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == manifest.Namespace.Kind })
-		if len(named) != len(all) || makesValues.MatchString(text) {
+		if len(named) != len(all) || modifiesValues.MatchString(text) {
 			return nil, false
 		}
 		for _, m := range named {

@@ -10,20 +10,20 @@ import (
 
 var _ render.PoolChart = (*Chart)(nil)
 
-// PoolsAtHand implements render.PoolChart.
-func (c *Chart) PoolsAtHand() bool {
-	if c.poolsAtHand != nil {
-		return c.poolsAtHand()
+// HasPoolsOffline reports whether the parts of the chart that need no download have machine pools.
+func (c *Chart) HasPoolsOffline() bool {
+	if c.hasPoolsOffline != nil {
+		return c.hasPoolsOffline()
 	}
-	found, _ := c.PoolsLoaded()
+	found, _ := c.HasPoolsAsLoaded()
 	return found
 }
 
-// PoolsLoaded implements render.PoolChart.
-func (c *Chart) PoolsLoaded() (found, whole bool) {
+// HasPoolsAsLoaded reports whether the chart has machine pools, and whether all of it could be loaded.
+func (c *Chart) HasPoolsAsLoaded() (found, isComplete bool) {
 	loaded, err := c.Load()
 	if err != nil {
-		return c.poolsInParts != nil && c.poolsInParts(), false
+		return c.hasPoolsInDependencies != nil && c.hasPoolsInDependencies(), false
 	}
 	return c.loadedPools.Get(loaded, func() bool { return templatesShowPools(loaded) }), true
 }
@@ -31,7 +31,7 @@ func (c *Chart) PoolsLoaded() (found, whole bool) {
 func archiveShowsPools(archive []byte) bool {
 	loaded, err := helm.LoadArchive(archive)
 	if err != nil {
-		return anyTextOfArchive(archive, mayGiveMachines)
+		return anyArchiveFileMatches(archive, mayGiveMachines)
 	}
 	return templatesShowPools(loaded)
 }

@@ -16,15 +16,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Release is a chart with what one unit renders it with.
+// Release is a chart with the options with which one unit, such as a HelmRelease, renders it.
 type Release struct {
 	helm.Release
 	Chart *Chart
 	// Source is nil for a published chart.
 	Source     *render.Source
 	ReadValues func(*helm.Chart) (Values, error)
-	// ReadOverrides is set if a source of values cannot be read. It returns those that take
-	// precedence over that source.
+	// ReadOverrides is set if a source of values cannot be read. It returns the values that override
+	// that source.
 	ReadOverrides func(*helm.Chart) (Values, error)
 	// ValuesRemedy, if set, says what the user can do about values that are missing or cannot be read.
 	ValuesRemedy string
@@ -45,12 +45,13 @@ type Release struct {
 	// PostRender, if set, edits the objects. PostRenderers are the texts that say how.
 	PostRender    func([]*model.Object) ([]*model.Object, error)
 	PostRenderers []string
-	// VersionMark, if set, says how the controller changes the build metadata of the chart's version, if it does.
-	VersionMark func(*helm.Chart) (mark render.Opaque, changes bool)
+	// VersionSuffix, if set, reports whether the controller changes the build metadata of the chart's
+	// version, and returns the mark for the fields that depend on that.
+	VersionSuffix func(*helm.Chart) (mark render.Opaque, changes bool)
 
-	answers *answers
-	// rendered, if set, is given the chart and its output.
-	rendered func(*helm.Chart, *helm.Output, *render.Output)
+	answers *lookupAnswers
+	// afterRender, if set, can add to the output.
+	afterRender func(*helm.Chart, *helm.Output, *render.Output)
 }
 
 // Plan adds the step that renders a release.
@@ -61,39 +62,43 @@ func Plan(r *render.Recipe, rel *Release) {
 	}
 	rel.Sensitive = append(rel.Sensitive, rel.Substituted...)
 	if rel.CanLookUp {
-		rel.answers = &answers{recipe: r, found: map[partial.Call]partial.Answer{}}
+		rel.answers = &lookupAnswers{recipe: r, found: map[partial.Call]partial.Answer{}}
 		r.Answer = rel.answers.record
 	}
 	if rel.CanLookUp && rel.Chart.usesLookup { // any file may deliver what it looks up
 		r.Record(render.Incidental, r.Graph.EveryManifest())
 	}
 	r.AddStep(func(out *render.Output) {
-		if !wantsChart(r.Graph, rel.Chart) {
+		if !shouldRenderChart(r.Graph, rel.Chart) {
 			return
 		}
-		part := new(render.Output)
-		if err := renderRelease(r, rel, part); err != nil {
-			part = &render.Output{Asked: part.Asked, Gaps: []render.Gap{releaseGap(r, rel, err)}}
-			boundRelease(r, rel, part)
+		releaseOutput := new(render.Output)
+		if err := renderRelease(r, rel, releaseOutput); err != nil {
+			releaseOutput = &render.Output{Asked: releaseOutput.Asked, Gaps: []render.Gap{releaseGap(r, rel, err)}}
+			narrowReleaseGap(r, rel, releaseOutput)
 		}
-		out.Unbounded = out.Unbounded || part.Unbounded
-		out.Chart, out.ChartVersion = part.Chart, part.ChartVersion
+
+		out.Unbounded = out.Unbounded || releaseOutput.Unbounded
+		out.Chart, out.ChartVersion = releaseOutput.Chart, releaseOutput.ChartVersion
 		if rel.CanLookUp {
-			out.Asked = append(out.Asked, part.Asked...)
+			out.Asked = append(out.Asked, releaseOutput.Asked...)
 			out.Answered = rel.answers.record(out.Asked)
-			part.DefaultNamespace(rel.Namespace)
+			releaseOutput.DefaultNamespace(rel.Namespace)
 		}
-		concealValues(r, rel, part)
+		concealValues(r, rel, releaseOutput)
+
 		if rel.Source != nil {
-			out.Merge(part, rel.Source)
+			out.Merge(releaseOutput, rel.Source)
 			return
 		}
-		// The files of a published chart are not at hand, so positions name the definition.
+		// The user cannot open the files of a published chart, so positions name the Flux or Argo CD
+		// object.
 		file := r.Definition().At(r.Definition().Value).File
-		for _, o := range part.Objects {
+		for _, o := range releaseOutput.Objects {
 			o.Origin.File = file
 		}
-		out.Objects, out.Gaps = append(out.Objects, part.Objects...), append(out.Gaps, part.Gaps...)
+		out.Objects = append(out.Objects, releaseOutput.Objects...)
+		out.Gaps = append(out.Gaps, releaseOutput.Gaps...)
 	})
 }
 
@@ -110,6 +115,7 @@ func concealValues(r *render.Recipe, rel *Release, out *render.Output) {
 	}
 }
 
+// releaseGap turns a render error into a gap (a part that is not rendered), with its cause and advice.
 func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	if _, remote := errors.AsType[*render.RemoteError](err); remote {
 		return render.UnavailableGap(err)
@@ -129,7 +135,8 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 			gap.Err = tree.ErrLimit
 		}
 		if rel.Source == nil {
-			gap.Position, gap.Reason = model.Position{}, failed.Error()
+			gap.Position = model.Position{}
+			gap.Reason = failed.Error()
 		}
 	} else if invalid, ok := errors.AsType[*manifest.Error](err); ok {
 		gap = render.BrokenGap(invalid)
@@ -139,7 +146,7 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	}
 	needsValues := gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
 	if needsValues && r.Definition() == nil {
-		gap = render.WithOffer(gap, render.OrNameChart)
+		gap = render.WithUnrelatedAdvice(gap, render.OrNameChart)
 		gap.How = giveValues
 		gap.MayBeUnrelated = true
 	}
@@ -149,21 +156,23 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	return gap
 }
 
-// boundRelease says what a release that does not render could hold, if its chart is at hand.
-func boundRelease(r *render.Recipe, rel *Release, out *render.Output) {
+// narrowReleaseGap limits the gap of a release that failed to what its chart could contain, if that
+// loads.
+func narrowReleaseGap(r *render.Recipe, rel *Release, out *render.Output) {
 	c, err := rel.loadChart()
 	if err != nil {
 		return
 	}
 	var options helm.Release
 	if setValues(r, rel, c, &options) != nil {
-		// A values file is missing or broken. The content of the unit covers the text of all of them.
+		// A values file is missing or broken. r.Content already classifies the text of all values
+		// files.
 		if r.Content&^manifest.Values == 0 {
-			out.Gaps[0] = Bound(r, out.Gaps[0], c, rel.Incomplete)
+			out.Gaps[0] = NarrowGap(r, out.Gaps[0], c, rel.Incomplete)
 		}
 		return
 	}
-	out.Gaps[0] = limitsOf(r.Graph, c, visibleTexts(rel, options)).bound(out.Gaps[0], hidingOf(r, rel, options))
+	out.Gaps[0] = boundsOf(r.Graph, c, visibleTexts(rel, options)).narrowGap(out.Gaps[0], hiddenInputsOf(r, rel, options))
 	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed
 }
 
@@ -182,6 +191,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if c.Library() {
 		return errors.New("it is a library chart, and no chart in the repository uses it")
 	}
+
 	options := rel.Release
 	options.Helm3 = render.UsesHelm3(r)
 	if err := setValues(r, rel, c, &options); err != nil {
@@ -191,6 +201,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if rel.CanLookUp {
 		options.Lookup = rel.answers.lookupFunction(out)
 	}
+
 	result := renderShared(r.Graph, c, options)
 	if result.err != nil {
 		return result.err
@@ -205,26 +216,27 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	}
 	out.Chart, out.ChartVersion = c.Name(), c.Version()
 	if rel.CanLookUp {
-		rel.answers.record(out.Asked) // the tokens below hold the digest
+		rel.answers.record(out.Asked) // the tokens of unknown fields below include the unit's digest
 	}
+
 	objects, err := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	out.Add(objects)
 	if err != nil {
 		return err
 	}
-	markUnstable(r, rel, rendered, out)
+	markRandomFields(r, rel, rendered, out)
 	if err := markVersion(r, rel, c, options, out); err != nil {
 		return err
 	}
-	if rel.rendered != nil {
-		rel.rendered(c, rendered, out)
+	if rel.afterRender != nil {
+		rel.afterRender(c, rendered, out)
 	}
 	markUnknown(r, rel, c, options, rendered, out)
 	return nil
 }
 
-// dropUnparsed leaves out the documents that are no YAML with their stand-ins. Each becomes a
-// gap of its template.
+// dropUnparsed removes the documents that are invalid YAML with the placeholders for unknown values.
+// Each later becomes a gap.
 func dropUnparsed(g *render.Graph, rendered *helm.Output) {
 	for i, m := range rendered.Manifests {
 		if m.Documents == nil || parseOutput(g, m.Template, m.Text).Err == nil {
@@ -263,7 +275,7 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 	return MergeFiles(files)
 }
 
-// parseRelease reads one text of every template and runs the post-renderers.
+// parseRelease parses the text that text selects of each manifest, and runs the post-renderers.
 func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*model.Object, error) {
 	var objects []*model.Object
 	for _, m := range rendered.Manifests {
@@ -276,15 +288,15 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 			return nil, fault
 		}
 		for _, o := range f.Objects {
-			if !rel.keeps(o) {
+			if !rel.isApplied(o) {
 				continue
 			}
 			if len(o.Duplicates) > 0 {
 				o = model.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
 			}
-			own := *o
-			own.Origin.Template = m.Template
-			objects = append(objects, &own)
+			copied := *o
+			copied.Origin.Template = m.Template
+			objects = append(objects, &copied)
 		}
 	}
 	if rel.PostRender != nil {

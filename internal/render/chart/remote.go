@@ -22,28 +22,30 @@ import (
 // Remote records a published chart as an input.
 func Remote(r *render.Recipe, url, name, version string) *Chart {
 	r.Record(render.InApproval, name, version)
-	return published(r, url, name, version)
+	return publishedAndTrusted(r, url, name, version)
 }
 
 // RemoteByURL is Remote for a URL that names the chart itself. Label is the name in approvals.
 func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
 	r.Record(render.InApproval, label, version)
-	return published(r, url, "", version)
+	return publishedAndTrusted(r, url, "", version)
 }
 
-func published(r *render.Recipe, url, name, version string) *Chart {
-	if entry, ok := r.Release(); !ok || entry.State != render.Adopted { // a change must not bring its own host
+func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
+	// A `releases` entry that the change adds must not make its own host trusted for downloads.
+	if entry, ok := r.Release(); !ok || entry.State != render.Adopted {
 		r.Graph.NoteURL(url)
 	}
-	return Implied(r, url, name, version)
+	return PublishedUntrusted(r, url, name, version)
 }
 
-// Implied is a published chart whose URL the repository need not name, so its host does not become trusted.
-func Implied(r *render.Recipe, url, name, version string) *Chart {
+// PublishedUntrusted records a published chart without making its host trusted for downloads.
+func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 	g := r.Graph
 	r.Record(render.InDigest, url)
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
-	r.Content, r.Remote = render.AnyContent, true
+	r.Content = render.AnyContent
+	r.Remote = true
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
 		if remote, ok := errors.AsType[*render.RemoteError](err); ok {
@@ -68,34 +70,34 @@ func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
 	})
 }
 
-// chartTitle is "cilium 1.16.0".
+// chartTitle names a chart for messages, as in "cilium 1.16.0".
 func chartTitle(url, name, version string) string {
 	return strings.TrimSpace(cmp.Or(name, render.URLTitle(url)) + " " + version)
 }
 
 // fromArchive returns the chart with an id, which is downloaded when it is first loaded.
-func fromArchive(g *render.Graph, id string, get func(context.Context) ([]byte, error)) *Chart {
+func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([]byte, error)) *Chart {
 	load := func() (*helm.Chart, error) {
-		archive, err := get(g.Context())
+		archive, err := getArchive(g.Context())
 		if err != nil {
 			return nil, err
 		}
 		return helm.LoadArchive(archive)
 	}
 	downloads := func() (string, bool) {
-		archive, err := get(g.Context())
+		archive, err := getArchive(g.Context())
 		return manifest.Hash(string(archive)), err == nil
 	}
 	anyText := func(matches func(string) bool) bool {
-		archive, err := get(g.Context())
-		return err != nil || anyTextOfArchive(archive, matches)
+		archive, err := getArchive(g.Context())
+		return err != nil || anyArchiveFileMatches(archive, matches)
 	}
 	unrelated := func() bool { return !anyText(NamesMachines) }
 	return render.OncePerRenderer(g, chartKey(id), func() *Chart {
-		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), unrelated: sync.OnceValue(unrelated), anyText: anyText}
+		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), isUnrelated: sync.OnceValue(unrelated), anyTextMatches: anyText}
 		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInPackage(g, c) })
-		c.poolsAtHand = sync.OnceValue(func() bool {
-			archive, err := get(fetch.Offline(g.Context()))
+		c.hasPoolsOffline = sync.OnceValue(func() bool {
+			archive, err := getArchive(fetch.Offline(g.Context()))
 			return err == nil && archiveShowsPools(archive)
 		})
 		return c
@@ -116,13 +118,14 @@ func download(ctx context.Context, g *render.Graph, what, url, name, version str
 // declaredDependencies are the remote charts that a chart in a git source asks for.
 type declaredDependencies struct {
 	list []dependency
-	// exceeded is set once loading the chart has asked for another one.
-	exceeded atomic.Bool
+	// hasUndeclared is set once loading the chart has requested a dependency that is not in list.
+	hasUndeclared atomic.Bool
 }
 
 type dependency struct{ repository, name, version string }
 
-// dependenciesOf reads those of a chart that has not vendored them. A lock has the exact versions.
+// dependenciesOf reads the remote dependencies of a chart without a charts folder, from Chart.lock if
+// it exists.
 func dependenciesOf(g *render.Graph, t *revision.Tree, dir string) *declaredDependencies {
 	declared := new(declaredDependencies)
 	if t.IsDir(path.Join(dir, "charts")) {
@@ -132,7 +135,7 @@ func dependenciesOf(g *render.Graph, t *revision.Tree, dir string) *declaredDepe
 	if !t.IsFile(file) {
 		file = path.Join(dir, discover.ChartFile)
 	}
-	text, _ := t.ReadFile(file) // then none is declared
+	text, _ := t.ReadFile(file) // an unreadable file declares nothing
 	for _, v := range g.Parse(discover.ChartFile, text, 0).Document().Find("dependencies").Items() {
 		d := dependency{repository: v.Find("repository").Text(), name: v.Find("name").Text(), version: v.Find("version").Text()}
 		if d.repository != "" && !strings.HasPrefix(d.repository, "file://") {
@@ -142,9 +145,9 @@ func dependenciesOf(g *render.Graph, t *revision.Tree, dir string) *declaredDepe
 	return declared
 }
 
-func (declared *declaredDependencies) note(d helm.Dependency) {
+func (declared *declaredDependencies) noteRequested(d helm.Dependency) {
 	if !slices.Contains(declared.list, dependency{repository: d.Repository, name: d.Name, version: d.Version}) {
-		declared.exceeded.Store(true)
+		declared.hasUndeclared.Store(true)
 	}
 }
 
@@ -156,5 +159,5 @@ func (declared *declaredDependencies) digest(g *render.Graph) (digest string, ok
 		}
 		digest = manifest.Hash(digest, string(archive))
 	}
-	return digest, !declared.exceeded.Load()
+	return digest, !declared.hasUndeclared.Load()
 }

@@ -8,20 +8,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
-// lineSearch is a regular expression whose every match has one of some words on its first line.
-// It tries only those lines. Charts carry megabytes of CRDs, on which package regexp needs seconds
-// for a pattern without a literal prefix. To `\b`, the end of a match is the start of the text.
+// lineSearch is a regular expression that is tried only on lines with one of some words. Every match
+// must have such a word on its first line. Charts carry megabytes of CRDs, on which package regexp
+// needs seconds. Unlike in regexp, `\b` matches at the end of the previous match as at the start of a
+// text.
 type lineSearch struct {
 	pattern string
 	anyWord *words.Set
 	// anchored finds the pattern, as its first group, if that begins on the first line of a text.
 	anchored *regexp.Regexp
-	// atLineStart is true if the pattern begins only there.
+	// atLineStart is true if the pattern matches only at the start of a line.
 	atLineStart bool
 }
 
-func newLineSearch(pattern string, list ...string) *lineSearch {
-	s := &lineSearch{pattern: pattern, anyWord: words.New(list...), atLineStart: strings.HasPrefix(pattern, "(?m)^")}
+func newLineSearch(pattern string, keywords ...string) *lineSearch {
+	s := &lineSearch{pattern: pattern, anyWord: words.New(keywords...), atLineStart: strings.HasPrefix(pattern, "(?m)^")}
 	skipped := `[^\n]*?`
 	if s.atLineStart {
 		skipped = ""
@@ -33,20 +34,22 @@ func newLineSearch(pattern string, list ...string) *lineSearch {
 // FindAllStringIndex gives the offsets of at most n matches, or of all if n is negative. Those of
 // a match's groups follow its own.
 func (s *lineSearch) FindAllStringIndex(text string, n int) (found [][]int) {
-	for end, searched := 0, 0; end < len(text); {
-		at := words.Index(s.anyWord, text[end:])
+	for lineEnd, matchEnd := 0, 0; lineEnd < len(text); {
+		at := words.Index(s.anyWord, text[lineEnd:])
 		if at < 0 {
 			break
 		}
-		start := strings.LastIndexByte(text[:end+at], '\n') + 1
+		start := strings.LastIndexByte(text[:lineEnd+at], '\n') + 1
 		line, _, _ := strings.Cut(text[start:], "\n")
-		end = min(start+len(line)+1, len(text))
-		for from := max(start, searched); from < end && (from == start || !s.atLineStart); from = searched {
+		lineEnd = min(start+len(line)+1, len(text))
+		for from := max(start, matchEnd); from < lineEnd && (from == start || !s.atLineStart); from = matchEnd {
 			offsets := s.matchFrom(text, from)
 			if offsets == nil {
 				break
 			}
-			if found, searched = append(found, offsets), offsets[1]; len(found) == n {
+			found = append(found, offsets)
+			matchEnd = offsets[1]
+			if len(found) == n {
 				return found
 			}
 		}
@@ -65,7 +68,7 @@ func (s *lineSearch) matchFrom(text string, from int) []int {
 	return offsets[2:]
 }
 
-// FindAllStringSubmatch is that of package regexp, for a pattern without optional groups.
+// FindAllStringSubmatch works as in package regexp, for a pattern without optional groups.
 func (s *lineSearch) FindAllStringSubmatch(text string, n int) (found [][]string) {
 	for _, offsets := range s.FindAllStringIndex(text, n) {
 		var groups []string

@@ -14,8 +14,8 @@ import (
 // Many clusters install an add-on with the same values, and its CRDs are the same with any. This
 // file shares such work between releases, where all of its input is equal.
 
-// result is what a chart gives for a release. Units may share it, so they do not modify it.
-type result struct {
+// renderResult is what a chart gives for a release. Units may share it, so they do not modify it.
+type renderResult struct {
 	rendered *helm.Output
 	// otherAPIs is the assumption under which it was rendered.
 	otherAPIs helm.Availability
@@ -26,28 +26,28 @@ type result struct {
 // text of every Cluster in a fleet.
 type firstRelease struct {
 	options helm.Release
-	result  func() result
+	result  func() renderResult
 }
 
 type firstReleaseKey struct{ chart *helm.Chart }
 
 // renderShared renders a release, unless it equals the first one of its chart.
-func renderShared(g *render.Graph, c *helm.Chart, options helm.Release) result {
-	renderOwn := func() result { return renderBothWays(g, c, options) }
-	if options.Lookup != nil || !shortcut.Allowed() { // its answers are those of one unit
-		return renderOwn()
+func renderShared(g *render.Graph, c *helm.Chart, options helm.Release) renderResult {
+	renderUnshared := func() renderResult { return renderAssumingAPIs(g, c, options) }
+	if options.Lookup != nil || !shortcut.Allowed() { // the answers to `lookup` differ between units
+		return renderUnshared()
 	}
 	first := render.OncePerRenderer(g, firstReleaseKey{c}, func() firstRelease {
-		return firstRelease{options, sync.OnceValue(renderOwn)}
+		return firstRelease{options, sync.OnceValue(renderUnshared)}
 	})
 	if sameRelease(first.options, options) {
 		return first.result()
 	}
-	return renderOwn()
+	return renderUnshared()
 }
 
-// sameRelease is the list of what is safe: every option is equal. A function in a new option makes
-// releases differ, unless it is left out here.
+// sameRelease reports whether all options are equal. An option that is a function makes releases differ
+// unless it is cleared here, which is the safe default.
 func sameRelease(a, b helm.Release) bool {
 	a.Serves, b.Serves = nil, nil // setCapabilities sets the same function, together with OtherAPIs
 	return reflect.DeepEqual(a, b)

@@ -16,34 +16,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Standalone plans a chart that no definition may name: once with the user's values,
-// or once for each ci/*-values.yaml, or with its defaults. Without the user's values,
-// it also gets a variant for each of its own values files.
+// Standalone plans a chart that no Flux or Argo CD object may install: once with the user's --values,
+// or once for each ci/*-values.yaml, or with its defaults. Without --values, it is also planned with
+// each of its other values files; see variants.go.
 func Standalone(g *render.Graph, c discover.Candidate) []*render.Recipe {
 	sc := standalone{file: c.File, dir: path.Dir(c.File), packaged: c.Kind != discover.Chart}
 	if sc.packaged {
 		c.Kind, sc.dir = discover.Chart, c.File
 	}
-	variants := lists.Filter(g.Tree.Files(path.Join(sc.dir, "ci")), func(name string) bool { return strings.HasSuffix(name, "-values.yaml") })
-	if len(variants) == 0 || len(g.Values) > 0 {
-		variants = []string{""}
+	ciFiles := lists.Filter(g.Tree.Files(path.Join(sc.dir, "ci")), func(name string) bool { return strings.HasSuffix(name, "-values.yaml") })
+	if len(ciFiles) == 0 || len(g.Values) > 0 {
+		ciFiles = []string{""}
 	}
 	var recipes []*render.Recipe
 	var planned *Chart
-	for _, variant := range variants {
+	for _, ciFile := range ciFiles {
 		r := g.NewRecipe(c)
-		planned = sc.plan(r, variant)
+		planned = sc.plan(r, ciFile)
 		recipes = append(recipes, r)
 	}
 
 	if len(g.Values) > 0 || sc.packaged {
 		return recipes
 	}
-	unusedValues(recipes[0], planned, sc.dir)
+	addUnusedValuesGaps(recipes[0], planned, sc.dir)
 	return append(recipes, sc.planVariants(recipes[0], planned)...)
 }
 
-// standalone is a chart that no definition may name.
 type standalone struct {
 	// file is its Chart.yaml and dir its folder. For a packaged chart, both are the archive.
 	file, dir string
@@ -51,38 +50,38 @@ type standalone struct {
 }
 
 // plan plans the chart with one values file of its folder ci, or else with the user's values.
-func (sc standalone) plan(r *render.Recipe, variant string) *Chart {
+func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 	g := r.Graph
 	s := g.WorkTree()
 	c := Local(r, s, sc.dir)
 	files := lists.Map(g.Values, func(f render.File) render.File { return render.File{Name: render.External + f.Name, Text: f.Text} })
 	rel := &Release{Chart: c, Source: s, CanLookUp: true, Incomplete: len(files) == 0}
-	if variant != "" {
-		text, _ := s.Tree.ReadFile(variant) // an unreadable file sets nothing
-		files = []render.File{{Name: variant, Text: text}}
-		r.Distinguish(variant, c.name+" with "+path.Base(variant))
+	if ciFile != "" {
+		text, _ := s.Tree.ReadFile(ciFile) // an unreadable file sets nothing
+		files = []render.File{{Name: ciFile, Text: text}}
+		r.Distinguish(ciFile, c.name+" with "+path.Base(ciFile))
 	}
 	if sc.packaged {
-		r.Distinguish(sc.file, archiveTarget(g, sc.file))
+		r.Distinguish(sc.file, archiveDestination(g, sc.file))
 	}
 	for _, f := range files {
 		r.Record(render.InApproval, strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
 		r.Content |= manifest.Mentioned(string(f.Text))
 	}
-	r.Record(render.InCacheKey, variant)
+	r.Record(render.InCacheKey, ciFile)
 	for _, name := range c.files {
 		if !g.IsApproval(s.Tree, name) {
 			r.Record(render.InDigest, s.Tree.ID(name))
 		}
 	}
 	rel.Namespace, rel.IncludeCRDs = g.Namespace, true
-	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(AsRead(r, files...)) }
-	rel.rendered = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
-		out.Gaps = append(out.Gaps, unexercised(g, loaded, rendered)...)
+	rel.ReadValues = func(*helm.Chart) (Values, error) { return MergeFiles(AsHelmReads(r, files...)) }
+	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
+		out.Gaps = append(out.Gaps, unexercisedGaps(g, loaded, rendered)...)
 		if sc.packaged {
-			out.Gaps = append(out.Gaps, packagedTemplates(g, sc.file, loaded)...)
+			out.Gaps = append(out.Gaps, packagedTemplateGaps(g, sc.file, loaded)...)
 		}
-		if len(surveyOf(g, loaded).machines) > 0 && !out.Content().Has(manifest.Clusters|manifest.Machines) {
+		if len(surveyOf(g, loaded).machineTemplates) > 0 && !out.Content().Has(manifest.Clusters|manifest.Machines) {
 			out.Gaps = append(out.Gaps, valuesGap(sc.file, 1, "the chart can make machines, but not with these values", c.Digest))
 		}
 	}
@@ -90,9 +89,10 @@ func (sc standalone) plan(r *render.Recipe, variant string) *Chart {
 	return c
 }
 
+// valuesGap returns a gap (a part that is not rendered) whose advice is to give --values.
 func valuesGap(file string, line int, reason, digest string) render.Gap {
 	gap := render.Gap{Position: model.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.Latent}
-	return render.WithOffer(gap, render.OrNameChart)
+	return render.WithUnrelatedAdvice(gap, render.OrNameChart)
 }
 
 func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
@@ -100,21 +100,21 @@ func isPartial(template string) bool { return strings.HasPrefix(path.Base(templa
 // templateAction matches an action. Its comments and strings may hold braces.
 var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\x60[^\x60]*\x60|.)*?\}\}`)
 
-// unexercised finds the templates whose effect a render does not show. In those that can
-// describe machines, it also finds the lines whose literal text is not in the output,
-// unless the user gave the values.
-func unexercised(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
+// unexercisedGaps returns a gap for each template without output. In edited templates that can describe
+// machines, it also returns one for each line whose literal text is not in the output, unless the user
+// gave the values.
+func unexercisedGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []render.Gap) {
 	// Rendering drops a separator at the start of a template.
 	output := "---" + string(lists.Concat(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
-	missing := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
-	templates, machines := c.Templates(), surveyOf(g, c).machines
+	isNotInOutput := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
+	templates, machines := c.Templates(), surveyOf(g, c).machineTemplates
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
-		if slices.Contains(rendered.Empty, name) && !unrelatedTemplate(templates[name]) {
+		if slices.Contains(rendered.Empty, name) && !isUnrelatedTemplate(templates[name]) {
 			gaps = append(gaps, valuesGap(name, 1, Unexercised, g.Tree.ID(name)))
 		}
-		mayHelp := isPartial(name) && len(machines) > 0
+		mayBeMachineHelper := isPartial(name) && len(machines) > 0
 		switch {
-		case !machines[name] && !mayHelp:
+		case !machines[name] && !mayBeMachineHelper:
 			continue
 		case len(g.Values) > 0:
 			continue
@@ -126,7 +126,7 @@ func unexercised(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []
 			return "\x00" + strings.Repeat("\n", strings.Count(action, "\n"))
 		})
 		for i, line := range strings.Split(literal, "\n") {
-			if !strings.HasPrefix(strings.TrimSpace(line), "#") && slices.ContainsFunc(strings.Split(line, "\x00"), missing) {
+			if !strings.HasPrefix(strings.TrimSpace(line), "#") && slices.ContainsFunc(strings.Split(line, "\x00"), isNotInOutput) {
 				gaps = append(gaps, valuesGap(name, i+1, Unexercised, manifest.Hash(path.Base(name), strings.TrimSpace(source[i]))))
 			}
 		}
@@ -134,18 +134,18 @@ func unexercised(g *render.Graph, c *helm.Chart, rendered *helm.Output) (gaps []
 	return gaps
 }
 
-// unusedValues records the files with which a script may install a chart that makes
-// machines: values files inside it, and those elsewhere whose keys are mostly the chart's.
-func unusedValues(r *render.Recipe, c *Chart, dir string) {
+// addUnusedValuesGaps adds a gap for each file with which a script may install a chart that makes
+// machines: values files inside the chart, and files elsewhere whose keys are mostly the chart's.
+func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	g := r.Graph
 	if !c.content.Has(manifest.Clusters | manifest.Machines) {
 		return
 	}
 	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, path.Join(dir, "ci")) })
-	known := c.keys()
+	known := c.topLevelKeys()
 	outside := lists.Filter(g.LooseValues(), func(name string) bool {
 		if path.Ext(name) == ".json" || len(render.KeysIn(g, g.Tree, name)) == 0 {
-			return false // it is judged like any other file that no unit reads
+			return false // the gate treats it like any other file that no unit reads
 		}
 		keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
 		return 2*len(lists.Filter(keys, func(key string) bool { return known[key] })) > len(keys)

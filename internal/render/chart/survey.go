@@ -11,12 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// survey is what the templates of a chart show without being rendered.
-type survey struct {
-	// machines are the templates that may describe machines.
-	machines map[string]bool
-	// apiVersions are those of Cluster API and HyperShift that the chart looks for in
-	// .Capabilities. A management cluster serves them; otherwise its pools would not render.
+// templateSurvey is what the templates of a chart show without being rendered.
+type templateSurvey struct {
+	machineTemplates map[string]bool
+	// apiVersions are the Cluster API and HyperShift APIs that the chart tests for in .Capabilities. A
+	// management cluster is assumed to serve them, or the chart's pools would not render.
 	apiVersions                   []string
 	usesCapabilities, usesVersion bool
 }
@@ -28,12 +27,12 @@ func MachineAPIs(g *render.Graph, c *helm.Chart) []string { return surveyOf(g, c
 
 type surveyKey struct{ chart *helm.Chart }
 
-func surveyOf(g *render.Graph, c *helm.Chart) survey {
-	return render.OncePerRenderer(g, surveyKey{c}, func() survey {
-		s := survey{machines: map[string]bool{}}
+func surveyOf(g *render.Graph, c *helm.Chart) templateSurvey {
+	return render.OncePerRenderer(g, surveyKey{c}, func() templateSurvey {
+		s := templateSurvey{machineTemplates: map[string]bool{}}
 		for name, text := range c.Templates() {
 			if mayGiveMachines(text) {
-				s.machines[name] = true
+				s.machineTemplates[name] = true
 			}
 			if strings.Contains(text, "APIVersions") {
 				s.apiVersions = append(s.apiVersions, machineAPIs(text)...)
@@ -63,48 +62,49 @@ func machineAPIs(text string) (found []string) {
 	return found
 }
 
-func (s *survey) add(text string) {
+func (s *templateSurvey) add(text string) {
 	s.usesCapabilities = s.usesCapabilities || strings.Contains(text, "Capabilities")
 	s.usesVersion = s.usesVersion || strings.Contains(text, ".Version") || strings.Contains(text, ".Chart ")
 }
 
-type limitsKey struct{ chart *helm.Chart }
+type boundsKey struct{ chart *helm.Chart }
 
-// chartLimits cost more than the survey, and only a release with a gap needs them.
-func chartLimits(g *render.Graph, c *helm.Chart) limits {
-	return render.OncePerRenderer(g, limitsKey{c}, func() (l limits) {
-		templates, defined := c.Templates(), definitions{}
+// chartBounds returns what a chart can produce at most. It is separate from the survey because it costs
+// more, and only a release that is not fully rendered needs it.
+func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
+	return render.OncePerRenderer(g, boundsKey{c}, func() (l outputBounds) {
+		templates, defined := c.Templates(), namedTemplates{}
 		for _, text := range templates {
 			defined.add(text)
 		}
 		for name, text := range templates {
 			l.hasWorkloads = l.hasWorkloads || workloadLine.MatchString(text)
-			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.passesDocuments(text, map[string]bool{}) {
-				l.passesValues = true
+			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.emitsDocuments(text, map[string]bool{}) {
+				l.emitsValuesAsDocuments = true
 			}
-			l.widen(text)
+			l.addText(text)
 		}
 		for _, data := range c.Data() {
-			l.widen(string(data))
+			l.addText(string(data))
 		}
 		return l
 	})
 }
 
-// unrelatedTemplate reports whether a template gives, with any values, only kinds of
+// isUnrelatedTemplate reports whether a template gives, with any values, only kinds of
 // Kubernetes itself that no pool refers to.
-func unrelatedTemplate(text string) bool {
-	var b limits
-	b.widen(text)
+func isUnrelatedTemplate(text string) bool {
+	var bounds outputBounds
+	bounds.addText(text)
 	switch {
-	case b.unbounded, b.computesAPI, len(b.holds) == 0:
+	case bounds.unbounded, bounds.computesAPI, len(bounds.objects) == 0:
 		return false
-	case (definitions{}).passesDocuments(text, map[string]bool{}):
+	case (namedTemplates{}).emitsDocuments(text, map[string]bool{}):
 		return false
 	case strings.Contains(text, kinds.ClusterAPI), strings.Contains(text, "hypershift"): // it may run a controller
 		return false
 	}
-	for _, link := range b.holds {
+	for _, link := range bounds.objects {
 		switch {
 		case link.Kind == manifest.ConfigMap.Kind, link.Kind == manifest.Secret.Kind, link.Kind == manifest.Namespace.Kind:
 			return false

@@ -18,9 +18,9 @@ func TestWhatATemplateHolds(t *testing.T) {
 		"kind: ExternalSecret\nmetadata:\n  name: login\n":                            nil,
 		"kind: Secret\nmetadata:\n  name: {{ .Values.name }}\ndata:\n  id_rsa.pub: a": {{Kind: "Secret"}},
 	} {
-		var b limits
-		b.widen(text)
-		require.ElementsMatch(t, want, lists.Filter(b.holds, b.mayMatter), text)
+		var b outputBounds
+		b.addText(text)
+		require.ElementsMatch(t, want, lists.Filter(b.objects, b.mayReachNodes), text)
 	}
 }
 
@@ -44,6 +44,6 @@ func TestWhichTemplatesAreUnrelatedWithAnyValues(t *testing.T) {
 		"no controller of Cluster API": {"kind: Deployment\nlabel: cluster.x-k8s.io\n", false},
 		"no controller of HyperShift":  {"kind: Deployment\nimage: hypershift\n", false},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, unrelatedTemplate(tc.template)) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, isUnrelatedTemplate(tc.template)) })
 	}
 }

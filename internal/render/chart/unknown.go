@@ -22,65 +22,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file turns what depends on hidden values, on `lookup` and on capabilities into opaque
-// fields of the objects that are rendered, and into gaps for those that are not.
+// This file records what depends on hidden (unreadable) values, on `lookup` and on capabilities. A
+// rendered object gets opaque fields, and an object that is not rendered becomes a gap. A stand-in is
+// the concrete value that was rendered in place of an unknown one.
 
-// unsettled are the causes for which the rendered output is not even probable. A lookup also makes
-// a field unknown whenever anything in the release changes: the cluster may have changed since the
-// last upgrade, and the next one applies that.
-const unsettled = partial.Lookup | partial.EncryptedBranch
+// unpredictable are the causes for which the rendered output is not even probable. A `lookup` also
+// makes a field unknown whenever anything in the release changes: the cluster may have changed since
+// the last upgrade, and the next one applies that.
+const unpredictable = partial.Lookup | partial.EncryptedBranch
 
 type unknownMarker struct {
 	*render.Recipe
 	rel      *Release
 	rendered *helm.Output
-	// limits are those of the chart and its visible values.
-	limits func() limits
-	out    *render.Output
-	// reaching are the unsettled causes that can reach a field that rolls.
-	reaching partial.Causes
-	// encrypted is true if an encrypted value can reach such a field.
-	encrypted bool
-	// effects identify the values of the fields that either of them reaches.
-	effects []string
+	bounds   func() outputBounds
+	out      *render.Output
+	// rolloutCauses are the unpredictable causes that affect a field that can replace machines.
+	rolloutCauses partial.Causes
+	// encryptedMayRoll is true if an encrypted value affects such a field.
+	encryptedMayRoll bool
+	// effectDigests identify the values of those fields.
+	effectDigests []string
 	// alternatives are the pools that hidden values may give in another form; see alternatives.go.
 	alternatives map[string]*render.Object
 }
 
 func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, out *render.Output) {
 	u := &unknownMarker{Recipe: r, rel: rel, rendered: rendered, out: out}
-	u.limits = sync.OnceValue(func() limits { return limitsOf(r.Graph, c, visibleTexts(rel, options)) })
-	u.findAlternatives()
+	u.bounds = sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) })
+	u.indexAlternatives()
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
-			u.document(m.Template, d)
+			u.markDocument(m.Template, d)
 		}
 	}
-	if u.reaching.Has(unsettled) {
-		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.reaching), Cause: render.Latent, Extent: render.OnlyFields}
-		u.advise(&gap, u.reaching)
-		if !u.reaching.Has(partial.Lookup) && u.reaching.Has(partial.Encrypted|partial.Assumed) {
+	if u.rolloutCauses.Has(unpredictable) {
+		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.rolloutCauses), Cause: render.Latent, Extent: render.OnlyFields}
+		u.setAdvice(&gap, u.rolloutCauses)
+		if !u.rolloutCauses.Has(partial.Lookup) && u.rolloutCauses.Has(partial.Encrypted|partial.Assumed) {
 			gap.Missing = r.Unreadable()
 		}
-		if !u.reaching.Has(partial.Lookup) {
-			gap.Effect = u.effect("branches")
+		if !u.rolloutCauses.Has(partial.Lookup) {
+			gap.Effect = u.effectDigest("branches")
 		}
 		out.Gaps = append(out.Gaps, gap)
 	}
-	// The approval of a pool holds only stand-ins, so it must not cover new ciphertext.
-	if u.encrypted {
+	// A pool's approval covers only stand-ins, so new ciphertext needs a gap of its own.
+	if u.encryptedMayRoll {
 		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
 		out.Gaps = append(out.Gaps, render.Gap{
 			Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, MayBeUnrelated: true,
-			Digest: digest, Effect: u.effect("values"), Cause: render.Latent, Extent: render.OnlyFields,
+			Digest: digest, Effect: u.effectDigest("values"), Cause: render.Latent, Extent: render.OnlyFields,
 		})
 	}
 	if rendered.Undetermined != "" {
 		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.Latent}
 		if rel.ReadOverrides != nil {
-			u.advise(&gap, partial.Causes{Sources: partial.Assumed})
+			u.setAdvice(&gap, partial.Causes{Sources: partial.Assumed})
 		}
-		gap = u.limits().bound(gap, hidingOf(r, rel, options))
+		gap = u.bounds().narrowGap(gap, hiddenInputsOf(r, rel, options))
 		out.Gaps = append(out.Gaps, gap)
 		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
 	}
@@ -88,25 +88,26 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 
 var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
-// effect is the Effect of one of the gaps for encrypted values.
-func (u *unknownMarker) effect(gap string) string {
-	return manifest.Hash(append(lists.Set(u.effects), gap)...)
+// effectDigest returns a Gap.Effect. label distinguishes the gaps of one release.
+func (u *unknownMarker) effectDigest(label string) string {
+	return manifest.Hash(append(lists.Set(u.effectDigests), label)...)
 }
 
-func (u *unknownMarker) document(template string, d partial.Document) {
+func (u *unknownMarker) markDocument(template string, d partial.Document) {
 	if !d.Uncertain() {
 		return
 	}
 	objects := u.objectsOf(template, d)
 	for _, o := range objects {
-		u.object(o, d)
+		u.markObject(o, d)
 	}
-	if pool := u.poolOf(d); pool != nil {
+	if pool := u.renderedPoolFor(d); pool != nil {
 		u.markAlternative(pool, template, d)
 		return
 	}
-	if d.Text == "" || len(objects) == 0 || len(lists.Distinct(kindsOf(d))) > 1 || reachOf(d) == reachesByType {
-		u.missing(template, d, allFields(d))
+	isUnrendered := d.Text == "" || len(objects) == 0
+	if isUnrendered || len(lists.Distinct(kindsOf(d))) > 1 || impactOf(d) == impactByType {
+		u.addUnrenderedGap(template, d, combinedFields(d))
 	}
 }
 
@@ -123,93 +124,103 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render
 	return ofKind
 }
 
-func (u *unknownMarker) object(o *render.Object, d partial.Document) {
+// markObject adds an opaque field for each field of d that has an unknown cause, and masks the
+// stand-ins.
+func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
-	var standIns [][]string
+	var maskedPaths [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
-		at := manifest.Get(o.Value, field.Path)
+		value := manifest.Get(o.Value, field.Path)
 		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
 		mark.Remedy = u.valuesRemedy(field.Causes)
 		mark.Unanswered = field.Causes.Has(partial.Lookup)
 		if field.Causes.Has(partial.EncryptedBranch) {
 			render.MarkConditional(&mark)
 		}
-		if field.Causes.Has(partial.Lookup) { // a chart keeps a random value by looking it up
+
+		// A chart may keep a random value stable by looking it up, so the `lookup` is the real cause.
+		if field.Causes.Has(partial.Lookup) {
 			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
 		} else if field.Causes.Sources == partial.Random {
-			continue // markUnstable has seen that
+			continue // markRandomFields has marked it
 		}
 		if field.Causes.Sources == 0 {
 			continue
 		}
-		// Pausing replaces nothing, and a chart may let hidden values tie it to any other value.
+		// Pausing replaces no machine, so it may depend on overridable values.
 		if field.Causes.Sources == partial.Assumed && mark.Field == "spec.paused" {
 			continue
 		}
-		// A name that differs between two stand-ins differs because of what is known.
-		mark.Masked = field.StandIn && at.Present() && !at.IsMap() && !at.IsList() && !identifies(field.Path)
+
+		// Identifying fields are not masked: if they differ between revisions, a known input made them
+		// differ.
+		mark.Masked = field.StandIn && value.Present() && !value.IsMap() && !value.IsList() && !isIdentifyingField(field.Path)
 		mark.Assumed = !field.Causes.Has(^(partial.Assumed | partial.Capability)) && !mark.Masked
 		if mark.Masked && kinds.Describes(o.GroupKind()) {
-			standIns = append(standIns, field.Path)
+			maskedPaths = append(maskedPaths, field.Path)
 		}
-		if field.Causes.Has(unsettled|partial.Encrypted) && render.AffectsMachines(field.Path) && u.reachesMachines(o) {
-			u.encrypted = u.encrypted || field.Causes.Has(partial.Encrypted)
-			u.effects = append(u.effects, manifest.Hash(o.Kind, o.Namespace, o.Name, mark.Field, field.Token, field.Layout))
-			if field.Causes.Has(unsettled) {
-				u.reaching = u.reaching.With(field.Causes)
-				mark.Token, mark.Layout = u.unsettledToken(o, field)
+		if field.Causes.Has(unpredictable|partial.Encrypted) && render.AffectsMachines(field.Path) && u.mayReplaceMachines(o) {
+			u.encryptedMayRoll = u.encryptedMayRoll || field.Causes.Has(partial.Encrypted)
+			u.effectDigests = append(u.effectDigests, manifest.Hash(o.Kind, o.Namespace, o.Name, mark.Field, field.Token, field.Layout))
+			if field.Causes.Has(unpredictable) {
+				u.rolloutCauses = u.rolloutCauses.With(field.Causes)
+				mark.Token, mark.Layout = u.unpredictableToken(o, field)
 			}
 		}
-		if field.Causes.Has(unsettled) && render.AffectsMachines(field.Path) && render.MayBeInHouse(o.GroupKind()) {
+		if field.Causes.Has(unpredictable) && render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(o.GroupKind()) {
 			mark.Token = u.Digest()
 		}
 		o.Opaque = append(o.Opaque, mark)
 	}
-	if len(standIns) > 0 {
+
+	if len(maskedPaths) > 0 {
 		o.Object = manifest.Edited(o.Object, func(root *yaml.Node) {
-			for _, keys := range standIns {
+			for _, keys := range maskedPaths {
 				manifest.Set(root, keys, manifest.String(notKnown))
 			}
 		})
 	}
-	// The rules parse a version unless it is a variable.
-	for _, keys := range standIns {
+
+	// The rules would parse the masked text as a version, unless it is marked as a variable.
+	for _, keys := range maskedPaths {
 		if v := manifest.Get(o.Value, keys); keys[len(keys)-1] == "version" {
 			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Open, Text: notKnown, Field: v.Path(), Position: o.At(v)})
 		}
 	}
 }
 
-// unsettledToken identifies the value of a field with an unsettled cause. After a branch on an
-// encrypted value, its own token does, but must stay out of what stored approvals hold. Those of a
-// unit that takes values from the object hold the digest.
-func (u *unknownMarker) unsettledToken(o *render.Object, field partial.Field) (token, layout string) {
+// unpredictableToken returns the token and layout of a field with an unpredictable cause. After a
+// branch on an encrypted value, the field's own token identifies it, but is returned as layout, which
+// stored approvals do not hold. A ConfigMap or Secret keeps the unit's digest, which the approvals of
+// its readers hold.
+func (u *unknownMarker) unpredictableToken(o *render.Object, field partial.Field) (token, layout string) {
 	if field.Causes.Has(partial.Lookup) || manifest.ContentOf(o.GroupKind()) == manifest.Values {
 		return u.Digest(), field.Layout
 	}
 	return "", field.Token + field.Layout
 }
 
-// notKnown replaces a stand-in before the rules see it. They do not validate ciphertext.
+// notKnown replaces a stand-in before the rules see it. It looks like ciphertext, which they do not
+// validate.
 const notKnown = "ENC[not known]"
 
-func identifies(field []string) bool {
+func isIdentifyingField(field []string) bool {
 	return len(field) > 0 && slices.Contains([]string{"apiVersion", "apiGroup", "kind", "name", "namespace", "clusterName"}, field[len(field)-1])
 }
 
-// reachesMachines reports whether a change of an object that a chart renders can replace machines.
-func (u *unknownMarker) reachesMachines(o *render.Object) bool {
+// mayReplaceMachines reports whether a change of an object that a chart renders can replace machines.
+func (u *unknownMarker) mayReplaceMachines(o *render.Object) bool {
 	switch gk := o.GroupKind(); {
 	case manifest.DefinesUnit(gk):
 		return deliversLocally(o)
 	case manifest.ContentOf(gk) == manifest.Values:
-		return u.readByMachines(o.Name)
+		return u.isReadByMachines(o.Name)
 	}
 	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary
 }
 
-// deliversLocally reports whether a unit sends its objects to the management cluster. Any other
-// is an add-on of a workload cluster.
+// deliversLocally reports whether a unit delivers to the management cluster, and not to a workload
+// cluster.
 func deliversLocally(unit *render.Object) bool {
 	config := unit.Find("spec", "kubeConfig") // as a Giant Swarm App has it
 	if poolspec.Text(config.Find("inCluster")) == "false" && config.Find("secret", "name").Text() != "" {
@@ -218,9 +229,9 @@ func deliversLocally(unit *render.Object) bool {
 	return render.DestinationOf(unit.Object) == ""
 }
 
-// readByMachines reports whether the content of a ConfigMap or Secret can replace machines.
+// isReadByMachines reports whether the content of a ConfigMap or Secret can replace machines.
 // Cluster API never replaces any for that, but HyperShift and units may.
-func (u *unknownMarker) readByMachines(name string) bool {
+func (u *unknownMarker) isReadByMachines(name string) bool {
 	showsClusterAPI := false
 	for _, o := range u.out.Objects {
 		localUnit := manifest.DefinesUnit(o.GroupKind()) && deliversLocally(o)
@@ -230,7 +241,7 @@ func (u *unknownMarker) readByMachines(name string) bool {
 		}
 		showsClusterAPI = showsClusterAPI || kinds.Describes(o.GroupKind())
 	}
-	// A chart without machines may hold the configuration of another one's pool.
+	// A chart without machines may hold the configuration of a NodePool from another chart.
 	return !showsClusterAPI && slices.ContainsFunc(u.out.Objects, func(o *render.Object) bool { return o.Name == name && holdsNodeConfig(o) })
 }
 
@@ -241,12 +252,15 @@ func holdsNodeConfig(o *render.Object) bool {
 	return o.Find("data", "config").Exists() || o.Find("data", "tuning").Exists()
 }
 
-// allFields joins the fields of a document that can replace machines.
-func allFields(d partial.Document) partial.Field {
-	all, tokens, layouts := d.Guard, []string{d.Guard.Token}, d.Guard.Layout
+// combinedFields joins the fields of a document that can replace machines.
+func combinedFields(d partial.Document) partial.Field {
+	all := d.Guard
+	tokens := []string{d.Guard.Token}
+	layouts := d.Guard.Layout
 	for _, field := range d.Fields {
 		if render.AffectsSpec(field.Path) {
-			tokens, all.Causes = append(tokens, field.Token), all.Causes.With(field.Causes)
+			tokens = append(tokens, field.Token)
+			all.Causes = all.Causes.With(field.Causes)
 			layouts += field.Layout
 		}
 	}
@@ -254,51 +268,54 @@ func allFields(d partial.Document) partial.Field {
 	return all
 }
 
-// reachByType decides about a document of which it is not known what it is.
-func (u *unknownMarker) reachByType(d partial.Document) (r reach, assumption string) {
+// impactOfUnknownType estimates the impact of a document whose apiVersion or kind is unknown.
+func (u *unknownMarker) impactOfUnknownType(d partial.Document) (r impact, assumption string) {
 	causes := typeCauses(d)
 	switch {
-	case causes.Has(partial.Encrypted | partial.Lookup), u.limits().unbounded:
-		return reachesMachines, ""
+	case causes.Has(partial.Encrypted | partial.Lookup), u.bounds().unbounded:
+		return impactOnMachines, ""
 	case !causes.Has(partial.Assumed) && !d.Guard.Causes.Has(partial.Assumed) && len(d.Kinds) > 0:
-		return reachesByName, "" // only visible text gives its type
-	case u.rel.ReadOverrides != nil && u.limits().hasWorkloads:
-		return reachesByName, noPoolInValues
+		return impactByName, "" // only visible text gives its type
+	case u.rel.ReadOverrides != nil && u.bounds().hasWorkloads:
+		return impactByName, noPoolInValues
 	}
-	return reachesMachines, ""
+	return impactOnMachines, ""
 }
 
-// missing records a document that other values may give, or give as another kind.
-func (u *unknownMarker) missing(template string, d partial.Document, content partial.Field) {
+// addUnrenderedGap adds a gap for a document that other values may produce, or produce with another
+// kind.
+func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, content partial.Field) {
 	gap := render.Gap{Digest: content.Token, Cause: render.Latent}
-	u.advise(&gap, content.Causes)
-	// The approval of a chart without a definition holds this digest. What it hides are capabilities.
+	u.setAdvice(&gap, content.Causes)
+	// Stored approvals of a standalone chart hold this digest without the layout, if only capabilities
+	// are unknown.
 	if content.Layout != "" && (u.Definition() != nil || content.Causes.Has(^partial.Capability)) {
 		gap.Digest = manifest.Hash(content.Token, content.Layout)
 	}
 	if u.rel.Source != nil {
 		gap.Position = model.Position{File: template, Line: 1}
 	}
-	what, reach := "an object", reachOf(d)
+	documentImpact := impactOf(d)
+	what := "an object"
 	if len(d.Kinds) > 0 && !d.Kinds[0].Computed {
 		what = "a " + d.Kinds[0].Text
 	}
 	gap.Reason = path.Base(template) + " may give " + what + " that is not rendered: it " + u.reason(content.Causes)
-	if reach == reachesByType {
-		reach, gap.Assumption = u.reachByType(d)
+	if documentImpact == impactByType {
+		documentImpact, gap.Assumption = u.impactOfUnknownType(d)
 	}
-	switch reach {
-	case reachesNothing:
+	switch documentImpact {
+	case noImpact:
 		return
-	case reachesByName:
+	case impactByName:
 		gap.Extent, gap.Holds = render.OnlyListed, linksOf(d)
-		if content.Causes.Has(unsettled) && slices.ContainsFunc(kindsOf(d), render.MayBeInHouse) {
+		if content.Causes.Has(unpredictable) && slices.ContainsFunc(kindsOf(d), render.IsUnknownCustomKind) {
 			gap.Digest = u.Digest()
 		}
-	case reachesMachines:
-		if content.Causes.Has(unsettled) {
-			u.reaching = u.reaching.With(content.Causes)
-			u.effects = append(u.effects, manifest.Hash(content.Token, content.Layout))
+	case impactOnMachines:
+		if content.Causes.Has(unpredictable) {
+			u.rolloutCauses = u.rolloutCauses.With(content.Causes)
+			u.effectDigests = append(u.effectDigests, manifest.Hash(content.Token, content.Layout))
 		}
 	}
 	u.out.Unbounded = u.out.Unbounded || gap.Extent != render.OnlyListed
@@ -322,11 +339,11 @@ func fieldName(keys []string) string {
 	return cmp.Or(strings.TrimPrefix(name.String(), "."), "spec")
 }
 
-// reason completes a sentence about what has the causes.
+// reason words the causes as the end of a sentence about a field.
 func (u *unknownMarker) reason(causes partial.Causes) string {
 	switch {
 	case causes.Has(partial.Lookup):
-		return "depends on a `lookup` of " + lists.Few(lists.Distinct(lists.Map(causes.Among(u.rendered.Unanswered), describeCall)), 3)
+		return "depends on a `lookup` of " + lists.Few(lists.Distinct(lists.Map(causes.CallsIn(u.rendered.Unanswered), describeCall)), 3)
 	case causes.Has(partial.Encrypted):
 		return "depends on a value that is encrypted or not in the repository"
 	case causes.Has(partial.Assumed):
@@ -337,10 +354,10 @@ func (u *unknownMarker) reason(causes partial.Causes) string {
 	return "depends on a random value or the clock"
 }
 
-func (u *unknownMarker) advise(gap *render.Gap, causes partial.Causes) {
+func (u *unknownMarker) setAdvice(gap *render.Gap, causes partial.Causes) {
 	gap.MayBeUnrelated = false
 
-	commands := lists.Distinct(lists.Pick(causes.Among(u.rendered.Unanswered), supplyingCommand))
+	commands := lists.Distinct(lists.Pick(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
 	switch {
 	case len(commands) > 0:
 		gap.How = "save the output of `" + strings.Join(commands, "` and `") + "`, and name it with --lookup"

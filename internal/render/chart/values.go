@@ -38,7 +38,7 @@ func isSOPSMetadata(v any) bool {
 	return metadata["version"] != nil && len(metadata) == 1
 }
 
-// HiddenValue takes the place of a single value that cannot be read.
+// HiddenValue returns the placeholder for a single value that cannot be read.
 func HiddenValue(token string) string { return helm.HiddenValue(manifest.Hash(token)) }
 
 // setValues gives a release its values, and says which of them are not known.
@@ -64,23 +64,23 @@ func setValues(r *render.Recipe, rel *Release, c *helm.Chart, options *helm.Rele
 	}
 	options.Decrypted = true
 	if def := r.Definition(); def != nil && rel.Incomplete {
-		options.Assumed = withPlaceholders(options.Values, nil)
-		assumeOpaque(def, options)
+		options.Assumed = pathsWithVariables(options.Values, nil)
+		assumeOpaqueValues(def, options)
 	}
 	return nil
 }
 
-// withPlaceholders lists the paths of the values that hold a variable.
-func withPlaceholders(v any, path []string) (paths [][]string) {
+// pathsWithVariables lists the paths of the values that hold a variable.
+func pathsWithVariables(v any, path []string) (paths [][]string) {
 	path = slices.Clip(path)
 	switch v := v.(type) {
 	case Values:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			paths = append(paths, withPlaceholders(v[key], append(path, key))...)
+			paths = append(paths, pathsWithVariables(v[key], append(path, key))...)
 		}
 	case []any:
 		for i, item := range v {
-			paths = append(paths, withPlaceholders(item, append(path, strconv.Itoa(i)))...)
+			paths = append(paths, pathsWithVariables(item, append(path, strconv.Itoa(i)))...)
 		}
 	case string:
 		if model.HoldsPlaceholder(v) {
@@ -90,17 +90,18 @@ func withPlaceholders(v any, path []string) (paths [][]string) {
 	return paths
 }
 
-// assumeOpaque passes on what is not known of a definition that another unit renders.
-func assumeOpaque(def *render.Object, options *helm.Release) {
+// assumeOpaqueValues marks Helm values as only assumed where the HelmRelease or Application, itself
+// rendered by another unit, has unknown fields.
+func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 	for _, field := range def.Opaque {
 		keys := manifest.Keys(field.Field)
-		at := manifest.Get(def.Value, keys)
+		value := manifest.Get(def.Value, keys)
 		start := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
 		switch {
-		case start < 0, render.WhyHidden(at.Text()) != "", model.HoldsPlaceholder(at.Text()):
-		case start+1 < len(keys) && at.Present() && !at.IsMap():
+		case start < 0, render.WhyHidden(value.Text()) != "", model.HoldsPlaceholder(value.Text()):
+		case start+1 < len(keys) && value.Present() && !value.IsMap():
 			options.Assumed = append(options.Assumed, keys[start+1:])
-		case at.IsScalar(): // the values are one text
+		case value.IsScalar(): // the values are one text
 			options.Overrides = Values{}
 		case options.Overrides == nil: // there may be further values
 			options.Overrides = helm.MergeValues(Values{}, options.Values)
@@ -111,7 +112,8 @@ func assumeOpaque(def *render.Object, options *helm.Release) {
 // IsSOPSField reports whether a path is in the metadata of SOPS.
 func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".") }
 
-// Mentioned classifies the objects that values may carry into a chart's output.
+// Mentioned classifies the objects that values may carry into a chart's output, by the kinds that they
+// name.
 func Mentioned(v model.Value) (c manifest.Content) {
 	manifest.Leaves(v, func(leaf model.Value) {
 		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
@@ -130,8 +132,8 @@ func MentionedIn(s *render.Source, names []string) (c manifest.Content) {
 	return c
 }
 
-// AsRead returns what the Helm of a unit reads of values files.
-func AsRead(r *render.Recipe, files ...render.File) []render.File {
+// AsHelmReads returns values files as the unit's Helm reads them: Helm 3 reads only the first document.
+func AsHelmReads(r *render.Recipe, files ...render.File) []render.File {
 	files = slices.Clone(files)
 	for i := range files {
 		first, hasMore := helm.FirstDocument(files[i].Text)

@@ -16,11 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A script installs a chart with values files that no unit names. An edit of the chart can be
-// harmless with its defaults and still replace those machines, so the chart is rendered with each
-// such file too, wherever the chart or the file differs between two revisions.
+// A script may install a chart with values files that no Flux or Argo CD object names. An edit of the
+// chart can be harmless with its defaults and still replace those machines. So the chart is also
+// rendered with each such file (a "variant"), if the chart or the file differs between the revisions.
 
-// planVariants returns those recipes. Defaults is the recipe of the chart by itself.
+// planVariants returns the recipes of the variants. defaults is the recipe of the chart by itself.
 func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.Recipe {
 	g := defaults.Graph
 	if g.Other == nil || !c.content.Has(manifest.Clusters|manifest.Machines) {
@@ -31,21 +31,21 @@ func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.R
 		return nil
 	}
 
-	other := inspect(g, g.Other, sc.dir)
+	other := inspectFolder(g, g.Other, sc.dir)
 	differs := func(name string) bool { return c.Digest != other.Digest || valuesDiffer(g, name) }
 	if !slices.ContainsFunc(candidates, differs) {
 		return nil
 	}
 
 	// Either revision may recognize a file: the change may rename its keys in the chart.
-	own := lists.Filter(candidates, func(name string) bool {
-		return sc.owns(g, g.Tree, c, name) || sc.owns(g, g.Other, other, name)
+	valuesFiles := lists.Filter(candidates, func(name string) bool {
+		return sc.isValuesFileOf(g, g.Tree, c, name) || sc.isValuesFileOf(g, g.Other, other, name)
 	})
 	var recipes []*render.Recipe
-	for _, name := range lists.Filter(own, differs) {
+	for _, name := range lists.Filter(valuesFiles, differs) {
 		r := g.NewRecipe(discover.Candidate{Kind: discover.Chart, File: sc.file})
 		render.MakeVariant(r, defaults, name, valuesDiffer(g, name))
-		sc.planVariant(r, name, lists.Filter(own, func(sibling string) bool { return sibling != name }))
+		sc.planVariant(r, name, lists.Filter(valuesFiles, func(sibling string) bool { return sibling != name }))
 		recipes = append(recipes, r)
 	}
 	return recipes
@@ -60,28 +60,28 @@ func (sc standalone) candidateFiles(g *render.Graph, c *Chart) []string {
 	inside := lists.Filter(c.files, func(name string) bool {
 		return discover.MayBeExtraValues(g.Tree, name) && revision.Within(name, sc.dir)
 	})
-	return lists.Filter(lists.Set(slices.Concat(inside, g.LooseValues(), hiddenFiles(g))), func(name string) bool {
-		return discover.IsManifest(name) && g.Other.IsFile(name) && !g.Ignored(name) && !example.MatchString(name)
+	return lists.Filter(lists.Set(slices.Concat(inside, g.LooseValues(), dotFiles(g))), func(name string) bool {
+		return discover.IsManifest(name) && g.Other.IsFile(name) && !g.Ignored(name) && !examplePath.MatchString(name)
 	})
 }
 
-// hiddenFiles are those that discovery skips. A workflow may keep its values in .github.
-func hiddenFiles(g *render.Graph) []string {
+// dotFiles lists the files that discovery skips as hidden. A workflow may keep its values in .github.
+func dotFiles(g *render.Graph) []string {
 	return lists.Filter(lists.Concat(g.Paths, g.Tree.Files), func(name string) bool {
 		return slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
 	})
 }
 
-// example matches the files with which no cluster is installed. A folder "test" may be an
-// environment, and example.com a part of a cluster's name.
-var example = regexp.MustCompile(`(^|/)(examples?|samples?|docs?|tests|testdata|fixtures)/|(^|[/_.-])(example|sample)([_-][^/]*|\.values)?\.\w+$`)
+// examplePath matches files with which no cluster is installed. It does not match a folder "test",
+// which may be an environment, or example.com in a cluster's name.
+var examplePath = regexp.MustCompile(`(^|/)(examples?|samples?|docs?|tests|testdata|fixtures)/|(^|[/_.-])(example|sample)([_-][^/]*|\.values)?\.\w+$`)
 
-func (sc standalone) owns(g *render.Graph, t *revision.Tree, c *Chart, name string) bool {
+func (sc standalone) isValuesFileOf(g *render.Graph, t *revision.Tree, c *Chart, name string) bool {
 	keys := render.KeysIn(g, t, name)
 	if len(keys) == 0 || g.Store().File(t, name).Err != nil {
 		return false
 	}
-	return isValuesFile(sc.dir, name) || c.ownKeys() != nil && c.ownKeys().Owns(keys)
+	return isValuesFile(sc.dir, name) || c.localMachineKeys() != nil && c.localMachineKeys().Owns(keys)
 }
 
 func (sc standalone) planVariant(r *render.Recipe, name string, siblings []string) {
@@ -92,7 +92,7 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	r.Record(render.InApproval, valuesID(g, g.Tree, name))
 	r.Record(render.InCacheKey, name, g.Tree.ID(name))
 	r.ListFiles(s, []string{name}, nil)
-	// It must not be rendered before it is known whether a unit installs the chart.
+	// Definitions would make it render eagerly, before it is known whether a unit installs the chart.
 	r.Content &^= manifest.Definitions
 
 	release := func(read func() (Values, error)) *Release {
@@ -102,9 +102,9 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 		rel.ReadValues = func(*helm.Chart) (Values, error) { return read() }
 		return rel
 	}
-	rel := release(func() (Values, error) { return MergeFiles(AsRead(r, readFile(g.Tree, name))) })
-	rel.rendered = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
-		out.Gaps = append(out.Gaps, unexercised(g, loaded, rendered)...)
+	rel := release(func() (Values, error) { return MergeFiles(AsHelmReads(r, readFile(g.Tree, name))) })
+	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
+		out.Gaps = append(out.Gaps, unexercisedGaps(g, loaded, rendered)...)
 	}
 	Plan(r, rel)
 
@@ -114,11 +114,11 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	r.Record(render.InCacheKey, g.Other.ID(name))
 	r.Record(render.InCacheKey, lists.Map(siblings, g.Tree.ID)...)
 	r.AddStep(func(out *render.Output) {
-		shown := textOf(out)
+		renderedText := textOf(out)
 		out.UnevaluatedValues = unevaluatedValues(g, name, siblings, func(values Values) bool {
 			trial := r.Trial(nil)
 			Plan(trial, release(func() (Values, error) { return values, nil }))
-			return textOf(trial.RunSteps()) != shown
+			return textOf(trial.RunSteps()) != renderedText
 		})
 	})
 }
@@ -136,18 +136,17 @@ func textOf(out *render.Output) string {
 	return strings.Join(lists.Map(out.Objects, func(o *render.Object) string { return manifest.Canonical(o.Value) }), "")
 }
 
-// maxTrials bounds the renders that one edited file may cost.
-const maxTrials = 16
+// maxEditedValues limits the renders for one edited file, since each edited value costs one.
+const maxEditedValues = 16
 
-// unevaluatedValues lists the edited values of a file that may act differently together with
-// the chart's other values files, since a script may pass several. That is a value without an
-// effect by itself, and one that is added or removed while another file has it: a pool that looks
-// new may exist.
+// unevaluatedValues lists the edited values of a file that may act differently if a script passes it
+// together with sibling files: a value that has no effect by itself, and one that is added or removed
+// while a sibling sets it too (a pool that looks new may then exist).
 func unevaluatedValues(g *render.Graph, name string, siblings []string, changesOutput func(Values) bool) []string {
-	own, _ := readValues(g.Tree, name) // a file that does not parse fails the render
+	current, _ := readValues(g.Tree, name) // a file that does not parse fails the render
 	other, _ := readValues(g.Other, name)
-	edits := editedPaths(own, other, nil)
-	if len(edits) > maxTrials {
+	edits := editedPaths(current, other, nil)
+	if len(edits) > maxEditedValues {
 		return []string{"."}
 	}
 
@@ -158,9 +157,9 @@ func unevaluatedValues(g *render.Graph, name string, siblings []string, changesO
 	}
 	var out []string
 	for _, keys := range edits {
-		_, inOwn := valueAt(own, keys)
+		_, inCurrent := valueAt(current, keys)
 		_, inOther := valueAt(other, keys)
-		if inOwn != inOther && isShared(keys) || !changesOutput(withValueOf(other, own, keys)) {
+		if inCurrent != inOther && isShared(keys) || !changesOutput(withValueOf(other, current, keys)) {
 			out = append(out, path.Join(keys...))
 		}
 	}
@@ -198,7 +197,7 @@ func valueAt(values Values, keys []string) (v any, found bool) {
 	return v, found
 }
 
-// withValueOf copies values, with what from has at one of the results of editedPaths.
+// withValueOf returns a copy of values in which the path keys has the value of from, or is removed.
 func withValueOf(from, values Values, keys []string) Values {
 	out := Values{}
 	maps.Copy(out, values)

@@ -9,12 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// markVersion finds the fields that depend on what Flux adds to the version of a chart.
+// markVersion marks the fields that depend on the suffix that Flux adds to a chart's version. It finds
+// them by rendering again with another suffix.
 func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, out *render.Output) error {
-	if rel.VersionMark == nil {
+	if rel.VersionSuffix == nil {
 		return nil
 	}
-	mark, changes := rel.VersionMark(c)
+	mark, changes := rel.VersionSuffix(c)
 	if !changes || !surveyOf(r.Graph, c).usesVersion {
 		return nil
 	}
@@ -33,7 +34,7 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	if mark.Random {
 		return nil
 	}
-	// A field that differs without the addition differs with it, so the rules may compare it.
+	// A field that differs without the suffix also differs with it, so the rules may still compare it.
 	for _, o := range out.Objects {
 		o.Opaque = slices.DeleteFunc(o.Opaque, func(field render.Opaque) bool {
 			return field.Token == mark.Token && !render.AffectsMachines(manifest.Keys(field.Field))

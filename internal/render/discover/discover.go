@@ -18,7 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Kind is a kind of layout unit.
+// Kind is a kind of layout unit: something to render that is found by its files, not by a Flux or Argo
+// CD object.
 type Kind string
 
 // The kinds, as reports name them.
@@ -39,7 +40,7 @@ const (
 	Link Kind = "Link"
 )
 
-// Candidate may be a unit.
+// Candidate is a file or folder that may be a unit.
 type Candidate struct {
 	Kind Kind
 	// File is the manifest, or the file that makes its folder a unit.
@@ -77,7 +78,8 @@ func Find(t *revision.Tree, store *manifest.Store, o Options) Layout {
 			return c, true
 		}
 		f := store.File(t, c.File)
-		if w.stats.Add(f.Stats); len(f.Objects) > 0 || f.Relevant || f.Unsafe {
+		w.stats.Add(f.Stats)
+		if len(f.Objects) > 0 || f.Relevant || f.Unsafe {
 			return c, true
 		}
 		if IsHelmfile(t, store, c.File) {
@@ -96,12 +98,12 @@ func walk(t *revision.Tree, store *manifest.Store, o Options) *walker {
 		case t.IsSubmodule(name):
 			w.add(Candidate{Kind: Submodule, File: name})
 		case t.IsDir(name):
-			w.folder(name)
+			w.visitFolder(name)
 		case t.IsFile(name):
 			w.add(Candidate{Kind: Manifests, File: name})
 		}
 		for ; len(w.links) > 0; w.links = w.links[1:] {
-			w.link(w.links[0])
+			w.visitLink(w.links[0])
 		}
 	}
 	return w
@@ -113,8 +115,8 @@ const ChartFile = "Chart.yaml"
 // chartFolders hold parts of a chart, which are no manifests even if they parse.
 var chartFolders = []string{"templates", "charts", "crds", "files", "ci", "tests"}
 
-// IsChartData reports whether discovery leaves a file to a chart, whose templates may or may not
-// output it. That is neither a template nor a fixture of the chart's tests.
+// IsChartData reports whether a file is in a chart's charts, crds or files folder, which templates may
+// output.
 func IsChartData(t *revision.Tree, name string) bool {
 	return !slices.Contains([]string{"", "templates", "ci", "tests"}, chartFolder(t, name))
 }
@@ -183,7 +185,8 @@ type walker struct {
 	stats model.ReadStats
 }
 
-func (w *walker) first(name string) bool {
+// markSeen reports whether a name is new, after resolving links.
+func (w *walker) markSeen(name string) bool {
 	if resolved, err := w.tree.Resolve(name); err == nil {
 		name = resolved
 	}
@@ -193,44 +196,44 @@ func (w *walker) first(name string) bool {
 }
 
 func (w *walker) add(c Candidate) {
-	if w.first(c.File) {
+	if w.markSeen(c.File) {
 		w.found = append(w.found, c)
 	}
 }
 
-func (w *walker) folder(dir string) {
-	if !w.first(dir) {
+func (w *walker) visitFolder(dir string) {
+	if !w.markSeen(dir) {
 		return
 	}
 	entries, err := w.tree.ReadDir(dir)
 	if err != nil {
 		w.found = append(w.found, Candidate{Kind: Manifests, File: dir}) // reading it reports the fault
 	}
-	chart := w.tree.IsFile(path.Join(dir, ChartFile))
-	own := kustomize.File(w.tree, dir)
-	listing := own != "" && w.store.File(w.tree, own).Document().Find("resources").Exists()
+	isChart := w.tree.IsFile(path.Join(dir, ChartFile))
+	kustomizationFile := kustomize.File(w.tree, dir)
+	listsResources := kustomizationFile != "" && w.store.File(w.tree, kustomizationFile).Document().Find("resources").Exists()
 	for _, e := range entries {
 		switch name := path.Join(dir, e.Name()); {
-		case Hidden(e.Name()), w.skip(name), chart && slices.Contains(chartFolders, e.Name()):
+		case Hidden(e.Name()), w.skip(name), isChart && slices.Contains(chartFolders, e.Name()):
 			w.stats.SkippedFiles++
 		case e.Type() == fs.ModeSymlink:
 			w.links = append(w.links, name)
 		case e.Type() == revision.Submodule:
 			w.add(Candidate{Kind: Submodule, File: name})
 		case e.IsDir():
-			w.folder(name)
+			w.visitFolder(name)
 		default:
-			w.file(name, listing)
+			w.visitFile(name, listsResources)
 		}
 	}
 }
 
-func (w *walker) file(name string, unlisted bool) {
+func (w *walker) visitFile(name string, unlisted bool) {
 	// Objects are often kept in files called kustomization.yaml or fleet.yaml.
 	marker := IsMarker(name) && len(w.store.File(w.tree, name).Objects) == 0
 	switch {
 	case marker && path.Base(path.Dir(name)) == helmfileFolder:
-		if w.first(path.Dir(name) + "/*") { // the folder is one unit
+		if w.markSeen(path.Dir(name) + "/*") { // the folder is one unit
 			w.add(Candidate{Kind: markerKind(name), File: name})
 		}
 	case marker:
@@ -238,7 +241,8 @@ func (w *walker) file(name string, unlisted bool) {
 	case IsManifest(name):
 		w.add(Candidate{Kind: Manifests, File: name, Unlisted: unlisted})
 	default:
-		if w.stats.SkippedFiles++; w.generatesPools(name) {
+		w.stats.SkippedFiles++
+		if w.generatesPools(name) {
 			w.add(Candidate{Kind: Template, File: name})
 		} else if IsHelmfile(w.tree, w.store, name) {
 			w.add(Candidate{Kind: Helmfile, File: name})
@@ -271,13 +275,13 @@ func (w *walker) generatesPools(name string) bool {
 	return manifest.Mentioned(string(text)).Has(manifest.Clusters)
 }
 
-func (w *walker) link(name string) {
+func (w *walker) visitLink(name string) {
 	switch _, err := w.tree.Resolve(name); {
 	case errors.Is(err, revision.ErrOutside) && (IsManifest(name) || path.Ext(name) == ""):
 		w.add(Candidate{Kind: Link, File: name})
 	case w.tree.IsDir(name):
-		w.folder(name)
+		w.visitFolder(name)
 	case err == nil:
-		w.file(name, false)
+		w.visitFile(name, false)
 	}
 }

@@ -19,7 +19,7 @@ var (
 	helmChartFields = strings.Fields(`
 		chart version sourceRef reconcileStrategy valuesFiles valuesFile ignoreMissingValuesFiles suspend interval verify accessFrom`)
 
-	helmReleaseFields = slices.Concat(render.Below("chart.spec", helmChartFields), render.Below("install", helmActionFields), render.Below("upgrade", helmActionFields), strings.Fields(`
+	helmReleaseFields = slices.Concat(render.PrefixFields("chart.spec", helmChartFields), render.PrefixFields("install", helmActionFields), render.PrefixFields("upgrade", helmActionFields), strings.Fields(`
 		chartRef kubeConfig releaseName targetNamespace storageNamespace values valuesFrom postRenderers commonMetadata suspend
 		upgrade.preserveValues upgrade.chartNameChangeStrategy upgrade.force upgrade.cleanupOnFail
 		install.replace install.skipCRDs install.createNamespace rollback uninstall test chart.metadata chart.kind
@@ -34,11 +34,11 @@ var (
 		interval timeout type provider secretRef certSecretRef proxySecretRef serviceAccountName sts passCredentials insecure verify
 		accessFrom gitImplementation`)
 
-	// A download from a registry models two more.
+	// These further fields are modeled only if the artifact is downloaded from its registry.
 	downloadedSourceFields = slices.Concat(sourceFields, []string{"ref.semverFilter", "layerSelector.mediaType"})
 	chartSourceFields      = slices.Concat(downloadedSourceFields, []string{"layerSelector.operation"})
 
-	inlineOCIReleaseFields = slices.Concat(helmReleaseFields, render.Below("chart.spec", chartSourceFields))
+	inlineOCIReleaseFields = slices.Concat(helmReleaseFields, render.PrefixFields("chart.spec", chartSourceFields))
 
 	fluxInstanceFields = strings.Fields(`
 		sync.name sync.kind sync.url sync.ref sync.path sync.interval sync.pullSecret sync.provider kustomize.patches

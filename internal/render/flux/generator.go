@@ -20,13 +20,14 @@ const externalArtifact = "ExternalArtifact"
 
 var errRearranged = errors.New("an ArtifactGenerator assembles its source in a way that is not supported")
 
-// artifactCopy is one copy operation of an ArtifactGenerator.
+// artifactCopy is one copy operation of a Flux ArtifactGenerator, which assembles an artifact from
+// sources.
 type artifactCopy struct {
 	operation model.Value
 	source    model.Reference
-	// pattern selects files and folders of the source. Folder is its fixed part.
+	// pattern selects files and folders of the source, and folder is its part without wildcards.
 	pattern, folder string
-	// settings are all that the generator says about the operation.
+	// settings is the text of the operation, for digests.
 	settings string
 	// templated is true if the generator fills placeholders into it.
 	templated bool
@@ -72,9 +73,9 @@ func artifactCopies(r *render.Recipe, ref model.Reference) []artifactCopy {
 
 func hasWildcard(pattern string) bool { return strings.ContainsAny(pattern, "*?[") }
 
-// root returns the folder of the source that the artifact's root stands for, if the
+// sourceRoot returns the folder of the source that the artifact's root stands for, if the
 // operation does nothing but copy files below it to the same relative paths.
-func (c artifactCopy) root() (string, bool) {
+func (c artifactCopy) sourceRoot() (string, bool) {
 	// Generators could take each other's artifacts without end.
 	if c.templated || c.source.Kind == externalArtifact {
 		return "", false
@@ -100,9 +101,9 @@ func (c artifactCopy) root() (string, bool) {
 	return path.Join(".", root), ok
 }
 
-// copies reports whether an operation with a root takes a file of its source. It selects
-// files and whole folders as fs.Glob does, in which ** matches one path element.
-func (c artifactCopy) copies(name string) bool {
+// includes reports whether the operation copies a file of its source. It selects files and whole
+// folders as fs.Glob does, in which ** matches one path element.
+func (c artifactCopy) includes(name string) bool {
 	for at := range revision.Ancestors(name) {
 		selected, _ := path.Match(c.pattern, at) // an invalid pattern selects nothing
 		switch {
@@ -131,23 +132,23 @@ func (c artifactCopy) excludes(name string) bool {
 	return false
 }
 
-// commonRoot reports whether an artifact is a part of one folder of one source.
+// commonRoot returns the folder of one source of which an artifact is a plain subset, if there is one.
 func commonRoot(copies []artifactCopy) (string, bool) {
 	if len(copies) == 0 {
 		return "", false
 	}
-	first, _ := copies[0].root()
+	first, _ := copies[0].sourceRoot()
 	for _, c := range copies {
-		if root, ok := c.root(); !ok || root != first || c.source != copies[0].source {
+		if root, ok := c.sourceRoot(); !ok || root != first || c.source != copies[0].source {
 			return "", false
 		}
 	}
 	return first, true
 }
 
-// partOfSource returns the files of an artifact whose operations have a common root.
-func partOfSource(r *render.Recipe, copies []artifactCopy, root, probe string) (*render.Source, error) {
-	s, err := openSource(r, copies[0].source, path.Join(root, probe))
+// filteredSource returns the files of an artifact whose operations have a common root.
+func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath string) (*render.Source, error) {
+	s, err := openSource(r, copies[0].source, path.Join(root, neededPath))
 	if err != nil || !s.Own {
 		r.Record(render.InDigest, lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
 	}
@@ -158,34 +159,34 @@ func partOfSource(r *render.Recipe, copies []artifactCopy, root, probe string) (
 	part.Root = s.Path(root)
 	part.Tree = s.Tree.Hide(func(name string, _ fs.FileMode) bool {
 		relative := strings.TrimPrefix(name, s.Root+"/")
-		return !s.Tree.IsFile(name) || !slices.ContainsFunc(copies, func(c artifactCopy) bool { return c.copies(relative) })
+		return !s.Tree.IsFile(name) || !slices.ContainsFunc(copies, func(c artifactCopy) bool { return c.includes(relative) })
 	})
 	return &part, nil
 }
 
-// dependOnCopies makes a unit depend on the operations that make its source, and on their
-// files if those can make machines. They are not claimed, so that plain manifests among
-// them still get verdicts.
+// dependOnCopies makes a unit depend on the operations that make its source, and on their files if
+// those can make machines. Plain manifests among the files are still checked by themselves.
 func dependOnCopies(r *render.Recipe, copies []artifactCopy) {
-	files, machines := r.Trial(r.Definition()), false
+	fileReads := r.Trial(r.Definition())
+	mayMakeMachines := false
 	for _, c := range copies {
 		r.Record(render.InDigest, c.settings, r.LookUp(c.source).Token)
 		if c.source.Kind == externalArtifact {
 			continue
 		}
-		s, err := openSource(files, c.source, c.folder)
+		s, err := openSource(fileReads, c.source, c.folder)
 		if err != nil {
-			machines = true
+			mayMakeMachines = true
 			continue
 		}
-		names := lists.Filter(s.Tree.Files(s.Path(c.folder)), render.Configures)
-		files.Read(s, names...)
-		machines = machines || slices.ContainsFunc(names, func(name string) bool {
+		names := lists.Filter(s.Tree.Files(s.Path(c.folder)), render.MayAffectOutput)
+		fileReads.Read(s, names...)
+		mayMakeMachines = mayMakeMachines || slices.ContainsFunc(names, func(name string) bool {
 			text, _ := s.Tree.ReadFile(name) // a file that cannot be read is not copied
 			return revision.IsArchive(name) || manifest.Mentioned(string(text)).Has(manifest.Clusters|manifest.Machines)
 		})
 	}
-	if machines {
-		r.Include(files)
+	if mayMakeMachines {
+		r.Include(fileReads)
 	}
 }

@@ -33,7 +33,7 @@ func ReleaseName(o *model.Object) (name, namespace string) {
 	return name, cmp.Or(namespace, o.Namespace)
 }
 
-// HelmRelease is the unit kind of helm-controller.
+// HelmRelease says how to plan a Flux HelmRelease.
 var HelmRelease = render.Kind{Plan: planHelmRelease, Supplement: supplementRelease}
 
 // helmRelease is a HelmRelease that is being planned.
@@ -60,30 +60,30 @@ func planHelmRelease(r *render.Recipe) {
 	rel.SkipSchema = manifest.True(spec.Find("upgrade", "disableSchemaValidation"))
 	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
 	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Open })
-	rel.VersionMark = rel.versionMark
+	rel.VersionSuffix = rel.versionSuffix
 	renderers := spec.Find("postRenderers").Items()
 	rel.PostRenderers = lists.Map(renderers, func(v model.Value) string { return manifest.Canonical(v) })
 	rel.PostRender = func(objects []*model.Object) ([]*model.Object, error) { return postRenderAll(r, objects, renderers) }
 
-	hidden := planValues(r, &rel.Release, spec)
+	hiddenToken := planValues(r, &rel.Release, spec)
 	if err := rel.findChart(spec); err != nil {
 		r.AddGap(render.UnavailableGap(err))
 		return
 	}
 	if rel.Chart != nil {
 		chart.Plan(r, &rel.Release)
-		preserveValues(r, &rel.Release)
-		commonMetadata(r, spec.Find("commonMetadata"))
+		markPreservedValues(r, &rel.Release)
+		addCommonMetadata(r, spec.Find("commonMetadata"))
 		r.Unrelated = sync.OnceValue(rel.isUnrelated)
 		render.SetKindSearch(r, rel.namesKind)
 	}
-	if hidden != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hidden)
+	if hiddenToken != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
 	}
 }
 
-// isUnrelated lists what makes that certain: the chart is published, the release itself has all of
-// its values, and no text names machines.
+// isUnrelated reports whether the release certainly has nothing machine-related: the chart is
+// published, all values are inline, and no text names a machine kind.
 func (rel *helmRelease) isUnrelated() bool {
 	spec := rel.r.Definition().Find("spec")
 	values := manifest.Canonical(spec.Find("values"))
@@ -107,46 +107,49 @@ func (rel *helmRelease) namesKind(kind string) bool {
 func (rel *helmRelease) findChart(spec model.Value) error {
 	chartSpec := spec.Find("chart", "spec")
 	if hasInlineOCI(spec) {
-		rel.inlineOCI(chartSpec)
+		rel.useInlineOCI(chartSpec)
 		return nil
 	}
-	return rel.chartOfSource(rel.r.Definition(), spec, chartSpec)
+	return rel.findChartOfSource(rel.r.Definition(), spec, chartSpec)
 }
 
-// chartOfSource follows spec.chartRef or the spec of a HelmChart, which are parts of owner.
-func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec model.Value) error {
+// findChartOfSource sets rel.Chart from spec.chartRef or from chartSpec, which are parts of owner.
+func (rel *helmRelease) findChartOfSource(owner *render.Object, spec, chartSpec model.Value) error {
 	r := rel.r
 	ref := sourceRef(owner, cmp.Or(spec.Find("chartRef"), chartSpec.Find("sourceRef")))
 	rel.fromOCI = ref.Kind == "OCIRepository"
 	source := r.LookUp(ref)
-	direct := source.Object
-	if ref.Kind == "HelmChart" && direct != nil {
-		chartSpec = direct.Find("spec")
-		r.NoteUnmodeled(direct, chartSpec, helmChartFields)
-		ref = sourceRef(direct, chartSpec.Find("sourceRef"))
+	referenced := source.Object
+	if ref.Kind == "HelmChart" && referenced != nil {
+		chartSpec = referenced.Find("spec")
+		r.NoteUnmodeled(referenced, chartSpec, helmChartFields)
+		ref = sourceRef(referenced, chartSpec.Find("sourceRef"))
 		source = r.LookUp(ref)
 	}
+
 	rel.setDefaults(spec, chartSpec)
 	name := chartSpec.Find("chart").Text()
 	r.Names = append(r.Names, path.Base(cmp.Or(name, ref.Name)))
 	if ref.Kind == "GitRepository" || ref.Kind == "Bucket" {
-		return rel.chartInSource(ref, chartSpec)
+		return rel.findChartInGit(ref, chartSpec)
 	}
-	url := rel.chartInRepository(ref, source, chartSpec)
+	url := rel.findPublishedChart(ref, source, chartSpec)
+
 	if live := r.Graph.Live; live != nil {
-		held, err := live.Chart(r.Definition().Object, cmp.Or(direct, new(render.Object)).Object)
+		liveChart, err := live.Chart(r.Definition().Object, cmp.Or(referenced, new(render.Object)).Object)
 		if err != nil {
 			return err
 		}
-		if held != nil {
-			rel.Chart = &chart.Chart{Load: func() (*helm.Chart, error) { return helm.LoadArchive(held.Archive) }}
-			rel.Version = held.Version
+		if liveChart != nil {
+			rel.Chart = &chart.Chart{Load: func() (*helm.Chart, error) { return helm.LoadArchive(liveChart.Archive) }}
+			rel.Version = liveChart.Version
 			return nil
 		}
 	}
 	if url != "" {
 		return nil
 	}
+
 	what := "its chart is remote, and " + ref.Kind + " " + ref.Name
 	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) > 0 {
 		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, How: "repair that kustomization", Err: errUnbuiltSource}
@@ -154,24 +157,25 @@ func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec mode
 	return &render.RemoteError{What: what + " is not in the repository", Name: name, How: "add that object to the input and run with --fetch", Err: errNoSource}
 }
 
-// ReleaseOfTemplate starts the release that another controller makes of a chartSpec or chartRef.
-// It has no chart if the source is not known.
+// ReleaseOfTemplate starts the release that another controller, such as k0rdent, makes from a chartSpec
+// or chartRef. It has no chart if the source is not known.
 func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec model.Value) chart.Release {
 	if !spec.Find("chartSpec").Exists() && !spec.Find("chartRef").Exists() {
 		return chart.Release{}
 	}
 
 	rel := &helmRelease{r: r, Release: chart.Release{FollowsLock: true}}
-	rel.VersionMark = rel.versionMark
-	if rel.chartOfSource(template, spec, spec.Find("chartSpec")) != nil {
+	rel.VersionSuffix = rel.versionSuffix
+	if rel.findChartOfSource(template, spec, spec.Find("chartSpec")) != nil {
 		return chart.Release{}
 	}
 	return rel.Release
 }
 
-// unbuiltSources finds a source that no unit delivers in the files of those that do not build.
+// unbuiltSources looks for a Flux source that no unit delivers in the files of the units that fail to
+// build.
 func unbuiltSources(r *render.Recipe, ref model.Reference, delivered render.Found) []*render.Object {
-	// One without a URL is a patch that the build did not get to.
+	// A source without a URL is only a patch, which the failed build did not apply.
 	hasURL := func(o *render.Object) bool { return o != nil && o.Find("spec", "url").Exists() }
 	if hasURL(delivered.Object) || slices.ContainsFunc(delivered.Delivered, hasURL) {
 		return nil
@@ -195,12 +199,12 @@ func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 	}
 }
 
-// chartInSource finds a chart in a GitRepository or Bucket.
-func (rel *helmRelease) chartInSource(ref model.Reference, chartSpec model.Value) error {
+// findChartInGit finds a chart in a GitRepository or Bucket.
+func (rel *helmRelease) findChartInGit(ref model.Reference, chartSpec model.Value) error {
 	r, name := rel.r, chartSpec.Find("chart").Text()
 	rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"
 	r.Record(render.InApproval, fmt.Sprint(rel.perRevision))
-	s, err := openSource(r, ref, path.Join(name, chartProbe(name)))
+	s, err := openSource(r, ref, path.Join(name, chartMarkerFile(name)))
 	if err != nil {
 		return err
 	}
@@ -213,8 +217,8 @@ func (rel *helmRelease) chartInSource(ref model.Reference, chartSpec model.Value
 	return nil
 }
 
-// chartInRepository finds a published chart. It returns the URL, "" if that is not known.
-func (rel *helmRelease) chartInRepository(ref model.Reference, source render.Found, chartSpec model.Value) (url string) {
+// findPublishedChart finds a published chart. It returns the URL, "" if that is not known.
+func (rel *helmRelease) findPublishedChart(ref model.Reference, source render.Found, chartSpec model.Value) (url string) {
 	r, version := rel.r, cmp.Or(chartSpec.Find("version").Text(), "*")
 	var oci *fetch.Artifact
 	if repository := source.Object; repository != nil {
@@ -243,12 +247,13 @@ func (rel *helmRelease) chartInRepository(ref model.Reference, source render.Fou
 	return url
 }
 
-// versionMark says how Flux changes the build metadata of a chart's version, if it does.
-func (rel *helmRelease) versionMark(c *helm.Chart) (mark render.Opaque, changes bool) {
+// versionSuffix reports whether Flux changes the build metadata of the chart's version, and returns the
+// mark for the fields that depend on it.
+func (rel *helmRelease) versionSuffix(c *helm.Chart) (mark render.Opaque, changes bool) {
 	r := rel.r
 	switch {
 	case rel.Version != "":
-		return render.Opaque{}, false // the cluster shows it
+		return render.Opaque{}, false // the live cluster gave the exact version
 	case rel.perRevision:
 		return render.Opaque{Token: r.Digest(), Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
 	case rel.fromOCI:
@@ -256,7 +261,7 @@ func (rel *helmRelease) versionMark(c *helm.Chart) (mark render.Opaque, changes 
 	case len(rel.DefaultFiles) == 0:
 		return render.Opaque{}, false
 	case r.Graph.Live != nil && rel.Source == nil:
-		return render.Opaque{}, false // a hook gets a published chart from Flux
+		return render.Opaque{}, false // a preflight gets a published chart from Flux
 	}
 	return render.Opaque{Token: manifest.Hash("generation", rel.helmChartSpec, c.Version()), Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart"}, true
 }
@@ -266,8 +271,8 @@ var (
 	errUnbuiltSource = errors.New("repair that kustomization, so that the URL and version are known")
 )
 
-// chartProbe is what shows that a path of a source is a chart.
-func chartProbe(name string) string {
+// chartMarkerFile returns the file whose presence shows that a path is a chart, or "" for an archive.
+func chartMarkerFile(name string) string {
 	if revision.IsArchive(name) {
 		return ""
 	}

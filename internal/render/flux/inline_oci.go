@@ -22,12 +22,13 @@ func knownReleaseFields(spec model.Value) []string {
 	return helmReleaseFields
 }
 
-func (rel *helmRelease) inlineOCI(source model.Value) {
+func (rel *helmRelease) useInlineOCI(source model.Value) {
 	r := rel.r
 	url := source.Find("url").Text()
 	selected, _ := revisionOf(source)
 
-	// Stored approvals take it for a chart in Flux's default source, and hold its fields as supplements.
+	// Earlier releases took this for a chart in Flux's default source. These inputs keep their
+	// approvals valid.
 	r.Record(render.InApproval, "false", "flux-system", "HEAD", discover.ChartFile, "")
 	render.OutsideApproval(r, func() { chart.Remote(r, url, "", selected) })
 
@@ -35,7 +36,8 @@ func (rel *helmRelease) inlineOCI(source model.Value) {
 	rel.Chart = chart.FromArtifact(r, layerSelectionOf(source).Artifact(url, selected))
 }
 
-// supplementRelease also covers the fields of spec.chart that a HelmChart lacks.
+// supplementRelease adds the digests that the approval digest omits: those of supplementSources, and
+// the fields of spec.chart that a HelmChart lacks.
 func supplementRelease(r *render.Recipe, supplements map[string]string) {
 	supplementSources(r, supplements)
 

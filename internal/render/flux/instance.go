@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Instance is the unit kind of the Flux Operator.
+// Instance says how to plan a FluxInstance of the Flux Operator.
 var Instance = render.Kind{Plan: planInstance}
 
 // planInstance plans a FluxInstance of the Flux Operator. Its objects are the source and the
@@ -29,7 +29,7 @@ func planInstance(r *render.Recipe) {
 	r.Content = manifest.Definitions
 	r.RecordField(sync, "interval", "pullSecret", "provider")
 	r.RecordField(spec.Find("kustomize"))
-	// The folder tells the management clusters of a repository apart.
+	// The folder distinguishes the management clusters of a repository.
 	if root, found := r.Graph.RootOf(sync.Find("path").Text()); found {
 		s := &render.Source{Root: root, Own: true}
 		r.ClaimFolder(s, s.Path(sync.Find("path").Text()))
@@ -49,7 +49,7 @@ func planInstance(r *render.Recipe) {
 		}
 		at := def.At(sync)
 		for _, o := range objects {
-			o = manifest.Edited(o, func(root *yaml.Node) { moveTo(root, at) })
+			o = manifest.Edited(o, func(root *yaml.Node) { setPosition(root, at) })
 			o.Origin = model.Origin{File: at.File}
 			out.Objects = append(out.Objects, &render.Object{Object: o})
 		}
@@ -90,10 +90,10 @@ func syncObjects(instance *render.Object) []*model.Object {
 	}
 }
 
-// moveTo gives a generated tree the position of what it is generated from.
-func moveTo(n *yaml.Node, at model.Position) {
+// setPosition gives a generated tree the position of what it is generated from.
+func setPosition(n *yaml.Node, at model.Position) {
 	n.Line, n.Column = at.Line, at.Column
 	for _, child := range n.Content {
-		moveTo(child, at)
+		setPosition(child, at)
 	}
 }

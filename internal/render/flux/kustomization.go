@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Kustomization is the unit kind of kustomize-controller.
+// Kustomization says how to plan a Flux Kustomization.
 var Kustomization = render.Kind{Plan: planKustomization, Paths: kustomizationPaths, Supplement: supplementSources}
 
 func kustomizationPaths(g *render.Graph, def *render.Object) []render.SourcePath {
@@ -55,8 +55,8 @@ func planKustomization(r *render.Recipe) {
 	k.Replace("namespace", spec.Find("targetNamespace"))
 	addPatches(&k, spec, s.Tree, dir)
 	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
-	if substitution != nil && substitution.runs != never {
-		options.TryVariables = substitution.try
+	if substitution != nil && substitution.substitutes != never {
+		options.TryVariables = substitution.findStops
 		substitution.refuseInvalidNames(r, s)
 	}
 	kustomization.Plan(r, s, dir, options)
@@ -65,13 +65,13 @@ func planKustomization(r *render.Recipe) {
 	} else {
 		r.FillVariables()
 	}
-	commonMetadata(r, spec.Find("commonMetadata"))
+	addCommonMetadata(r, spec.Find("commonMetadata"))
 }
 
 // addPatches adds the patches and images of a Kustomization or of a post-renderer.
 func addPatches(k *kustomization.Overlay, from model.Value, t *revision.Tree, dir string) {
-	k.Common(from, t, dir)
-	k.Images(from.Find("images").Items())
+	k.AddCommonFields(from, t, dir)
+	k.MergeImages(from.Find("images").Items())
 	k.Extend("patchesStrategicMerge", lists.Map(from.Find("patchesStrategicMerge").Items(), inlinePatch))
 	var patches []*yaml.Node
 	for _, v := range from.Find("patchesJson6902").Items() {
@@ -87,7 +87,7 @@ func inlinePatch(v model.Value) *yaml.Node {
 	return manifest.String(string(text) + "\n")
 }
 
-func commonMetadata(r *render.Recipe, metadata model.Value) {
+func addCommonMetadata(r *render.Recipe, metadata model.Value) {
 	if metadata.Blank() {
 		return
 	}

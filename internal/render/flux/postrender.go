@@ -15,7 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// templateKey carries an object's template through a post-renderer.
+// templateKey is a temporary annotation that keeps the name of an object's template through a
+// post-renderer.
 var templateKey = []string{"metadata", "annotations", "rollout-pin.dev/template"}
 
 // postRenderAll runs the post-renderers of a HelmRelease.
@@ -57,12 +58,13 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
 	var out []*model.Object
 	for _, o := range r.Graph.Parse("", built, 0).Objects {
-		out = append(out, unmarked(o, objects[0].Origin.Template))
+		out = append(out, restoreTemplateOrigin(o, objects[0].Origin.Template))
 	}
 	return out, err
 }
 
-// mayMatch is false for a patch of a kind that the parser drops: it would find no target.
+// mayMatch is false for a patch of a kind that the parser drops. Kustomize would fail to find its
+// target.
 func mayMatch(r *render.Recipe, patch model.Value) bool {
 	if patch.Find("target").Exists() {
 		return true
@@ -72,12 +74,13 @@ func mayMatch(r *render.Recipe, patch model.Value) bool {
 	return len(r.Graph.Parse("patch.yaml", []byte(text), 0).Objects) > 0
 }
 
-// unmarked moves templateKey back into the origin of an object.
-func unmarked(o *model.Object, fallback string) *model.Object {
-	template, mark := cmp.Or(o.Find(templateKey...).Text(), fallback), templateKey
-	if len(maps.Collect(o.Find(mark[:2]...).Fields())) == 1 && o.Find(mark...).Exists() {
-		mark = mark[:2]
+// restoreTemplateOrigin moves templateKey back into the origin of an object.
+func restoreTemplateOrigin(o *model.Object, fallback string) *model.Object {
+	template := cmp.Or(o.Find(templateKey...).Text(), fallback)
+	removedPath := templateKey
+	if len(maps.Collect(o.Find(removedPath[:2]...).Fields())) == 1 && o.Find(removedPath...).Exists() {
+		removedPath = removedPath[:2]
 	}
 	o.Origin = model.Origin{File: template, Template: template}
-	return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, mark, nil) })
+	return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, removedPath, nil) })
 }

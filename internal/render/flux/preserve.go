@@ -11,10 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// preserveValues marks the output of a release that keeps the values and chart defaults of
-// its earlier revisions, which git does not show. They stay out of a comparison only while
-// the same values are set, for the same chart.
-func preserveValues(r *render.Recipe, rel *chart.Release) {
+// markPreservedValues marks machine-related objects as unknown if upgrade.preserveValues keeps earlier
+// values, which git does not show. The mark is equal in two revisions only if they set the same keys
+// for the same chart.
+func markPreservedValues(r *render.Recipe, rel *chart.Release) {
 	if !manifest.True(r.Definition().Find("spec", "upgrade", "preserveValues")) || r.Graph.Other == nil {
 		return
 	}
@@ -22,11 +22,11 @@ func preserveValues(r *render.Recipe, rel *chart.Release) {
 	r.AddStep(func(out *render.Output) {
 		c, err := rel.Chart.Load()
 		if err != nil {
-			return // that is a gap already
+			return // rendering has reported that
 		}
-		set, _ := rel.ReadValues(c) // so is this
+		values, _ := rel.ReadValues(c) // rendering has reported an error
 		mark := render.Opaque{
-			Field: "spec", Masked: true, Token: manifest.Hash(append(valuePaths("", set), rel.Chart.Digest, chartIdentity(c))...),
+			Field: "spec", Masked: true, Token: manifest.Hash(append(valuePaths("", values), rel.Chart.Digest, chartIdentity(c))...),
 			Reason: "may depend on earlier values, which upgrade.preserveValues keeps",
 		}
 		for _, o := range out.Objects {
@@ -40,9 +40,9 @@ func preserveValues(r *render.Recipe, rel *chart.Release) {
 func chartIdentity(c *helm.Chart) string { return c.Name() + " " + c.Version() }
 
 // valuePaths lists the values that are set, sorted.
-func valuePaths(prefix string, set chart.Values) []string {
+func valuePaths(prefix string, values chart.Values) []string {
 	var paths []string
-	for key, value := range set {
+	for key, value := range values {
 		name := fmt.Sprintf("%s%q.", prefix, key)
 		if nested, ok := value.(chart.Values); ok {
 			paths = append(paths, valuePaths(name, nested)...)

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// folderScan finds the resources of a folder that has no kustomization.
+// folderScan finds the resources of a folder that has no kustomization, as Flux does.
 type folderScan struct {
 	r      *render.Recipe
 	source *render.Source
@@ -21,7 +21,7 @@ type folderScan struct {
 func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 	scan := folderScan{r: r, source: s, dir: dir}
 	if s.Own {
-		render.SetScan(r, scan.wouldTake)
+		render.SetFileScan(r, scan.wouldPickUp)
 	}
 	return scan.resources(".")
 }
@@ -44,7 +44,7 @@ func (s folderScan) resources(below string) []string {
 		case s.mayHoldObjects(name):
 			out = append(out, relative)
 		case !s.isEmpty(name):
-			render.PlanStop(s.r, s.source, s.notAnObject(name))
+			render.PlanStop(s.r, s.source, s.notAnObjectStop(name))
 		}
 	}
 	return out
@@ -55,7 +55,7 @@ func (s folderScan) mayHoldObjects(name string) bool {
 	return f.Stats.Documents > 0 || f.Err != nil
 }
 
-// isEmpty asks the decoder that Flux uses.
+// isEmpty reports whether the decoder that Flux uses finds no document in a file.
 func (s folderScan) isEmpty(name string) (empty bool) {
 	defer func() { _ = recover() }() // Flux, too, takes a panic for invalid input
 
@@ -64,20 +64,20 @@ func (s folderScan) isEmpty(name string) (empty bool) {
 	return err == nil && len(objects) == 0
 }
 
-func (s folderScan) notAnObject(name string) render.Stop {
+func (s folderScan) notAnObjectStop(name string) render.Stop {
 	stop := render.Stop{
 		Position: model.Position{File: name, Line: 1}, Kind: render.NotAnObject, Subject: path.Base(name),
 		Reason: "Flux takes every YAML file below its path for a manifest, and this one holds no Kubernetes object",
 		How:    "move the file, or list it in .sourceignore",
 	}
-	if !s.knowsArtifact() {
+	if !s.knowsIgnoreRules() {
 		stop.Unless = "its source leaves the file out"
 	}
 	return stop
 }
 
-// knowsArtifact reports whether the rules are at hand by which the source omits files.
-func (s folderScan) knowsArtifact() bool {
+// knowsIgnoreRules reports whether the GitRepository was found, which says which files are omitted.
+func (s folderScan) knowsIgnoreRules() bool {
 	for ref, found := range s.r.Lookups() {
 		if ref.Kind == "GitRepository" && len(found) == 1 {
 			return true
@@ -86,6 +86,6 @@ func (s folderScan) knowsArtifact() bool {
 	return false
 }
 
-func (s folderScan) wouldTake(name string) bool {
+func (s folderScan) wouldPickUp(name string) bool {
 	return isYAML(name) && revision.Within(name, s.dir) && !revision.WouldHide(s.source.Tree, name)
 }

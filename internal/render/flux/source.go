@@ -40,31 +40,36 @@ func revisionOf(spec model.Value) (ref string, branch bool) {
 	return spec.Find("ref", "branch").Text(), true
 }
 
-// openSource finds the files that source-controller would publish for a source.
-func openSource(r *render.Recipe, ref model.Reference, probe string) (*render.Source, error) {
+// openSource finds the files that source-controller would publish for a source. neededPath is a path in
+// it that the unit reads.
+func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*render.Source, error) {
 	g, found := r.Graph, r.LookUp(ref)
 	object := cmp.Or(found.Object, new(render.Object)).Object
-	src, spec := render.GitSource{Name: ref.Name}, model.Value{}
+	src := render.GitSource{Name: ref.Name}
+	spec := model.Value{}
 	if object != nil {
 		spec = object.Find("spec")
 		src.URL = cmp.Or(spec.Find("url").Text(), spec.Find("bucketName").Text())
 		src.Ref, src.Branch = revisionOf(spec)
 		src.Layer = layerSelectionOf(spec)
 	}
+
 	if g.Live != nil {
 		t, err := g.Live.Artifact(ref, object)
 		if t == g.Tree {
 			return g.WorkTree(), err
 		}
-		r.RecordRemote(src, probe)
+		r.RecordRemote(src, neededPath)
 		r.Record(render.InApproval, spec.Find("ignore").Text())
 		return &render.Source{Tree: t, Root: ".", Label: ref.Kind + "/" + ref.Name + ":"}, err
 	}
+
 	copies := artifactCopies(r, ref)
 	if root, ok := commonRoot(copies); ok {
-		return partOfSource(r, copies, root, probe)
+		return filteredSource(r, copies, root, neededPath)
 	}
-	s, err := r.Open(src, probe)
+
+	s, err := r.Open(src, neededPath)
 	if err == nil && render.IsOCI(src.URL) && s.Exact() {
 		r.NoteUnmodeled(found.Object, spec, downloadedSourceFields)
 	} else {
@@ -89,6 +94,7 @@ func openSource(r *render.Recipe, ref model.Reference, probe string) (*render.So
 		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.Latent})
 		s.Partial = true
 	}
+
 	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.Texts(spec.Find("sparseCheckout")), "\n")}
 	s.Tree = render.OncePerGraph(g, key, key.filter)
 	return s, nil
@@ -115,9 +121,9 @@ func (k artifactKey) filter() *revision.Tree {
 	patterns = append(patterns, sourceignore.ReadPatterns(strings.NewReader(k.ignore), domain)...)
 	match := func(name string) bool { return ignoredByDefault(strings.TrimPrefix(name, k.root+"/")) }
 	if len(patterns) > 0 {
-		matcher, known := sourceignore.NewMatcher(append(sourceignore.VCSPatterns(domain), patterns...)), new(manifest.Memo[string, bool])
+		matcher, cache := sourceignore.NewMatcher(append(sourceignore.VCSPatterns(domain), patterns...)), new(manifest.Memo[string, bool])
 		match = func(name string) bool {
-			return known.Get(name, func() bool { return matcher.Match(strings.Split(name, "/"), false) })
+			return cache.Get(name, func() bool { return matcher.Match(strings.Split(name, "/"), false) })
 		}
 	}
 	sparse := lists.Map(strings.Fields(k.sparse), func(dir string) string { return path.Join(k.root, dir) })
@@ -146,13 +152,15 @@ func ignoredByDefault(name string) bool {
 	return false
 }
 
-// supplementSources covers how the OCIRepositories of a unit select their content.
+// supplementSources adds digests of how a unit's OCIRepositories select content, which the approval
+// digest omits.
 func supplementSources(r *render.Recipe, supplements map[string]string) {
 	for ref, sources := range r.Lookups() {
 		if ref.Kind != "OCIRepository" {
 			continue
 		}
-		// These are unmodeled only until the artifact is downloaded, so they replace those entries.
+		// An artifact that is not downloaded has these entries instead. Replacing them gives the same
+		// result either way.
 		delete(supplements, "spec.ref.semverFilter of its OCIRepository")
 		delete(supplements, "spec.layerSelector of its OCIRepository")
 		for _, source := range sources {

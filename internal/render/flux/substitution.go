@@ -21,11 +21,11 @@ import (
 )
 
 // Rendering substitutes value by value, and leaves what it cannot fill in. Flux substitutes in the
-// text of a whole object, and stops at the first that fails. This file tries it that way.
+// text of a whole object, and stops at the first error. This file finds those errors (render.Stop).
 
-const escapeIt = "write $${ for a literal ${, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled"
+const escapeAdvice = "write $${ for a literal ${, or annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled"
 
-// maxPlaceholders bounds those of one object, since their parser recurses.
+// maxPlaceholders limits the variables of one object, since their parser recurses.
 const maxPlaceholders = 10_000
 
 var variableName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
@@ -44,12 +44,12 @@ func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
 	}
 }
 
-// try returns what stops Flux in one object. It quotes no text, which may hold a secret.
-func (p *postBuild) try(o *model.Object) []render.Stop {
+// findStops returns what stops Flux in one object. It quotes no text, which may hold a secret.
+func (p *postBuild) findStops(o *model.Object) []render.Stop {
 	if !o.Mentions("${") || variables.Disabled(o) {
 		return nil
 	}
-	text := serialized(o.Value)
+	text := toYAML(o.Value)
 	if strings.Count(text, "${") > maxPlaceholders {
 		return []render.Stop{{
 			Position: o.At(o.Value),
@@ -67,7 +67,7 @@ func (p *postBuild) try(o *model.Object) []render.Stop {
 
 	stops := p.unsetVariables(o, text)
 	if p.breaksYAML(text) {
-		stops = append(stops, p.failure(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable"))
+		stops = append(stops, p.newStop(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable"))
 	}
 	return stops
 }
@@ -83,7 +83,7 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 		}
 		for line := range strings.Lines(field.Text()) {
 			if !parses(line) {
-				stop := p.failure(o, field, problem, escapeIt)
+				stop := p.newStop(o, field, problem, escapeAdvice)
 				stop.Subject = strings.TrimSpace(line) // the name of a generated object changes with any edit
 				stops = append(stops, stop)
 			}
@@ -91,24 +91,24 @@ func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	})
 
 	if len(stops) == 0 {
-		return []render.Stop{p.failure(o, o.Value, problem, escapeIt)}
+		return []render.Stop{p.newStop(o, o.Value, problem, escapeAdvice)}
 	}
 	return stops
 }
 
-func (p *postBuild) failure(o *model.Object, field model.Value, problem, how string) render.Stop {
+func (p *postBuild) newStop(o *model.Object, field model.Value, problem, how string) render.Stop {
 	stop := render.Stop{
 		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
 		Reason: "Flux cannot substitute variables in " + o.Kind + " " + o.Name + ": " + problem,
 	}
-	if p.runs == perhaps {
+	if p.substitutes == perhaps {
 		stop.Unless = "none of its optional sources of variables exists"
 	}
 	return stop
 }
 
-// serialized is empty for what kustomize has refused already.
-func serialized(v model.Value) string {
+// toYAML returns "" for a value that cannot be encoded, which kustomize has already refused.
+func toYAML(v model.Value) string {
 	asJSON, _ := manifest.JSON(v)
 	text, _ := yaml.JSONToYAML(asJSON)
 	return string(text)
@@ -121,7 +121,7 @@ func parses(text string) bool {
 
 // unsetVariables has a stop for each variable without a default that no source can have.
 func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
-	if p.unknown.Token != "" {
+	if p.undefinedVariables.Token != "" {
 		return nil
 	}
 	names := slices.DeleteFunc(requiredVariables(text), p.hasVariable)
@@ -138,7 +138,7 @@ func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 
 	var stops []render.Stop
 	for _, name := range names {
-		stop := p.failure(o, cmp.Or(firstUse[name], o.Value), "a variable has no value and no default", "define it, or "+escapeIt)
+		stop := p.newStop(o, cmp.Or(firstUse[name], o.Value), "a variable has no value and no default", "define it, or "+escapeAdvice)
 		stop.Kind = render.UnsetVariable
 		stop.Subject = name
 		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and makes it empty"
@@ -156,7 +156,8 @@ func (p *postBuild) hasVariable(name string) bool {
 // defaultOperators are those with which envsubst accepts an unset variable.
 var defaultOperators = []string{"-", "+", "=", "?", ":-", ":+", ":=", ":?"}
 
-// requiredVariables lists those that need a value. An evaluation would name only the first.
+// requiredVariables lists the variables without a default. Evaluating the text would name only the
+// first.
 func requiredVariables(text string) []string {
 	tree, err := parse.Parse(text)
 	if err != nil {
@@ -178,7 +179,8 @@ func requiredVariables(text string) []string {
 	return lists.Distinct(names)
 }
 
-// breaksYAML is false if a value cannot be seen.
+// breaksYAML reports whether substitution gives invalid YAML. It is false if a variable's value is
+// unknown.
 func (p *postBuild) breaksYAML(text string) bool {
 	allVisible := true
 	result, err := envsubst.Eval(text, func(name string) (string, bool) {
@@ -200,5 +202,5 @@ func (p *postBuild) isVisible(name string) bool {
 		return hasValue && hidden.Token == ""
 	}
 	_, given := p.given[name]
-	return !given && p.unknown.Token == ""
+	return !given && p.undefinedVariables.Token == ""
 }

@@ -31,15 +31,16 @@ type valuesFrom struct {
 	// refs are the references that can be merged, and objects has their data.
 	refs    []meta.ValuesReference
 	objects valuesClient
-	// overridesFrom is the first of refs that takes precedence over all that cannot be read, or -1.
-	overridesFrom int
-	// hidden is a token for what cannot be read.
-	hidden string
+	// firstOverride is the index of the first of refs that overrides all unreadable sources, or -1 if
+	// there are none.
+	firstOverride int
+	// hiddenToken changes with the sources that cannot be read.
+	hiddenToken string
 }
 
-// planValues plans the values of a HelmRelease. It returns a token for those that are hidden.
-func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hidden string) {
-	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, overridesFrom: -1}
+// planValues plans the values of a HelmRelease. It returns a token for those that cannot be read.
+func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hiddenToken string) {
+	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, firstOverride: -1}
 	var all []meta.ValuesReference
 	v.invalid = manifest.Decode(spec.Find("valuesFrom"), &all)
 	if v.invalid != nil {
@@ -48,13 +49,13 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hidden 
 	for _, from := range all {
 		v.lookUp(from)
 	}
-	rel.Incomplete = rel.Incomplete || v.hidden != ""
+	rel.Incomplete = rel.Incomplete || v.hiddenToken != ""
 	r.Content |= chart.Mentioned(spec.Find("values"))
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs) }
-	if v.overridesFrom >= 0 {
-		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.overridesFrom:]) }
+	if v.firstOverride >= 0 {
+		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.firstOverride:]) }
 	}
-	return v.hidden
+	return v.hiddenToken
 }
 
 func (v *valuesFrom) lookUp(from meta.ValuesReference) {
@@ -78,14 +79,14 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	case encrypted && from.TargetPath != "", !chart.ReadableValues(text):
 		v.addHidden(from, text)
 		return
-	case encrypted: // only single values are
+	case encrypted: // only single values are encrypted, and the keys can be read
 		v.add(from, data)
 		v.rel.Incomplete = true
 	default:
 		v.add(from, data)
-		v.hidden += found.Object.Tokens()
-		if hasStandIns(found.Object, key) {
-			v.overridesFrom = len(v.refs)
+		v.hiddenToken += found.Object.Tokens()
+		if hasUnknownEntry(found.Object, key) {
+			v.firstOverride = len(v.refs)
 		}
 	}
 	v.r.Content |= manifest.Mentioned(text)
@@ -100,14 +101,14 @@ func (v *valuesFrom) add(from meta.ValuesReference, data map[string]string) {
 	v.refs = append(v.refs, from)
 }
 
-// addHidden notes a source that cannot be read. One that sets a single value gets a stand-in,
-// which carries its token to the fields that it reaches.
+// addHidden records a source that cannot be read. One with a targetPath sets a single value, which gets
+// a placeholder that carries token to the fields that use it.
 func (v *valuesFrom) addHidden(from meta.ValuesReference, token string) {
-	v.hidden += fmt.Sprint(from)
+	v.hiddenToken += fmt.Sprint(from)
 	v.r.NoteUnreadable(from.Kind + " " + from.Name)
 	if from.TargetPath == "" {
-		v.hidden += token
-		v.overridesFrom = len(v.refs)
+		v.hiddenToken += token
+		v.firstOverride = len(v.refs)
 		return
 	}
 	from.Name = fmt.Sprint("hidden/", len(v.refs)) // its other keys may be readable
@@ -159,8 +160,8 @@ func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
 	return nil
 }
 
-// hasStandIns reports whether a chart wrote an entry of a ConfigMap or Secret without knowing it.
-func hasStandIns(o *render.Object, key string) bool {
+// hasUnknownEntry reports whether a chart wrote an entry of a ConfigMap or Secret from unknown inputs.
+func hasUnknownEntry(o *render.Object, key string) bool {
 	return slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool {
 		return o.Origin.Template != "" && slices.Contains(manifest.Keys(field.Field), key)
 	})

@@ -12,17 +12,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// postBuild is what a Kustomization substitutes.
+// postBuild holds the variables that a Flux Kustomization substitutes.
 type postBuild struct {
 	values map[string]string
 	secret map[string]bool
-	// hidden says what is not known about a variable: it is encrypted, or a source that
-	// is not at hand may override it. Unknown says the same of all other variables.
-	hidden  map[string]render.Opaque
-	unknown render.Opaque
+	// hidden has an entry for each defined variable. Its Token is set if the value is encrypted, or a
+	// missing source may override it. undefinedVariables says the same of all other names.
+	hidden             map[string]render.Opaque
+	undefinedVariables render.Opaque
 	// given are the variables that the user states.
-	given map[string]string
-	runs  likelihood
+	given       map[string]string
+	substitutes likelihood
 }
 
 // likelihood says whether Flux substitutes at all. Without any variable it does not.
@@ -43,30 +43,30 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}, given: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
-		switch complete := p.read(ref, r.LookUp(ref)); {
+		switch complete := p.readSource(ref, r.LookUp(ref)); {
 		case complete:
 		case manifest.True(from.Find("optional")):
-			p.runs = max(p.runs, perhaps)
+			p.substitutes = max(p.substitutes, perhaps)
 		default:
-			p.runs = certainly
+			p.substitutes = certainly
 		}
 	}
 	for name, v := range spec.Find("substitute").Fields() {
 		p.set(name, v.Text(), def, v.Path())
 	}
 	if len(p.hidden) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
-		p.runs = certainly
+		p.substitutes = certainly
 	}
 	return p
 }
 
 // step substitutes the variables.
 func (p *postBuild) step(g *render.Graph) func(*render.Output) {
-	if p.runs == never && len(p.given) == 0 {
+	if p.substitutes == never && len(p.given) == 0 {
 		return func(*render.Output) {}
 	}
 	scope := variables.Scope{
-		Given: g.Variables, Flux: p.values, Complete: p.unknown.Token == "",
+		Given: g.Variables, Flux: p.values, Complete: p.undefinedVariables.Token == "",
 		Secret: func(name, value string) bool {
 			if p.secret[name] {
 				return true
@@ -77,18 +77,18 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 	return func(out *render.Output) {
 		for _, o := range out.Objects {
 			o.Object = scope.Fill(o.Object)
-			p.annotate(g, o)
+			p.markHiddenFields(g, o)
 		}
 		for i, gap := range out.Gaps {
 			if gap.Digest != "" && gap.Cause != render.Latent { // an omitted part may use any variable
-				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hidden, p.unknown))
+				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hidden, p.undefinedVariables))
 			}
 		}
 	}
 }
 
-// read takes the variables of a ConfigMap or Secret, and reports whether those are all that it has.
-func (p *postBuild) read(ref model.Reference, found render.Found) bool {
+// readSource takes the variables of a ConfigMap or Secret, and reports whether those are all that it has.
+func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	complete := found.Absent || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.Data(o.Object) {
@@ -100,7 +100,7 @@ func (p *postBuild) read(ref model.Reference, found render.Found) bool {
 		return true
 	}
 	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
-	p.unknown = render.Opaque{Token: p.unknown.Token + found.Token, Reason: reason}
+	p.undefinedVariables = render.Opaque{Token: p.undefinedVariables.Token + found.Token, Reason: reason}
 	for name, old := range p.hidden {
 		p.hidden[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
 	}
@@ -131,12 +131,12 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	}
 }
 
-// annotate marks the fields that depend on hidden variables, and conceals secret values.
-func (p *postBuild) annotate(g *render.Graph, o *render.Object) {
+// markHiddenFields marks the fields that depend on hidden variables, and conceals secret values.
+func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
 	for _, used := range o.Placeholders {
 		hidden, known := p.hidden[used.Name]
 		if !known {
-			hidden = p.unknown
+			hidden = p.undefinedVariables
 		}
 		if hidden.Token != "" {
 			// Where a value is at hand, the comparison itself shows that the text changed.

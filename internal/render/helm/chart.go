@@ -40,7 +40,7 @@ type sourceFile struct {
 	*templateFile
 }
 
-// templateFile is parsed when a release needs it, and only for the engine or the evaluator that runs it.
+// templateFile parses a template lazily: program for Helm's engine, and parsed for package partial.
 type templateFile struct {
 	text string
 	// program is nil if the template does not parse.
@@ -97,7 +97,7 @@ func (c *Chart) Archive() ([]byte, error) { return c.StampedArchive(Stamp{}) }
 
 // StampedArchive is Archive with another version, unless the stamp is zero.
 func (c *Chart) StampedArchive(stamp Stamp) ([]byte, error) {
-	files, err := c.stamped(stamp)
+	files, err := c.stampedFiles(stamp)
 	if err != nil {
 		return nil, err
 	}

@@ -75,11 +75,12 @@ func (l *chartLoader) loadDependency(ctx context.Context, d Dependency, dir stri
 	return l.loadArchive(data, path.Join(dir, "charts"))
 }
 
-// missingDependencies matches by name alone, as Helm does: a vendored chart of another
-// version is still what gets installed.
+// missingDependencies lists the dependencies that are not vendored. It matches by name alone, as Helm
+// does: a vendored chart of another version is still what gets installed.
 func missingDependencies(c *chart.Chart, alwaysLocked bool) []Dependency {
 	var missing []Dependency
-	requirements, locked := c.Metadata.Dependencies, lockInSync(c)
+	requirements := c.Metadata.Dependencies
+	locked := lockInSync(c)
 	if alwaysLocked && c.Lock != nil && !slices.Contains(c.Lock.Dependencies, nil) {
 		requirements, locked = c.Lock.Dependencies, false
 	}

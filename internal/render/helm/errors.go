@@ -66,7 +66,7 @@ func fileError(file string, err error) *manifest.Error {
 	return e
 }
 
-// inFile gives a file to an error that has none.
+// inFile sets the file of a chart error that has none.
 func inFile(file string, err error) error {
 	if e, ok := AsFault(err); ok && e.File == "" {
 		e.File = file
@@ -85,7 +85,7 @@ var (
 	quotedYAML    = regexp.MustCompile("(?s)(, key: |: map\\[|: \\[\\]).*| `.*`| '[^']{2,}'")
 	quotedText    = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|` + "`[^`]*`")
 	actionText    = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
-	word          = regexp.MustCompile(`[\pL\pN]+`)
+	wordPattern   = regexp.MustCompile(`[\pL\pN]+`)
 )
 
 const (
@@ -163,13 +163,13 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 // keepLiteralWords hides every word that no template contains. A chart can cut or
 // encode a secret before it puts it in a message, so searching for it is not enough.
 func keepLiteralWords(message string, templates map[string]*sourceFile) string {
-	literal := map[string]bool{word.FindString(redacted): true}
+	literal := map[string]bool{wordPattern.FindString(redacted): true}
 	for _, file := range templates {
-		for _, w := range word.FindAllString(file.text, -1) {
+		for _, w := range wordPattern.FindAllString(file.text, -1) {
 			literal[w] = true
 		}
 	}
-	return word.ReplaceAllStringFunc(oneLine(message), func(w string) string {
+	return wordPattern.ReplaceAllStringFunc(oneLine(message), func(w string) string {
 		if literal[w] {
 			return w
 		}
@@ -181,18 +181,18 @@ func redact(message string, sensitive []string) string {
 	return mask.Replace(message, sensitive, redacted)
 }
 
-// redactActions hides the words of secrets that hold template actions. An error of `tpl` quotes
-// single words of its text.
+// redactActions hides the words in secrets that contain template actions, since an error of `tpl`
+// quotes single words of its text.
 func redactActions(message string, secrets []string) string {
 	hidden := map[string]bool{}
 	for _, secret := range secrets {
 		for _, action := range actionText.FindAllString(secret, -1) {
-			for _, w := range word.FindAllString(action, -1) {
+			for _, w := range wordPattern.FindAllString(action, -1) {
 				hidden[w] = true
 			}
 		}
 	}
-	return word.ReplaceAllStringFunc(message, func(w string) string {
+	return wordPattern.ReplaceAllStringFunc(message, func(w string) string {
 		if hidden[w] {
 			return redacted
 		}

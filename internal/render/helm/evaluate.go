@@ -23,65 +23,70 @@ import (
 // their order and their context.
 const evaluateFunction = "_rolloutpin_evaluate"
 
-// evaluate renders a release whose inputs are partly unknown.
+// evaluate renders a release whose inputs are partly unknown, with package partial.
 func (c *Chart) evaluate(ctx context.Context, release Release, s scenario) (*rendering, error) {
-	r, err := c.evaluateEnabled(ctx, release, s, nil)
+	r, err := c.evaluateRun(ctx, release, s, nil)
 	if err != nil || !r.skippedSubcharts {
 		return r, err
 	}
 	// Enabling a subchart changes the values of its parent, so that takes a run of its own.
-	rest, err := c.evaluateEnabled(ctx, release, s, r)
+	secondRun, err := c.evaluateRun(ctx, release, s, r)
 	if err != nil {
 		return nil, err
 	}
-	maps.Copy(r.templates, rest.templates)
-	maps.Copy(r.texts, rest.texts)
-	maps.Copy(r.documents, rest.documents)
-	r.unanswered = rest.unanswered
+	maps.Copy(r.templates, secondRun.templates)
+	maps.Copy(r.texts, secondRun.texts)
+	maps.Copy(r.documents, secondRun.documents)
+	r.unanswered = secondRun.unanswered
 	return r, nil
 }
 
-// evaluateEnabled evaluates the templates of the enabled charts. Given that result, it
-// evaluates those of the subcharts that hidden values may enable.
-func (c *Chart) evaluateEnabled(ctx context.Context, release Release, s scenario, enabled *rendering) (*rendering, error) {
+// evaluateRun evaluates the templates of the enabled charts. With the result of that as firstRun, it
+// evaluates those of the subcharts that hidden (unreadable) values may enable.
+func (c *Chart) evaluateRun(ctx context.Context, release Release, s scenario, firstRun *rendering) (*rendering, error) {
 	r := c.newRendering()
-	if r.documents = map[string][]partial.Document{}; enabled != nil {
+	r.documents = map[string][]partial.Document{}
+	if firstRun != nil {
 		enableAll(r.chart)
 	}
+
 	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
 		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
-		top, err := renderValues(r.chart, release, s)
+		rootContext, err := buildRootContext(r.chart, release, s)
 		if err != nil {
 			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
 		}
-		values := release.unknownValues(top["Values"].(common.Values))
-		e := r.evaluator(ctx, b, release, s, top)
-		top["Values"] = common.Values(values)
-		switches := map[string]any{}
-		findSwitches(e, c.root, cmp.Or(enabled, r).chart, values, subchart{path: c.Name(), enabled: true}, switches)
-		if enabled != nil {
-			e.Unanswered = enabled.unanswered
+		values := release.withUnknownValues(rootContext["Values"].(common.Values))
+		e := r.newEvaluator(ctx, b, release, s, rootContext)
+		rootContext["Values"] = common.Values(values)
+		enabledByChart := map[string]any{}
+		findEnabled(e, c.root, cmp.Or(firstRun, r).chart, values, subchart{path: c.Name(), enabled: true}, enabledByChart)
+		if firstRun != nil {
+			e.Unanswered = firstRun.unanswered
 		}
+
 		var failure error
 		run := func(dot map[string]any) (string, error) {
 			name := dot["Template"].(common.Values)["Name"].(string)
 			owner := strings.TrimSuffix(dot["Template"].(common.Values)["BasePath"].(string), "/templates")
-			if enabled != nil && enabled.templates[name] != nil {
+			if firstRun != nil && firstRun.templates[name] != nil {
 				return "", nil
 			}
-			r.documents[name], failure = e.Execute(name, dot, switches[owner])
+			r.documents[name], failure = e.Execute(name, dot, enabledByChart[owner])
 			return "", failure
 		}
+
 		if err := c.replaceTemplates(r, e); err != nil {
 			return err
 		}
-		_, err = engine.Engine{CustomTemplateFuncs: template.FuncMap{evaluateFunction: run}}.RenderWithContext(ctx, r.chart, top)
+		_, err = engine.Engine{CustomTemplateFuncs: template.FuncMap{evaluateFunction: run}}.RenderWithContext(ctx, r.chart, rootContext)
 		if failed, ok := errors.AsType[*manifest.Error](failure); ok {
 			return evaluationError(failed, r.templates, release.Sensitive)
 		} else if err != nil {
 			return NewFault(b.File(), "the templates cannot be evaluated")
 		}
-		r.unanswered, r.skippedSubcharts = e.Unanswered, skipsSubcharts(r.chart, switches)
+		r.unanswered = e.Unanswered
+		r.skippedSubcharts = skipsSubcharts(r.chart, enabledByChart)
 		r.joinDocuments(b)
 		return nil
 	})
@@ -103,8 +108,8 @@ func (r *rendering) joinDocuments(b *sandbox.Budget) {
 	}
 }
 
-// evaluator also replaces the capabilities in top by what is known of them.
-func (r *rendering) evaluator(ctx context.Context, b *sandbox.Budget, release Release, s scenario, top common.Values) *partial.Evaluator {
+// newEvaluator makes the evaluator, and marks the unknown capabilities in rootContext.
+func (r *rendering) newEvaluator(ctx context.Context, b *sandbox.Budget, release Release, s scenario, rootContext common.Values) *partial.Evaluator {
 	functions := template.FuncMap{}
 	for name, function := range meteredFunctions() {
 		functions[name] = b.Meter(name, function)
@@ -112,9 +117,9 @@ func (r *rendering) evaluator(ctx context.Context, b *sandbox.Budget, release Re
 	maps.Copy(functions, (&fixedRandom{budget: b, alternate: s.otherRandom, calls: r.randomCalls}).functions())
 	e := partial.New(b, functions)
 	e.Lookup = release.Lookup
-	e.Other = func(name string, args []any) (any, error) { return callInEngine(ctx, b, name, args) }
+	e.CallOther = func(name string, args []any) (any, error) { return callInEngine(ctx, b, name, args) }
 
-	capabilities := top["Capabilities"].(*common.Capabilities)
+	capabilities := rootContext["Capabilities"].(*common.Capabilities)
 	given := map[string]any{"KubeVersion": &capabilities.KubeVersion, "APIVersions": capabilities.APIVersions, "HelmVersion": capabilities.HelmVersion}
 	if release.UnknownKubeVersion {
 		given["KubeVersion"] = partial.Assume("KubeVersion", &capabilities.KubeVersion, partial.Capability)
@@ -126,7 +131,7 @@ func (r *rendering) evaluator(ctx context.Context, b *sandbox.Budget, release Re
 		return capabilities.APIVersions.Has(api) || release.Serves != nil && release.Serves(api)
 	}
 	e.AssumeServed = release.OtherAPIs == ProbablyServed
-	top["Capabilities"] = given
+	rootContext["Capabilities"] = given
 	return e
 }
 
@@ -134,7 +139,8 @@ func (r *rendering) evaluator(ctx context.Context, b *sandbox.Budget, release Re
 func callInEngine(ctx context.Context, b *sandbox.Budget, name string, args []any) (result any, err error) {
 	const cost = 64 << 10 // of the engine's table of functions
 	b.Allocate(cost)
-	if b.Encode(args); strings.HasPrefix(name, "from") && len(args) == 1 {
+	b.Encode(args)
+	if strings.HasPrefix(name, "from") && len(args) == 1 {
 		text, _ := args[0].(string)
 		b.Decode(text)
 	}
@@ -194,7 +200,7 @@ func evaluationError(failed *manifest.Error, templates map[string]*sourceFile, s
 	return e
 }
 
-// withRandomMarked notes the fields whose token differs in a run with other random values.
+// withRandomMarked marks the fields that differ in others, a run with other random values.
 func withRandomMarked(documents, others []partial.Document) []partial.Document {
 	for i, d := range documents {
 		for j := range d.Fields {

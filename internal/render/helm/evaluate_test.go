@@ -50,7 +50,7 @@ func TestEvaluatorAgreesWithTheEngine(t *testing.T) {
 			require.NoError(t, err, "seed %d", seed)
 			for name, text := range want.texts {
 				if compared++; isManifest(name) {
-					assert.Equal(t, strings.Fields(string(documents(text))), strings.Fields(string(documents(got.texts[name]))), "seed %d", seed)
+					assert.Equal(t, strings.Fields(string(normalizeDocuments(text))), strings.Fields(string(normalizeDocuments(got.texts[name]))), "seed %d", seed)
 				}
 			}
 		}

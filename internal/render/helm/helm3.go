@@ -37,7 +37,7 @@ func FirstDocument(text []byte) (first []byte, hasMore bool) {
 	return []byte(documents[0]), true
 }
 
-// mayDifferInHelm3 lists what the differences need. Without any of it, both give the same objects.
+// mayDifferInHelm3 reports whether a release uses anything that the differences above affect.
 func (c *Chart) mayDifferInHelm3(release Release, r *rendering) bool {
 	if hasNull(release.Values) || hasNull(release.Defaults) {
 		return true
@@ -89,7 +89,7 @@ func mayEndInScalarSpace(document string) bool {
 	return endsInSpace && blockScalar.MatchString(text)
 }
 
-// trimDocuments keeps nil apart from an empty text.
+// trimDocuments trims each document as Helm 3 does. An empty text stays nil or non-nil, as it was.
 func trimDocuments(text []byte) []byte {
 	if len(text) == 0 {
 		return text
@@ -132,8 +132,8 @@ func valuesOfHelm3(ch *chart.Chart, given map[string]any) map[string]any {
 		}
 
 		// A null for a subchart is passed on, to remove that chart's own default.
-		own := overlay(tableAt(given, name), tableAt(ch.Values, name), keepNulls)
-		values[name] = valuesOfHelm3(sub, withGlobals(own, values))
+		subchartValues := overlay(tableAt(given, name), tableAt(ch.Values, name), keepNulls)
+		values[name] = valuesOfHelm3(sub, withGlobals(subchartValues, values))
 	}
 	return values
 }
@@ -184,18 +184,18 @@ func copyValue(value any) any {
 }
 
 // withGlobals puts the globals of a parent over those of a subchart, unless only one of two values is a map.
-func withGlobals(own, parent map[string]any) map[string]any {
-	if !isTableOrUnset(own, common.GlobalKey) || !isTableOrUnset(parent, common.GlobalKey) {
-		return own
+func withGlobals(subchartValues, parent map[string]any) map[string]any {
+	if !isTableOrUnset(subchartValues, common.GlobalKey) || !isTableOrUnset(parent, common.GlobalKey) {
+		return subchartValues
 	}
 
-	ownGlobals := tableAt(own, common.GlobalKey)
+	ownGlobals := tableAt(subchartValues, common.GlobalKey)
 	inherited := maps.Clone(tableAt(parent, common.GlobalKey))
 	maps.DeleteFunc(inherited, func(key string, _ any) bool {
 		_, isSet := ownGlobals[key]
 		return isSet && isTableOrUnset(ownGlobals, key) != isTableOrUnset(inherited, key)
 	})
-	return overlay(map[string]any{common.GlobalKey: overlay(inherited, ownGlobals, keepNulls)}, own, keepNulls)
+	return overlay(map[string]any{common.GlobalKey: overlay(inherited, ownGlobals, keepNulls)}, subchartValues, keepNulls)
 }
 
 func tableAt(values map[string]any, key string) map[string]any {

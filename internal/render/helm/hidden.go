@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 )
 
-// HiddenValue is the text to put among the values for one whose content and type are not
-// known. The digest is hexadecimal, and changes with it.
+// HiddenValue returns the placeholder for a value whose content and type cannot be read. digest is
+// hexadecimal, and changes with the real value.
 func HiddenValue(digest string) string { return hiddenPrefix + digest + "]" }
 
 const (
@@ -20,21 +20,22 @@ const (
 
 var ciphertextType = regexp.MustCompile(`^ENC\[AES256_GCM,[^\]]*type:(\w+)\]$`)
 
-// standIns are by the types of SOPS. Helm reads every number as a float.
-var standIns = map[string]any{"str": "hidden", "bytes": "hidden", "int": 1.0, "float": 1.0, "bool": true}
+// standInsByType are the values that are rendered in place of ciphertext, by its SOPS type. Helm reads
+// every number as a float.
+var standInsByType = map[string]any{"str": "hidden", "bytes": "hidden", "int": 1.0, "float": 1.0, "bool": true}
 
-// standIn returns what takes the place of a text that is not the real value.
-func standIn(text string) (value any, typed, hidden bool) {
+// standInFor returns the value to render for a text that is SOPS ciphertext or a HiddenValue.
+func standInFor(text string) (value any, typeKnown, isHidden bool) {
 	if !strings.Contains(text, ciphertextPrefix) && !strings.HasPrefix(text, hiddenPrefix) {
 		return nil, false, false
 	}
-	if m := ciphertextType.FindStringSubmatch(text); m != nil && standIns[m[1]] != nil {
-		return standIns[m[1]], true, true
+	if m := ciphertextType.FindStringSubmatch(text); m != nil && standInsByType[m[1]] != nil {
+		return standInsByType[m[1]], true, true
 	}
-	return standIns["str"], false, true
+	return standInsByType["str"], false, true
 }
 
-// replaceHidden copies values, with something else for each hidden one.
+// replaceHidden copies values, and replaces each hidden one by the result of with.
 func replaceHidden(value any, with func(text string, standIn any, typed bool) any) any {
 	switch value := value.(type) {
 	case map[string]any:
@@ -53,7 +54,7 @@ func replaceHidden(value any, with func(text string, standIn any, typed bool) an
 		}
 		return out
 	case string:
-		if standIn, typed, hidden := standIn(value); hidden {
+		if standIn, typed, hidden := standInFor(value); hidden {
 			return with(value, standIn, typed)
 		}
 	}
@@ -64,7 +65,7 @@ func withStandIns(values map[string]any) map[string]any {
 	return replaceHidden(values, func(_ string, standIn any, _ bool) any { return standIn }).(map[string]any)
 }
 
-func holdsHidden(value any) (found bool) {
+func containsHidden(value any) (found bool) {
 	replaceHidden(value, func(string, any, bool) any {
 		found = true
 		return nil
@@ -74,11 +75,11 @@ func holdsHidden(value any) (found bool) {
 
 // hidesValues reports whether some values are not known.
 func (r Release) hidesValues() bool {
-	return r.Overrides != nil || len(r.Assumed) > 0 || r.Decrypted && holdsHidden(r.Values)
+	return r.Overrides != nil || len(r.Assumed) > 0 || r.Decrypted && containsHidden(r.Values)
 }
 
-// unknownValues copies the values of a chart and its subcharts, and marks what is not known.
-func (r Release) unknownValues(values map[string]any) map[string]any {
+// withUnknownValues copies the values of a chart and its subcharts, and marks what is not known.
+func (r Release) withUnknownValues(values map[string]any) map[string]any {
 	out := replaceHidden(values, partial.Ciphertext).(map[string]any)
 	for _, path := range r.Assumed {
 		assume(out, path, strings.Join(path, "."))
@@ -86,14 +87,14 @@ func (r Release) unknownValues(values map[string]any) map[string]any {
 	switch {
 	case r.Overrides == nil:
 	case r.HiddenKeys == nil:
-		partial.Open(out, r.Overrides)
+		partial.MarkOverridable(out, r.Overrides)
 	default:
-		partial.OpenKeys(out, r.Overrides, r.HiddenKeys)
+		partial.MarkKeysOverridable(out, r.Overrides, r.HiddenKeys)
 	}
 	return out
 }
 
-// assume marks the value at a path, and returns what takes the place of the given one.
+// assume marks the value at a path as only probable, and returns the value to store.
 func assume(value any, path []string, id string) any {
 	if len(path) == 0 {
 		return partial.Assume(id, value, partial.Assumed)
@@ -115,20 +116,20 @@ func assume(value any, path []string, id string) any {
 	return value
 }
 
-// hiddenAt reports whether hidden values may decide if the value at a path is valid.
-func (r Release) hiddenAt(values map[string]any, path []string) bool {
-	related := func(assumed []string) bool {
+// dependsOnHidden reports whether hidden values may decide if the value at a path is valid.
+func (r Release) dependsOnHidden(values map[string]any, path []string) bool {
+	overlapsPath := func(assumed []string) bool {
 		n := min(len(assumed), len(path))
 		return slices.Equal(assumed[:n], path[:n])
 	}
-	if holdsHidden(valueAt(values, path)) || slices.ContainsFunc(r.Assumed, related) {
+	if containsHidden(valueAt(values, path)) || slices.ContainsFunc(r.Assumed, overlapsPath) {
 		return true
 	}
 	if r.Overrides == nil {
 		return false
 	}
 	// Helm copies the global values into every subchart.
-	if r.HiddenKeys != nil && !slices.ContainsFunc(r.HiddenKeys, related) && !slices.Contains(path, "global") {
+	if r.HiddenKeys != nil && !slices.ContainsFunc(r.HiddenKeys, overlapsPath) && !slices.Contains(path, "global") {
 		return false
 	}
 	// A list replaces the one below it, whereas maps are merged.

@@ -95,8 +95,8 @@ func (l *chartLoader) finish(root *chart.Chart) (*Chart, error) {
 	return &Chart{root: root, files: l.files}, nil
 }
 
-// count adds a file or folder to the size of the chart.
-func (l *chartLoader) count(name string, size int64) error {
+// addToSize adds a file or folder to the size of the chart.
+func (l *chartLoader) addToSize(name string, size int64) error {
 	l.bytes += size
 	l.entries++
 	if l.bytes > maxChartBytes || l.entries > maxChartFiles {
@@ -153,7 +153,7 @@ func (l *chartLoader) readFile(name string, info fs.FileInfo) ([]byte, error) {
 	if !info.Mode().IsRegular() {
 		return nil, NewFault(name, "not a regular file")
 	}
-	if err := l.count(name, info.Size()); err != nil {
+	if err := l.addToSize(name, info.Size()); err != nil {
 		return nil, err
 	}
 	data, err := fs.ReadFile(l.fsys, name)
@@ -168,7 +168,7 @@ func (l *chartLoader) readFolder(ctx context.Context, root, sub string, rules *i
 	if strings.Count(sub, "/") >= maxFolderDepth {
 		return nil, limitError(dir, "folders nest more than %d deep; look for a symbolic link to a parent folder", maxFolderDepth)
 	}
-	if err := errors.Join(ctx.Err(), l.count(dir, 0)); err != nil {
+	if err := errors.Join(ctx.Err(), l.addToSize(dir, 0)); err != nil {
 		return nil, err
 	}
 	entries, err := fs.ReadDir(l.fsys, dir)
@@ -219,7 +219,7 @@ func (l *chartLoader) loadArchive(data []byte, parent string) (*chart.Chart, err
 		return nil, NewFault("", "cannot read the chart archive: "+err.Error())
 	}
 	for _, f := range files {
-		if err := l.count("", int64(len(f.Data))); err != nil {
+		if err := l.addToSize("", int64(len(f.Data))); err != nil {
 			return nil, err
 		}
 	}
@@ -229,7 +229,7 @@ func (l *chartLoader) loadArchive(data []byte, parent string) (*chart.Chart, err
 // assemble builds a chart from its files. Subcharts are loaded here rather than by Helm
 // so that they have a fixed order, known paths and one size limit between them.
 func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(chartName string) string) (*chart.Chart, error) {
-	var own []*archive.BufferedFile
+	var ownFiles []*archive.BufferedFile
 	var vendored []*common.File
 	subcharts := map[string][]*archive.BufferedFile{}
 	for _, f := range files {
@@ -238,7 +238,7 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 		}
 		rest, ok := strings.CutPrefix(f.Name, "charts/")
 		if !ok || path.Ext(rest) == ".prov" {
-			own = append(own, f)
+			ownFiles = append(ownFiles, f)
 			continue
 		}
 		vendored = append(vendored, &common.File{Name: f.Name, Data: f.Data})
@@ -246,7 +246,7 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 			subcharts[sub] = append(subcharts[sub], &archive.BufferedFile{Name: name, Data: f.Data})
 		}
 	}
-	c, err := loader.LoadFiles(own)
+	c, err := loader.LoadFiles(ownFiles)
 	dir := folderOf(c.Name())
 	if err != nil {
 		return nil, loadError(dir, err)
@@ -304,7 +304,7 @@ func (l *chartLoader) prepareFiles(c *chart.Chart, dir string) error {
 		if err := sandbox.CheckTemplate(file.path, file.text); err != nil {
 			return sandboxError(err)
 		}
-		f.Data = nil // only instrument gives the engine a text
+		f.Data = nil // Chart.instrument gives the engine the text, with its resource checks
 	}
 	return nil
 }

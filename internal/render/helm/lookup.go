@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 )
 
-// lookup serves Helm's engine. It notes when an answer is not complete, and then finds nothing
-// or a part of the object.
-func (r *rendering) lookup(b *sandbox.Budget, answer func(partial.Call) partial.Answer) func(apiVersion, kind, namespace, name string) map[string]any {
+// lookupFunc returns the `lookup` function for Helm's engine. If an answer is incomplete, the function
+// returns what is known and sets r.lacksAnswer.
+func (r *rendering) lookupFunc(b *sandbox.Budget, answer func(partial.Call) partial.Answer) func(apiVersion, kind, namespace, name string) map[string]any {
 	return func(apiVersion, kind, namespace, name string) map[string]any {
 		if answer == nil {
 			return map[string]any{}

@@ -22,8 +22,8 @@ const (
 	letters  = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 )
 
-// fixedRandom replaces the functions whose results change from run to run. It has two
-// sets of results, which differ in every character so that any part of one shows.
+// fixedRandom replaces the template functions whose results change from run to run. It has two sets of
+// results, which differ in every character, so that comparing two renders shows each use.
 type fixedRandom struct {
 	budget    *sandbox.Budget
 	alternate bool
@@ -75,6 +75,7 @@ func (r *fixedRandom) functions() template.FuncMap {
 	return functions
 }
 
+// choose counts a call, and returns the result for the active set.
 func choose[T any](r *fixedRandom, first, alternate T) T {
 	r.calls[r.budget.OutermostFile()]++
 	if r.alternate {
@@ -154,7 +155,7 @@ func (r *fixedRandom) now() time.Time {
 	return choose(r, time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC), time.Date(2099, 12, 22, 13, 14, 15, 111111111, time.UTC))
 }
 
-// instant converts as Sprig does, which takes anything that is not a time for the present.
+// instant converts a date as Sprig does, which uses the current time for any other type.
 func (r *fixedRandom) instant(date any) time.Time {
 	switch date := date.(type) {
 	case time.Time:

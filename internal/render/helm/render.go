@@ -33,15 +33,15 @@ type Release struct {
 	// Name and Namespace default to those of `helm template`.
 	Name, Namespace string
 	Values          map[string]any
-	// Decrypted is true if the chart gets the plain text of the ciphertext of SOPS in Values,
-	// and another value for each HiddenValue.
+	// Decrypted is true if the real chart gets the plain text of SOPS ciphertext and of each
+	// HiddenValue in Values.
 	Decrypted bool
 	// Overrides is not nil if a layer of values cannot be read. It holds the values that take
 	// precedence over that layer; all others are only assumed.
 	Overrides map[string]any
 	// HiddenKeys, unless nil, are the paths of the only values that such a layer holds.
 	HiddenKeys [][]string
-	// Assumed are the paths of further values that may really be others.
+	// Assumed are the paths of further values that are only probable.
 	Assumed [][]string
 	// Defaults replaces the chart's values.yaml unless it is nil.
 	Defaults map[string]any
@@ -55,7 +55,8 @@ type Release struct {
 	APIVersions []string
 	// Discovered is true if APIVersions replaces that list, as it does when Helm asks a cluster.
 	Discovered bool
-	// OtherAPIs says what is known of the rest, apart from those that Serves, if set, accepts.
+	// OtherAPIs says whether the cluster serves the remaining APIs. Those that Serves accepts are
+	// served.
 	OtherAPIs Availability
 	Serves    func(apiVersion string) bool
 	// Lookup answers `lookup`. Without it every call finds nothing, as in Argo CD.
@@ -73,7 +74,7 @@ type Release struct {
 // Availability says whether a cluster serves an API.
 type Availability int
 
-// The degrees.
+// The degrees of availability.
 const (
 	NotServed Availability = iota
 	ProbablyNotServed
@@ -110,12 +111,12 @@ type Manifest struct {
 	RandomVariant []byte
 	// Uncertain is set if the template uses such values, and the variant did not render.
 	Uncertain bool
-	// Documents is nil unless the output depends on hidden values, on a `lookup` without an
-	// answer or on unknown capabilities. Text then has stand-ins.
+	// Documents is nil unless the output depends on hidden values, on a `lookup` without an answer or
+	// on unknown capabilities. Text then has stand-ins: concrete values in place of the unknown ones.
 	Documents []partial.Document
 }
 
-// scenario selects the results of the functions that depend on the environment.
+// scenario selects how one run renders. otherRandom picks the second set of random values.
 type scenario struct {
 	otherRandom bool
 	// maySkipEngine ends a run after the validation of the values, if the evaluator can replace it.
@@ -125,7 +126,7 @@ type scenario struct {
 // rendering is the result of one run of the engine.
 type rendering struct {
 	chart *chart.Chart
-	// By Helm's name for the template.
+	// These maps are keyed by Helm's name for the template.
 	templates map[string]*sourceFile
 	texts     map[string]string
 	documents map[string][]partial.Document
@@ -151,26 +152,29 @@ func (c *Chart) newRendering() *rendering {
 // Helm's engine gives the result unless an input is unknown. Package partial then evaluates
 // the templates, to find what depends on it.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
-	out, run := &Output{}, c.render
+	out := &Output{}
+	renderVariant := c.render
 	evaluate := sync.OnceValues(func() (*rendering, error) { return c.evaluate(ctx, release, scenario{}) })
-	first, err := run(ctx, release, scenario{maySkipEngine: shortcut.Allowed()})
-	if first.skippedEngine {
+	primary, err := c.render(ctx, release, scenario{maySkipEngine: shortcut.Allowed()})
+	if primary.skippedEngine {
 		if _, failure := evaluate(); failure != nil {
-			first, err = run(ctx, release, scenario{})
+			primary, err = c.render(ctx, release, scenario{})
 		}
 	}
-	if first.needsEvaluation(release, err) {
+
+	if primary.needsEvaluation(release, err) {
 		evaluated, failure := evaluate()
 		failed, isFault := AsFault(failure)
 		switch {
 		case failure == nil:
-			first, err, run = evaluated, nil, c.evaluate
+			primary, err = evaluated, nil
+			renderVariant = c.evaluate
 		case !isFault:
 			err = failure
 		case err == nil:
 			out.Undetermined = c.withoutSecrets(failed, release).Error()
-		case !errors.Is(failed, ErrLimit) && !samePlace(failed, err):
-			err = failed // the engine's error is one of a stand-in
+		case !errors.Is(failed, ErrLimit) && !hasSamePosition(failed, err):
+			err = failed // a stand-in caused the engine's error
 		}
 	}
 	if failed, ok := AsFault(err); ok {
@@ -178,11 +182,12 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	// A variant that fails is no fault of the chart; its manifests become uncertain.
+
+	// Render again with other random values. If that fails, the manifests become uncertain.
 	release.SkipSchema = true
-	variant := first
-	if len(first.randomCalls) > 0 || release.Upgrade && first.mentions(".Revision") {
-		if variant, err = run(ctx, release, scenario{otherRandom: true}); err != nil {
+	variant := primary
+	if len(primary.randomCalls) > 0 || release.Upgrade && primary.mentions(".Revision") {
+		if variant, err = renderVariant(ctx, release, scenario{otherRandom: true}); err != nil {
 			variant = nil
 		}
 	}
@@ -192,12 +197,12 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 
 	out.Credentials = mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})
 	if release.IncludeCRDs {
-		for _, crd := range first.chart.CRDObjects() {
+		for _, crd := range primary.chart.CRDObjects() {
 			out.Manifests = append(out.Manifests, Manifest{Template: c.files[crd.File].path, Text: crd.File.Data})
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(first.texts)) {
-		m := first.manifest(name, variant)
+	for _, name := range slices.Sorted(maps.Keys(primary.texts)) {
+		m := primary.manifest(name, variant)
 		if release.Helm3 {
 			m.Text = trimDocuments(m.Text)
 			m.RandomVariant = trimDocuments(m.RandomVariant)
@@ -206,8 +211,8 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 			out.Manifests = append(out.Manifests, m)
 		}
 	}
-	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), first.unanswered
-	out.MayDifferInHelm3 = c.mayDifferInHelm3(release, first)
+	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), primary.unanswered
+	out.MayDifferInHelm3 = c.mayDifferInHelm3(release, primary)
 	return out, nil
 }
 
@@ -219,7 +224,7 @@ func (c *Chart) withoutSecrets(e *manifest.Error, release Release) *manifest.Err
 	return e
 }
 
-func samePlace(a *manifest.Error, other error) bool {
+func hasSamePosition(a *manifest.Error, other error) bool {
 	b, ok := AsFault(other)
 	return ok && a.File == b.File && a.Line == b.Line
 }
@@ -233,12 +238,13 @@ func (r *rendering) needsEvaluation(release Release, err error) bool {
 		return true
 	}
 	// A value can hold a template.
-	asks := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
-	return asks && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
+	usesCapabilities := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
+	return usesCapabilities && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
 }
 
-// evaluatorReplacesEngine lists when a run of the engine adds nothing to an evaluation that succeeds.
-// Only the engine refuses an undefined function in a branch that is not taken, and a `lookup` is recorded.
+// evaluatorReplacesEngine reports whether a successful evaluation makes a run of the engine needless.
+// Only the engine rejects an undefined function in a branch that is not taken, and its `lookup` calls
+// are recorded.
 func (r *rendering) evaluatorReplacesEngine(release Release) bool {
 	if release.Lookup != nil || !r.needsEvaluation(release, nil) {
 		return false
@@ -254,12 +260,13 @@ func (r *rendering) evaluatorReplacesEngine(release Release) bool {
 // manifest compares a template's output with that of the variant, which is nil if it failed.
 func (r *rendering) manifest(name string, variant *rendering) Manifest {
 	file := r.templates[name].path
-	m := Manifest{Template: file, Text: documents(r.texts[name]), Uncertain: r.randomCalls[file] > 0 && variant == nil}
+	m := Manifest{Template: file, Text: normalizeDocuments(r.texts[name]), Uncertain: r.randomCalls[file] > 0 && variant == nil}
 	if variant != nil && variant.texts[name] != r.texts[name] {
-		m.RandomVariant = documents(variant.texts[name])
+		m.RandomVariant = normalizeDocuments(variant.texts[name])
 	}
 	if slices.ContainsFunc(r.documents[name], partial.Document.Uncertain) {
-		if m.Documents = r.documents[name]; variant != nil {
+		m.Documents = r.documents[name]
+		if variant != nil {
 			m.Documents = withRandomMarked(m.Documents, variant.documents[name])
 		}
 	}
@@ -303,9 +310,9 @@ func isManifest(name string) bool {
 	return !strings.HasPrefix(path.Base(name), "_") && !strings.HasSuffix(name, "NOTES.txt")
 }
 
-// documents splits and joins a template's output as Helm does, which is not quite as
+// normalizeDocuments splits and joins a template's output as Helm does, which is not quite as
 // YAML does, and drops the documents that hold only comments.
-func documents(text string) []byte {
+func normalizeDocuments(text string) []byte {
 	out := make([]byte, 0, len(text)+1)
 	for _, document := range SplitDocuments(strings.TrimLeftFunc(text, unicode.IsSpace)) {
 		document = strings.TrimLeftFunc(document, unicode.IsSpace)
@@ -320,8 +327,8 @@ func documents(text string) []byte {
 	return out
 }
 
-// SplitDocuments cuts a text at each line that begins with "---", as Helm does. Its regular expression
-// takes longer on a chart's CRDs than the render.
+// SplitDocuments cuts a text at each line that begins with "---", as Helm does. Helm's own regular
+// expression takes longer on a chart's CRDs than the render.
 func SplitDocuments(text string) (parts []string) {
 	const separator = "---"
 	if rest, found := strings.CutPrefix(text, separator); found {
@@ -351,7 +358,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 	r := c.newRendering()
 	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
 		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
-		values, err := renderValues(r.chart, release, s)
+		values, err := buildRootContext(r.chart, release, s)
 		if err != nil {
 			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
 		}
@@ -359,7 +366,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 		hidden := func([]string) bool { return false }
 		if release.hidesValues() {
 			values["Values"] = common.Values(withStandIns(given))
-			hidden = func(path []string) bool { return release.hiddenAt(given, path) }
+			hidden = func(path []string) bool { return release.dependsOnHidden(given, path) }
 		}
 		if !release.SkipSchema {
 			if err := c.validateValues(r.chart, values["Values"].(common.Values), b, hidden); err != nil {
@@ -387,8 +394,8 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 	return r, sandboxError(err)
 }
 
-// instrument gives the engine the templates of a clone, with their probes. One that does not parse
-// stays as it is, for Helm to report.
+// instrument gives a cloned chart its templates, with the sandbox's resource checks inserted. A
+// template that does not parse stays as it is, for Helm to report.
 func (c *Chart) instrument(ch *chart.Chart) {
 	for _, sub := range ch.Dependencies() {
 		c.instrument(sub)
@@ -432,12 +439,12 @@ func (r *rendering) functions(b *sandbox.Budget, release Release, s scenario) te
 	}
 	random := &fixedRandom{budget: b, alternate: s.otherRandom, calls: r.randomCalls}
 	maps.Copy(functions, random.functions())
-	functions["lookup"] = r.lookup(b, release.Lookup)
+	functions["lookup"] = r.lookupFunc(b, release.Lookup)
 	return functions
 }
 
-// renderValues applies a release to ch and returns the root context of its templates.
-func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, error) {
+// buildRootContext applies a release to ch and returns the root context of its templates.
+func buildRootContext(ch *chart.Chart, release Release, s scenario) (common.Values, error) {
 	if ch.Metadata.Type == "library" {
 		return nil, fmt.Errorf("%s is a library chart and cannot be installed", ch.Name())
 	}

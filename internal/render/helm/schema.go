@@ -87,8 +87,8 @@ func (s *valuesSchema) compile() error {
 
 var pointerEscaper = strings.NewReplacer("~", "~0", "/", "~1", "%", "%25")
 
-// findReferences lists the subschemas with a local reference and removes the other
-// references. It returns false if that could make the schema reject valid values.
+// findReferences lists the subschemas with a local reference, and removes remote references. It returns
+// false if the removal could make the schema reject valid values.
 func findReferences(node any, pointer string, local *[]string) bool {
 	ok := true
 	switch node := node.(type) {
@@ -118,14 +118,14 @@ func findReferences(node any, pointer string, local *[]string) bool {
 	return ok
 }
 
-// validateValues checks the values of a chart and of its enabled subcharts. Hidden reports
-// whether the value at a path is a stand-in or holds one, so that it cannot be judged.
-func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, hidden func(path []string) bool) *manifest.Error {
+// validateValues checks the values of a chart and of its enabled subcharts. isHidden reports whether
+// the real value at a path is unknown, so that a violation there is ignored.
+func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, isHidden func(path []string) bool) *manifest.Error {
 	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
 		b.SetFile(file.path)
 		err := file.schema.validate(values, b)
 		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
-			if found := violations(invalid, hidden); len(found) > 0 {
+			if found := violations(invalid, isHidden); len(found) > 0 {
 				slices.Sort(found)
 				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
 				e.Err = ErrMissingValues
@@ -137,7 +137,7 @@ func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbo
 	}
 	for _, sub := range ch.Dependencies() {
 		if scoped, ok := values[sub.Name()].(map[string]any); ok {
-			hiddenInSub := func(path []string) bool { return hidden(append([]string{sub.Name()}, path...)) }
+			hiddenInSub := func(path []string) bool { return isHidden(append([]string{sub.Name()}, path...)) }
 			if err := c.validateValues(sub, scoped, b, hiddenInSub); err != nil {
 				return err
 			}
@@ -147,17 +147,17 @@ func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbo
 }
 
 // violations describes the failed keywords without quoting any value.
-func violations(err *jsonschema.ValidationError, hidden func(path []string) bool) []string {
+func violations(err *jsonschema.ValidationError, isHidden func(path []string) bool) []string {
 	switch err.ErrorKind.(type) {
 	case *kind.Schema, *kind.Group, *kind.AllOf, *kind.Reference: // each of their causes is a violation by itself
 	default:
-		if hidden(err.InstanceLocation) {
+		if isHidden(err.InstanceLocation) {
 			return nil
 		}
 	}
 	var found []string
 	for _, cause := range err.Causes {
-		found = append(found, violations(cause, hidden)...)
+		found = append(found, violations(cause, isHidden)...)
 	}
 	if len(err.Causes) > 0 {
 		return found

@@ -25,6 +25,6 @@ func TestDocumentsAreThoseOfHelm(t *testing.T) {
 				want = append(want, document+"\n")
 			}
 		}
-		require.Equal(t, strings.Join(want, "---\n"), string(documents(text.String())), "%q", text.String())
+		require.Equal(t, strings.Join(want, "---\n"), string(normalizeDocuments(text.String())), "%q", text.String())
 	}
 }

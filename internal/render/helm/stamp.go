@@ -11,16 +11,16 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Stamp replaces the placeholder in Chart.yaml, as `helm package --version` does.
+// Stamp replaces the placeholder version in Chart.yaml, as `helm package --version` does.
 type Stamp struct {
 	Version string
 	// AppVersion is true if appVersion gets that version too.
 	AppVersion bool
 }
 
-// stamped returns the files of the chart. The subcharts from its own repository that have the same
-// placeholder are released with it, so they get the stamp too.
-func (c *Chart) stamped(stamp Stamp) ([]*common.File, error) {
+// stampedFiles returns the files of the chart with the new version. Local (file://) subcharts with the
+// same placeholder version are released together with it, so they get it too.
+func (c *Chart) stampedFiles(stamp Stamp) ([]*common.File, error) {
 	if stamp.Version == "" {
 		return c.root.Raw, nil
 	}

@@ -19,23 +19,24 @@ type subchart struct {
 	enabled any
 }
 
-// findSwitches records for a chart and those below it whether they are enabled. Processed is
-// the same chart as the stand-ins leave it, or nil if they disable it.
-func findSwitches(e *partial.Evaluator, written, processed *chart.Chart, values map[string]any, at subchart, switches map[string]any) {
-	switches[at.path] = at.enabled
-	for _, sub := range written.Dependencies() {
-		requirements := slices.DeleteFunc(slices.Clone(written.Metadata.Dependencies), func(d *chart.Dependency) bool { return d.Name != sub.Name() })
+// findEnabled records whether a chart and each subchart is enabled. processed is the chart after Helm
+// has dropped the subcharts that the stand-ins (placeholders for hidden values) disable; nil if it was
+// dropped.
+func findEnabled(e *partial.Evaluator, declared, processed *chart.Chart, values map[string]any, current subchart, enabledByPath map[string]any) {
+	enabledByPath[current.path] = current.enabled
+	for _, sub := range declared.Dependencies() {
+		requirements := slices.DeleteFunc(slices.Clone(declared.Metadata.Dependencies), func(d *chart.Dependency) bool { return d.Name != sub.Name() })
 		// Helm installs a chart in the charts folder even if no entry matches it.
 		for _, d := range append(requirements, &chart.Dependency{Name: sub.Name()}) {
 			name := cmp.Or(d.Alias, d.Name)
-			inner := subchart{path: at.path + "/charts/" + name, keys: append(slices.Clip(at.keys), name)}
-			if _, seen := switches[inner.path]; seen {
+			inner := subchart{path: current.path + "/charts/" + name, keys: append(slices.Clip(current.keys), name)}
+			if _, seen := enabledByPath[inner.path]; seen {
 				continue
 			}
 			kept := dependencyNamed(processed, name)
-			likely := kept != nil || processed == nil
-			inner.enabled = e.Switch(at.enabled, values, deciders(d, at.keys), likely)
-			findSwitches(e, sub, kept, values, inner, switches)
+			enabledWithStandIns := kept != nil || processed == nil
+			inner.enabled = e.SubchartEnabled(current.enabled, values, conditionPaths(d, current.keys), enabledWithStandIns)
+			findEnabled(e, sub, kept, values, inner, enabledByPath)
 		}
 	}
 }
@@ -52,8 +53,8 @@ func dependencyNamed(c *chart.Chart, name string) *chart.Chart {
 	return nil
 }
 
-// deciders lists the values that enable a dependency: its conditions in order, then all tags.
-func deciders(d *chart.Dependency, parent []string) (paths [][]string) {
+// conditionPaths lists the values that enable a dependency: its conditions in order, then all tags.
+func conditionPaths(d *chart.Dependency, parent []string) (paths [][]string) {
 	for condition := range strings.SplitSeq(strings.TrimSpace(d.Condition), ",") {
 		if condition != "" {
 			paths = append(paths, slices.Concat(parent, strings.Split(condition, ".")))
@@ -66,12 +67,12 @@ func deciders(d *chart.Dependency, parent []string) (paths [][]string) {
 }
 
 // skipsSubcharts reports whether hidden values may enable a chart that the stand-ins disable.
-func skipsSubcharts(processed *chart.Chart, switches map[string]any) bool {
+func skipsSubcharts(processed *chart.Chart, enabledByPath map[string]any) bool {
 	kept := map[string]bool{}
 	for queue := []*chart.Chart{processed}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
 		kept[queue[0].ChartFullPath()] = true
 	}
-	for path, enabled := range switches {
+	for path, enabled := range enabledByPath {
 		if _, known := enabled.(bool); !known && !kept[path] {
 			return true
 		}

@@ -15,11 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Options say what a controller changes about a build.
+// Options say what Flux or Argo CD changes about a build.
 type Options struct {
 	// Root, if present, replaces the folder's kustomization.
 	Root model.Value
-	// Patches are those of the definition that went into Root.
+	// Patches are the patches of the Flux or Argo CD object, which Root includes. They give positions.
 	Patches []model.Value
 	// ByFlux is true for kustomize-controller, which runs neither plugins nor Helm.
 	ByFlux bool
@@ -27,24 +27,25 @@ type Options struct {
 	TryVariables func(*model.Object) []render.Stop
 }
 
-// folderBuild is the planned build of a folder.
+// folderBuild is the planned build of a folder. An omitted part is one that kustomize may not read
+// itself, such as a remote base. It is either supplied to the build, or becomes a gap (an unrendered
+// part).
 type folderBuild struct {
 	recipe  *render.Recipe
 	source  *render.Source
 	options Options
 	plan    *kustomize.Plan
-	// settings are those of the definition, which apply to omitted parts too.
-	settings []string
-	// suppliers has an entry for each omitted part, nil if that cannot be supplied.
-	suppliers []supplier
-	// named has the files that each omitted part names.
-	named [][]string
+	// definitionInputs are the controller's settings, which apply to omitted parts too.
+	definitionInputs []string
+	// suppliers and namedFiles have an entry for each omitted part. A supplier may be nil.
+	suppliers  []supplier
+	namedFiles [][]string
 }
 
 // Plan plans the build of a folder.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
-	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, settings: r.Recorded(render.InApproval)}
+	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Recorded(render.InApproval)}
 	r.BuildsFrom(s, dir)
 	r.Read(s, plan.Inputs...)
 	r.Content |= plan.Content
@@ -53,7 +54,7 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 		render.NoteTargetedPools(r)
 	}
 	if len(plan.Omitted) > 0 || plan.Remote {
-		render.UseOutline(r, plan.Outline, b.settings)
+		render.UseOutline(r, plan.Outline, b.definitionInputs)
 	}
 	for _, o := range plan.Omitted {
 		r.Record(render.InDigest, o.Digest)
@@ -65,24 +66,24 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 			named = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
 		}
 		r.OwnForPart(named)
-		b.named = append(b.named, named)
+		b.namedFiles = append(b.namedFiles, named)
 		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
 	}
 	if options.ByFlux {
-		b.refusePlugins()
+		b.addPluginStops()
 	}
 	plan.KeepVariables = options.TryVariables != nil
-	remotePatches(r, plan)
-	remoteGeneratorFiles(r, s, plan)
+	planRemotePatches(r, plan)
+	planGeneratorFiles(r, s, plan)
 	r.AddStep(b.run)
 }
 
 func (b *folderBuild) run(out *render.Output) {
-	part := new(render.Output)
+	folderOutput := new(render.Output)
 	for i, o := range b.plan.Omitted {
-		if gap, missing := b.supply(o, b.suppliers[i]); missing {
-			gap.Named = b.named[i]
-			part.Gaps = append(part.Gaps, render.Omit(gap))
+		if gap, missing := b.supplyOrGap(o, b.suppliers[i]); missing {
+			gap.Named = b.namedFiles[i]
+			folderOutput.Gaps = append(folderOutput.Gaps, render.Omit(gap))
 		}
 	}
 	g := b.recipe.Graph
@@ -92,15 +93,15 @@ func (b *folderBuild) run(out *render.Output) {
 		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)
 	}
 	built, err := b.plan.Build(patches)
-	part.Add(built.Objects)
+	folderOutput.Add(built.Objects)
 	b.tryVariables(built, out)
 	if err != nil {
-		part.Gaps = append(part.Gaps, b.failure(err, part.Gaps))
+		folderOutput.Gaps = append(folderOutput.Gaps, b.failureGap(err, folderOutput.Gaps))
 	}
-	out.Merge(part, b.source)
+	out.Merge(folderOutput, b.source)
 }
 
-func (b *folderBuild) refusePlugins() {
+func (b *folderBuild) addPluginStops() {
 	entries := b.plan.Plugins()
 	if !b.source.Partial {
 		entries = append(entries, b.plan.MissingValidators()...)
@@ -131,8 +132,7 @@ func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
 	}
 }
 
-// supply gives the plan an omitted part, or returns the gap in its place.
-func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
+func (b *folderBuild) supplyOrGap(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
 	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, MayBeUnrelated: true, Name: o.Name}
 	if o.Missing {
 		gap.How = "commit that file, or remove the entry"
@@ -162,16 +162,16 @@ func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.
 		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
 	}
 	gap.Position = o.Position
-	gap.Digest = manifest.Hash(append(b.settings, o.Digest)...)
-	if b.reallyLacks(o) {
+	gap.Digest = manifest.Hash(append(b.definitionInputs, o.Digest)...)
+	if b.isMissingForRealBuild(o) {
 		gap.Cause = render.Broken
 	}
 	return gap, true
 }
 
-// reallyLacks reports whether the real build lacks a file too. Without a controller or a base
-// revision that has it, the file may be one that is kept out of git.
-func (b *folderBuild) reallyLacks(o kustomize.Omission) bool {
+// isMissingForRealBuild reports whether the real build lacks a file too. Without a controller, or a
+// base revision that has it, the file may be one that is kept out of git.
+func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
 	other := b.recipe.Graph.Other
 	switch {
 	case !o.Missing, b.source.Partial, other == nil:
@@ -182,8 +182,8 @@ func (b *folderBuild) reallyLacks(o kustomize.Omission) bool {
 	return other.Exists(path.Join(path.Dir(o.File), o.Name))
 }
 
-// failure is the gap of a build that fails, perhaps because of the omitted parts.
-func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.Gap {
+// failureGap is the gap of a build that fails, perhaps because of the omitted parts.
+func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) render.Gap {
 	gap := render.BrokenGap(err)
 	switch {
 	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
@@ -194,7 +194,7 @@ func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.
 	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
 		gap.Reason = omitted[0].Reason + ", and without that " + gap.Reason
 		gap.How, gap.Err = omitted[0].How, omitted[0].Err
-		gap = render.WithOffer(gap, render.OrNameIt)
+		gap = render.WithUnrelatedAdvice(gap, render.OrNameIt)
 	}
 	return gap
 }

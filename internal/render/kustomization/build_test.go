@@ -86,7 +86,7 @@ func TestImageOverridesMergeByName(t *testing.T) {
 		"another image is added last": {"{name: db, newTag: two}", "[{name: web, newName: old, newTag: one}, {name: db, newTag: two}]"},
 	} {
 		k := kustomization.Overlay{Base: parse("images: [{name: web, newName: old, newTag: one}]")}
-		k.Images([]model.Value{parse(tc.override)})
+		k.MergeImages([]model.Value{parse(tc.override)})
 		assert.Equal(t, manifest.Canonical(parse("images: "+tc.want)), manifest.Canonical(k.Value()), name)
 	}
 }

@@ -19,10 +19,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// inflation plans a chart as `kustomize build --enable-helm` renders it.
-func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
+// planHelmChart plans an entry of helmCharts as `kustomize build --enable-helm` renders it.
+func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
 	entry := o.Chart
-	spec, names, remote := entry.Spec, r.Names, r.Remote
+	spec := entry.Spec
+	names, remote := r.Names, r.Remote
 	var c *chart.Chart
 	if entry.Dir != "" {
 		c = chart.Local(r, s, entry.Dir)
@@ -33,15 +34,15 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 		r.Content = content
 		r.WillDownload(o.Name, c.Prefetch)
 	}
-	// The chart is only a part of the unit: the rest is rendered even if it is unrelated.
+	// Undo what recording the chart set: the rest of the unit is rendered even if --unrelated names it.
 	r.Names, r.Remote = names, remote
-	render.UsePartChart(r, o.Name, c)
+	render.UseResourceChart(r, o.Name, c)
 	options := helm.Release{
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),
 	}
 	return func(plan *kustomize.Plan) error {
-		if r.Graph.IsUnrelated(o.Name) && !c.PoolsAtHand() {
+		if r.Graph.IsUnrelated(o.Name) && !c.HasPoolsOffline() {
 			return errUnrelated
 		}
 
@@ -49,7 +50,7 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 		if err != nil {
 			return err
 		}
-		options.Values, err = inflationValues(r, s.Tree, entry, loaded)
+		options.Values, err = helmChartValues(r, s.Tree, entry, loaded)
 		if err != nil {
 			return err
 		}
@@ -64,7 +65,7 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 		if rendered.MayDifferInHelm3 {
 			render.NoteHelmDifference(r)
 		}
-		text, err := inflated(r, rendered, manifest.True(spec.Find("skipHooks")))
+		text, err := joinChartOutput(r, rendered, manifest.True(spec.Find("skipHooks")))
 		if err == nil {
 			plan.Supply(o, text)
 		}
@@ -72,7 +73,7 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 	}
 }
 
-func inflationValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
+func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
 	files := lists.Map(append([]string{entry.ValuesFile}, entry.AdditionalValues...), func(name string) render.File {
 		text, _ := t.ReadFile(name) // the plan found it
 		if name == "" {
@@ -80,25 +81,25 @@ func inflationValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		}
 		return render.File{Name: name, Text: text}
 	})
-	files = chart.AsRead(r, files...)
+	files = chart.AsHelmReads(r, files...)
 	merged, err := chart.MergeFiles(files)
 	inline := entry.Spec.Find("valuesInline")
 	if err != nil || inline.Blank() {
 		return merged, err
 	}
-	top, below := yaml.NewRNode(inline.Node()), yaml.NewMapRNode(nil)
+	inlineValues, fileValues := yaml.NewRNode(inline.Node()), yaml.NewMapRNode(nil)
 	if parsed, invalid := yaml.Parse(string(files[0].Text)); invalid == nil {
-		below = parsed
+		fileValues = parsed
 	}
 	switch entry.Spec.Find("valuesMerge").Text() {
 	case "replace":
 	case "merge":
-		top, err = merge2.Merge(below, top, yaml.MergeOptions{})
+		inlineValues, err = merge2.Merge(fileValues, inlineValues, yaml.MergeOptions{})
 	default:
-		top, err = merge2.Merge(top, below, yaml.MergeOptions{})
+		inlineValues, err = merge2.Merge(inlineValues, fileValues, yaml.MergeOptions{})
 	}
 	if err == nil {
-		files[0].Text, err = top.MarshalJSON()
+		files[0].Text, err = inlineValues.MarshalJSON()
 	}
 	if err != nil {
 		return nil, errors.New("valuesInline cannot be merged with the values file")
@@ -106,8 +107,8 @@ func inflationValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 	return chart.MergeFiles(files)
 }
 
-// inflated joins a chart's output, marked so that kustomize leaves its namespaces alone.
-func inflated(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([]byte, error) {
+// joinChartOutput joins a chart's output, marked so that kustomize leaves its namespaces alone.
+func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([]byte, error) {
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	for _, m := range rendered.Manifests {

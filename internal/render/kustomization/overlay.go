@@ -17,7 +17,7 @@ import (
 type Overlay struct {
 	// Base is the kustomization of the folder, if it has one.
 	Base model.Value
-	// root is nil until something is added.
+	// Root is nil until something is added.
 	Root *yaml.Node
 }
 
@@ -46,8 +46,8 @@ func (o *Overlay) Extend(field string, items []*yaml.Node) {
 	}
 }
 
-// Images merges image overrides into the entries of the same name.
-func (o *Overlay) Images(overrides []model.Value) {
+// MergeImages merges image overrides into the entries of the same name.
+func (o *Overlay) MergeImages(overrides []model.Value) {
 	existing := o.Base.Get("images").Items()
 	merged := nodes(existing)
 	for _, image := range overrides {
@@ -70,8 +70,8 @@ func (o *Overlay) Images(overrides []model.Value) {
 	}
 }
 
-// Common adds the fields that Flux and Argo CD have under the same names.
-func (o *Overlay) Common(from model.Value, t *revision.Tree, dir string) {
+// AddCommonFields adds the fields that Flux and Argo CD have under the same names.
+func (o *Overlay) AddCommonFields(from model.Value, t *revision.Tree, dir string) {
 	o.Replace("namePrefix", from.Find("namePrefix"))
 	o.Replace("nameSuffix", from.Find("nameSuffix"))
 	o.Extend("patches", nodes(from.Find("patches").Items()))

@@ -20,7 +20,7 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	g := r.Graph
 	switch {
 	case o.Chart != nil && !options.ByFlux:
-		return inflation(r, s, o)
+		return planHelmChart(r, s, o)
 	case o.Base != nil:
 		g.NoteURL(o.Base.URL)
 		r.WillDownload(o.Name, func() { _, _ = g.DownloadCommit(o.Base.URL, o.Base.Ref) })
@@ -32,25 +32,25 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	}
 
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
-	claimed := g.IsUnrelated(o.Name) && !mayPatchPools && !render.FilesShowPools(r)
+	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !render.FilesShowPools(r)
 	return func(plan *kustomize.Plan) error {
-		if claimed && !poolsAtHand(g, o, 0) {
+		if isClaimedUnrelated && !hasPoolsOffline(g, o, 0) {
 			return errUnrelated
 		}
 
 		err := supplyRemote(g, plan, o, 0)
-		if remote, missing := errors.AsType[*render.RemoteError](err); missing && poolsAtHand(g, o, 0) {
-			remote.Err = render.WithPools{Err: remote.Err}
+		if remote, missing := errors.AsType[*render.RemoteError](err); missing && hasPoolsOffline(g, o, 0) {
+			remote.Err = render.UnbuiltPoolsError{Err: remote.Err}
 		}
 		return err
 	}
 }
 
-// poolsAtHand reports whether a local copy or the cache shows pools in a remote base or file.
-func poolsAtHand(g *render.Graph, o kustomize.Omission, depth int) bool {
+// hasPoolsOffline reports whether a local copy or the cache shows pools in a remote base or file.
+func hasPoolsOffline(g *render.Graph, o kustomize.Omission, depth int) bool {
 	const pools = manifest.Clusters | manifest.Machines
 	if o.URL != "" {
-		if text, err := render.TextAtHand(g, o.URL); err == nil {
+		if text, err := render.OfflineText(g, o.URL); err == nil {
 			return g.Parse("remote.yaml", text, 0).Content.Has(pools)
 		}
 	}
@@ -58,13 +58,13 @@ func poolsAtHand(g *render.Graph, o kustomize.Omission, depth int) bool {
 		return false
 	}
 
-	t, err := render.CommitAtHand(g, o.Base.URL, o.Base.Ref)
+	t, err := render.OfflineCommit(g, o.Base.URL, o.Base.Ref)
 	if err != nil {
 		return false
 	}
 	plan := loadBase(g, t, o.Base)
 	for _, nested := range plan.Omitted {
-		if poolsAtHand(g, nested, depth+1) {
+		if hasPoolsOffline(g, nested, depth+1) {
 			return true
 		}
 	}
@@ -75,8 +75,8 @@ func loadBase(g *render.Graph, t *revision.Tree, base *kustomize.RemoteBase) *ku
 	return kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Dir), model.Value{})
 }
 
-// remotePatches plans the patches that a kustomization names by their URLs.
-func remotePatches(r *render.Recipe, plan *kustomize.Plan) {
+// planRemotePatches plans the patches that a kustomization names by their URLs.
+func planRemotePatches(r *render.Recipe, plan *kustomize.Plan) {
 	g := r.Graph
 	for _, patch := range plan.RemotePatches {
 		g.NoteURL(patch.URL)
@@ -95,9 +95,9 @@ func supplyPatches(g *render.Graph, plan *kustomize.Plan) {
 	})
 }
 
-// remoteGeneratorFiles plans the files of ConfigMaps that a kustomization names by their URLs.
-// One that is not available keeps its stand-in, which makes the users of its key unknown.
-func remoteGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan) {
+// planGeneratorFiles plans the ConfigMap files that a kustomization names by URL. One that is not
+// available keeps its placeholder, so that what uses its key becomes unknown.
+func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan) {
 	g := r.Graph
 	for _, f := range plan.GeneratorFiles {
 		g.NoteURL(f.URL)
@@ -130,7 +130,7 @@ const maxRemoteDepth = 4
 // supplyRemote gives a plan an entry of its resources or components.
 func supplyRemote(g *render.Graph, plan *kustomize.Plan, o kustomize.Omission, depth int) error {
 	if !o.Component {
-		text, err := remoteResource(g, o, depth)
+		text, err := downloadResource(g, o, depth)
 		if err == nil {
 			plan.Supply(o, text)
 		}
@@ -140,31 +140,31 @@ func supplyRemote(g *render.Graph, plan *kustomize.Plan, o kustomize.Omission, d
 	if err != nil {
 		return remoteBaseError(o, err)
 	}
-	component, err := remotePlan(g, t, o, depth)
+	component, err := planRemoteFolder(g, t, o, depth)
 	if err == nil {
 		plan.Mount(o, component)
 	}
 	return err
 }
 
-// remoteResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
-func remoteResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte, error) {
+// downloadResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
+func downloadResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte, error) {
 	if o.Base == nil {
-		return remoteFile(g, o)
+		return downloadManifests(g, o)
 	}
 	t, err := g.DownloadCommit(o.Base.URL, o.Base.Ref)
 	if err == nil {
-		return remoteBase(g, t, o, depth)
+		return buildRemoteBase(g, t, o, depth)
 	}
 	if o.URL != "" && o.Base.Ref == "" {
-		if text, notAFile := remoteFile(g, o); notAFile == nil {
+		if text, notAFile := downloadManifests(g, o); notAFile == nil {
 			return text, nil
 		}
 	}
 	return nil, remoteBaseError(o, err)
 }
 
-func remoteFile(g *render.Graph, o kustomize.Omission) ([]byte, error) {
+func downloadManifests(g *render.Graph, o kustomize.Omission) ([]byte, error) {
 	text, f, err := downloadFile(g, o.URL)
 	if err == nil && f.Stats.Documents == 0 {
 		err = errors.New("it holds no Kubernetes objects")
@@ -183,8 +183,8 @@ func remoteBaseError(o kustomize.Omission, cause error) error {
 	return &render.RemoteError{What: "its " + what + " " + url + " is remote", Name: url, Err: cause}
 }
 
-func remoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) ([]byte, error) {
-	plan, err := remotePlan(g, t, base, depth)
+func buildRemoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) ([]byte, error) {
+	plan, err := planRemoteFolder(g, t, base, depth)
 	if err != nil {
 		return nil, err
 	}
@@ -195,12 +195,12 @@ func remoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, dept
 	return text, nil
 }
 
-// remotePlan plans a folder of another repository, with all that is remote to that.
-func remotePlan(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) (*kustomize.Plan, error) {
+// planRemoteFolder plans a folder of another repository, and supplies its own remote parts.
+func planRemoteFolder(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) (*kustomize.Plan, error) {
 	plan := loadBase(g, t, base.Base)
 	supplyPatches(g, plan)
 	for _, f := range plan.GeneratorFiles {
-		_ = supplyGeneratorFile(g, plan, f) // it keeps its stand-in
+		_ = supplyGeneratorFile(g, plan, f) // on failure it keeps its placeholder
 	}
 	var failed error
 	for _, o := range plan.Omitted {

@@ -22,7 +22,8 @@ import (
 
 // Result is the output of a build.
 type Result struct {
-	// Objects are those that matter, each with the documents that it was made from.
+	// Objects are those of the kinds that the parser keeps, each with the documents that it was made
+	// from.
 	Objects []*model.Object
 	Skipped []manifest.Skipped
 }
@@ -60,12 +61,13 @@ func (p *Plan) Build(patches []model.Source) (Result, *manifest.Error) {
 func buildEach(parts []*Plan, patches []model.Source) (Result, *manifest.Error) {
 	var out Result
 	for _, part := range parts {
-		text, err := part.run(true)
+		const trim = true
+		text, err := part.runKustomize(trim)
 		if err != nil {
-			text, err = part.run(false) // a patch may need what was trimmed
+			text, err = part.runKustomize(!trim) // a patch may need what was trimmed
 		}
 		if err != nil {
-			return Result{}, part.explain(err)
+			return Result{}, part.explainError(err)
 		}
 
 		f := part.store.Parse(path.Dir(part.root.file), text, 0)
@@ -88,19 +90,20 @@ func (p *Plan) YAML() ([]byte, *manifest.Error) {
 	if p.Err != nil {
 		return nil, p.Err
 	}
-	text, err := p.run(false)
+	text, err := p.runKustomize(false)
 	if err != nil {
-		return nil, p.explain(err)
+		return nil, p.explainError(err)
 	}
 	return text, nil
 }
 
 const batchSize = 50
 
-// batches splits a long list of resources if no resource can affect another.
+// batches splits a long list of resources if none can affect another, since kustomize takes quadratic
+// time.
 func (p *Plan) batches() []*Plan {
 	resources := p.root.value.Get("resources").Items()
-	if len(resources) <= batchSize || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.independent(l == p.root) }) {
+	if len(resources) <= batchSize || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.allowsBatches(l == p.root) }) {
 		return []*Plan{p}
 	}
 	var out []*Plan
@@ -114,13 +117,13 @@ func (p *Plan) batches() []*Plan {
 	return out
 }
 
-func (l *layer) independent(root bool) bool {
-	if !root {
+func (l *layer) allowsBatches(isRoot bool) bool {
+	if !isRoot {
 		// Only these make references between the kinds that matter follow a new name.
 		return !l.field("configurations").Exists() && !l.field("crds").Exists() && !l.field("vars").Exists() && !l.field("openapi").Exists()
 	}
 	for key := range l.value.Fields() {
-		if !oneOf(key, "apiVersion", "kind", "resources", "namespace", "namePrefix", "nameSuffix", "patches", "images", "labels", "commonLabels", "commonAnnotations") {
+		if !keyIsOneOf(key, "apiVersion", "kind", "resources", "namespace", "namePrefix", "nameSuffix", "patches", "images", "labels", "commonLabels", "commonAnnotations") {
 			return false
 		}
 	}
@@ -131,9 +134,9 @@ func (l *layer) independent(root bool) bool {
 // which it writes about deprecated fields.
 var globals sync.RWMutex
 
-func (p *Plan) uses(fields ...string) bool {
+func (p *Plan) usesAnyField(fields ...string) bool {
 	for _, component := range p.mounts {
-		if component.uses(fields...) {
+		if component.usesAnyField(fields...) {
 			return true
 		}
 	}
@@ -142,17 +145,19 @@ func (p *Plan) uses(fields ...string) bool {
 	})
 }
 
-func (p *Plan) run(trim bool) (text []byte, err error) {
-	if p.uses("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
+// runKustomize runs kustomize in the sandbox. trim saves time by dropping CRD schemas and inlining
+// bases.
+func (p *Plan) runKustomize(trim bool) (text []byte, err error) {
+	if p.usesAnyField("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
 		globals.Lock()
 		defer globals.Unlock()
-		defer silence()()
+		defer silenceStderr()()
 	} else {
 		globals.RLock()
 		defer globals.RUnlock()
 		openapi.Schema() // loading it on demand would race with other builds
 	}
-	if p.uses("openapi") {
+	if p.usesAnyField("openapi") {
 		defer openapi.ResetOpenAPI()
 	}
 	defer func() {
@@ -174,8 +179,8 @@ func (p *Plan) run(trim bool) (text []byte, err error) {
 	return built.AsYaml()
 }
 
-// asJSON stops where AsYaml would convert JSON to YAML. It is not ok if there
-// are variables, whose type depends on their quoting.
+// asJSON is AsYaml without its slow conversion of JSON to YAML. ok is false if there are variables,
+// whose type depends on their quoting.
 func asJSON(built resmap.ResMap) (text []byte, ok bool) {
 	for _, resource := range built.Resources() {
 		document, err := resource.MarshalJSON()
@@ -187,7 +192,7 @@ func asJSON(built resmap.ResMap) (text []byte, ok bool) {
 	return text, true
 }
 
-func silence() (restore func()) {
+func silenceStderr() (restore func()) {
 	null, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
 	if err != nil {
 		return func() {}

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// concatenate skips kustomize where it would only join files: its time grows with the
-// square of their number. Whatever kustomize may refuse is left to it.
+// concatenate joins the files itself if kustomize would do nothing else, since kustomize takes
+// quadratic time. ok is false for anything that kustomize may change or refuse.
 func (p *Plan) concatenate() (out Result, ok bool) {
 	if p.transforms || slices.ContainsFunc(p.layers, (*layer).hasUnusualType) {
 		return Result{}, false

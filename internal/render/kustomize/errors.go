@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// causes translates kustomize's errors. Its own text quotes files, which may hold secrets.
-var causes = []struct{ text, means string }{
+// knownErrors translates kustomize's errors. Its own text quotes files, which may hold secrets.
+var knownErrors = []struct{ text, explanation string }{
 	{"Found multiple kustomization files", "a directory has more than one kustomization file"},
 	{"cycle detected", "kustomizations include each other"},
 	{"already registered id", "two resources are the same object"},
@@ -32,10 +32,10 @@ var causes = []struct{ text, means string }{
 	{"file does not exist", "a file that it names does not exist"},
 }
 
-// culprit matches the object or the field that an error is about. Neither is a value.
-var culprit = regexp.MustCompile(`(?:registered id:|matches for Id) (\w+)\.[\w.\[\]-]+/([\w.-]+)|(?:missing (?:key|path):|unknown field) "?([\w/.~-]+)`)
+// errorSubject matches the object or the field that an error is about, which cannot be a secret value.
+var errorSubject = regexp.MustCompile(`(?:registered id:|matches for Id) (\w+)\.[\w.\[\]-]+/([\w.-]+)|(?:missing (?:key|path):|unknown field) "?([\w/.~-]+)`)
 
-func (p *Plan) explain(err error) *manifest.Error {
+func (p *Plan) explainError(err error) *manifest.Error {
 	if syntax := p.syntaxError(); syntax != nil {
 		return syntax
 	}
@@ -46,13 +46,13 @@ func (p *Plan) explain(err error) *manifest.Error {
 	}
 
 	problem := "kustomize cannot render it"
-	for _, cause := range causes {
+	for _, cause := range knownErrors {
 		if strings.Contains(err.Error(), cause.text) {
-			problem += ": " + cause.means
+			problem += ": " + cause.explanation
 			break
 		}
 	}
-	if m := culprit.FindStringSubmatch(err.Error()); m != nil {
+	if m := errorSubject.FindStringSubmatch(err.Error()); m != nil {
 		problem += " (" + strings.TrimSpace(m[1]+" "+strings.TrimSuffix(m[2], ".")+m[3]) + ")"
 	}
 	// The error names the folders on the way to the kustomization that failed.

@@ -27,7 +27,7 @@ type Chart struct {
 // RemoteBase is a folder of another git repository.
 type RemoteBase struct{ URL, Dir, Ref string }
 
-func (p *Plan) chart(l *layer, item model.Value) {
+func (p *Plan) addChart(l *layer, item model.Value) {
 	name := item.Get("name").Text() + item.Get("chartName").Text()
 	home := cmp.Or(l.field("helmGlobals").Get("chartHome").Text(), "charts")
 	if version := item.Get("version").Text(); version != "" && item.Get("repo").Exists() {
@@ -41,10 +41,10 @@ func (p *Plan) chart(l *layer, item model.Value) {
 		c.ValuesFile = p.locate(l, file)
 	}
 	c.AdditionalValues = lists.Map(manifest.Texts(item.Get("additionalValuesFiles")), func(file string) string { return p.locate(l, file) })
-	files := paths("", item)
+	files := pathValues("", item)
 	o := Omission{
 		Reason: "its chart " + name + " cannot be rendered: a values file is remote or missing, or it uses helmChartInflationGenerator or nameTemplate", Name: name,
-		Digest: manifest.Canonical(item) + p.contents(l, append(files, model.NewValue(manifest.String(path.Join(home, name))))),
+		Digest: manifest.Canonical(item) + p.addOmittedInputs(l, append(files, model.NewValue(manifest.String(path.Join(home, name))))),
 	}
 	if item.Get("name").Exists() && !item.Get("nameTemplate").Exists() && !slices.ContainsFunc(files, func(file model.Value) bool { return p.locate(l, file.Text()) == "" }) {
 		o.Chart = c
@@ -84,9 +84,9 @@ func parseRemoteBase(text string) *RemoteBase {
 // suppliedPrefix begins the name under which kustomize reads a supplied part.
 const suppliedPrefix = ".rollout-pin-supplied-"
 
-// Supply gives the manifests of an omitted part, which the build then includes.
+// Supply gives the manifests of an omitted part (one that kustomize may not read itself) to the build.
 func (p *Plan) Supply(o Omission, text []byte) {
-	o.in.supplied = append(o.in.supplied, p.addFile(o.in, text))
+	o.layer.supplied = append(o.layer.supplied, p.addFile(o.layer, text))
 }
 
 // Mount gives the plan of an omitted component, which the build then applies in its place.
@@ -95,9 +95,9 @@ func (p *Plan) Mount(o Omission, component *Plan) {
 	if p.mounts == nil {
 		p.mounts = map[string]*Plan{}
 	}
-	p.mounts[path.Join(path.Dir(o.in.file), folder)] = component
+	p.mounts[path.Join(path.Dir(o.layer.file), folder)] = component
 	p.encrypted = append(p.encrypted, component.encrypted...)
-	o.in.replace(o.item, path.Join(folder, path.Dir(component.root.file)))
+	o.layer.replace(o.item, path.Join(folder, path.Dir(component.root.file)))
 }
 
 // GeneratorFile is an entry of files or envs in a configMapGenerator.
@@ -105,21 +105,21 @@ type GeneratorFile struct {
 	model.Position
 	URL string
 
-	in             *layer
+	layer          *layer
 	generator, ref model.Value
 	// key is empty for an env file.
-	key     string
-	standIn string
+	key         string
+	placeholder string
 }
 
-// SupplyGeneratorFile gives the content of a file, which replaces its stand-in.
+// SupplyGeneratorFile gives the content of a file, which replaces its placeholder.
 func (p *Plan) SupplyGeneratorFile(f GeneratorFile, text []byte) {
-	ref := p.addFile(f.in, text)
+	ref := p.addFile(f.layer, text)
 	if f.key != "" {
 		ref = f.key + "=" + ref
 	}
-	f.in.replace(f.ref, ref)
-	f.in.literals[f.generator] = slices.DeleteFunc(f.in.literals[f.generator], func(literal string) bool { return literal == f.standIn })
+	f.layer.replace(f.ref, ref)
+	f.layer.literals[f.generator] = slices.DeleteFunc(f.layer.literals[f.generator], func(literal string) bool { return literal == f.placeholder })
 }
 
 // replace makes kustomize read a local name instead of a URL.
@@ -137,7 +137,8 @@ func (p *Plan) addFile(l *layer, text []byte) string {
 	if p.supplied == nil {
 		p.supplied = map[string][]byte{}
 	}
-	p.supplied[path.Join(path.Dir(l.file), name)], p.transforms = text, true
+	p.supplied[path.Join(path.Dir(l.file), name)] = text
+	p.transforms = true
 	return name
 }
 
@@ -149,13 +150,15 @@ type RemotePatch struct {
 	model.Position
 	URL string
 
-	in  *layer
-	ref model.Value
+	layer *layer
+	ref   model.Value
 }
 
-// holds reports whether a value is part of the kustomization itself, and not of the
-// configuration of a plugin in it.
-func (l *layer) holds(ref model.Value) bool { return slices.Contains(paths("", l.value), ref) }
+// hasOwnPath reports whether a path is in the kustomization itself, and not in a plugin's
+// configuration.
+func (l *layer) hasOwnPath(ref model.Value) bool {
+	return slices.Contains(pathValues("", l.value), ref)
+}
 
 // SupplyPatches gets all RemotePatches, so that the plan can be built. If one is not available,
 // the text of get's error becomes that of Err.
@@ -170,7 +173,7 @@ func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
 			p.fail(patch.Position, err.Error())
 			continue
 		}
-		patch.in.replace(patch.ref, p.addFile(patch.in, text))
+		patch.layer.replace(patch.ref, p.addFile(patch.layer, text))
 	}
 	p.Remote, p.awaitsPatches = p.Err != nil, false
 }

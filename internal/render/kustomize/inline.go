@@ -13,12 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// inlineBases gives a kustomization that names the files of its plain bases itself. Kustomize
-// merges and sorts its whole transformer configuration twice for each base, which takes longer
-// than reading a small one.
+// inlineBases returns the kustomization with the files of its plain bases listed directly. Kustomize
+// merges and sorts its whole transformer configuration twice for each base, which takes longer than
+// reading a small one.
 func (p *Plan) inlineBases(l *layer) *layer {
 	rewritten := len(l.dropped)+len(l.supplied)+len(l.downloaded) > 0
-	if rewritten || len(l.value.Get("resources").Items()) == 0 || p.uses("buildMetadata", "openapi") {
+	if rewritten || len(l.value.Get("resources").Items()) == 0 || p.usesAnyField("buildMetadata", "openapi") {
 		return l
 	}
 	toRoot := "./"

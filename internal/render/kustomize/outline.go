@@ -107,7 +107,7 @@ func (p *Plan) generated(l *layer, kind model.GroupKind, generator model.Value) 
 // withFiles is the text of an item, and that of the files that it names.
 func (p *Plan) withFiles(l *layer, item model.Value) string {
 	content := manifest.Canonical(item)
-	for _, ref := range paths("", item) {
+	for _, ref := range pathValues("", item) {
 		content += p.textOf(l, ref)
 	}
 	return content
@@ -159,7 +159,7 @@ func (p *Plan) otherTransformations(l *layer, variables string) string {
 
 func (l *layer) hasOtherFields() bool {
 	for key := range l.value.Fields() {
-		if !oneOf(key, outlinedFields...) {
+		if !keyIsOneOf(key, outlinedFields...) {
 			return true
 		}
 	}

@@ -26,8 +26,8 @@ type Plan struct {
 	Omitted []Omission
 	// RemotePatches are the patches and other settings that are named by a URL.
 	RemotePatches []RemotePatch
-	// GeneratorFiles are the files of ConfigMaps that are named by a URL. They have stand-ins
-	// until they are supplied.
+	// GeneratorFiles are the files of ConfigMaps that are named by a URL. They have placeholders until
+	// they are supplied.
 	GeneratorFiles []GeneratorFile
 	Content        manifest.Content
 	// Err is set if the kustomization cannot be built at all.
@@ -44,7 +44,7 @@ type Plan struct {
 	layers []*layer
 	// resources are the files of objects, as often as they are named.
 	resources []string
-	read      map[string]bool
+	isInput   map[string]bool
 	// absent are the patches and other settings that do not exist.
 	absent []absentFile
 	// supplied are the manifests of omitted parts, by made-up file names.
@@ -56,9 +56,8 @@ type Plan struct {
 	// awaitsPatches is true if Err is only about RemotePatches.
 	awaitsPatches bool
 	// transforms is false if the build only concatenates its resources.
-	transforms bool
-	// wrapped is true for a folder that a PolicyGenerator lists.
-	wrapped bool
+	transforms        bool
+	inPolicyGenerator bool
 }
 
 // Omission is a remote resource, a plugin, a chart or a missing file.
@@ -82,11 +81,11 @@ type Omission struct {
 	Plugin string
 	// Transformer is true for a plugin that is given the other objects, and may change them.
 	Transformer bool
-	// Wrapped, if set, bounds the output of a plugin.
+	// Wrapped, if set, lists what the output of a plugin may contain.
 	Wrapped *Wrapped
 
-	in   *layer
-	item model.Value
+	layer *layer
+	item  model.Value
 }
 
 // layer is one kustomization.
@@ -98,11 +97,11 @@ type layer struct {
 	generated bool
 	// dropped are the list items that kustomize must not see.
 	dropped []model.Value
-	// supplied are further resources, which stand in for dropped ones.
+	// supplied are further resources, which replace dropped ones.
 	supplied []string
 	// downloaded are the names under which kustomize reads remote patches, components and generator files.
 	downloaded map[model.Value]string
-	// literals stand in for generator files that are missing or remote.
+	// literals are the placeholders for generator files that are missing or remote.
 	literals map[model.Value][]string
 	// resources are the files of objects that it lists itself.
 	resources []string
@@ -134,17 +133,17 @@ func File(t *revision.Tree, dir string) string {
 
 // Load plans the build of dir. If root is present, it replaces dir's kustomization file.
 func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value) *Plan {
-	p := &Plan{tree: t, store: store, read: map[string]bool{}}
+	p := &Plan{tree: t, store: store, isInput: map[string]bool{}}
 	if resolved, err := t.Resolve(dir); err == nil {
 		dir = resolved
 	}
-	p.root = p.enter(dir, nil, root)
+	p.root = p.addLayer(dir, nil, root)
 	if p.Err == nil && len(p.RemotePatches) > 0 {
 		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL))
 		p.Remote, p.awaitsPatches = true, true
 	}
 	for i := range p.Omitted {
-		p.Omitted[i].Digest = p.digest(p.Omitted[i])
+		p.Omitted[i].Digest = p.omissionDigest(p.Omitted[i])
 	}
 	return p
 }
@@ -153,34 +152,37 @@ func (p *Plan) fail(at model.Position, problem string) {
 	p.Err = cmp.Or(p.Err, &manifest.Error{Position: at, Problem: problem})
 }
 
-func (p *Plan) input(name string) {
-	if !p.read[name] {
-		p.read[name] = true
+func (p *Plan) addInput(name string) {
+	if !p.isInput[name] {
+		p.isInput[name] = true
 		p.Inputs = append(p.Inputs, name)
 	}
 }
 
 // parse records a file that kustomize reads as YAML.
 func (p *Plan) parse(name string) *manifest.File {
-	p.input(name)
+	p.addInput(name)
 	f := p.store.File(p.tree, name)
 	p.Content |= f.Content
-	// Kustomize accepts some text that is not valid for a cluster, such as a template
-	// expression in a key.
-	if p.transforms = p.transforms || f.Err != nil; f.Unsafe || f.Relevant {
+	// Kustomize accepts some text that does not parse here, such as a template expression in a key.
+	p.transforms = p.transforms || f.Err != nil
+	if f.Unsafe || f.Relevant {
 		p.Err = cmp.Or(p.Err, f.Err)
 	}
 	return f
 }
 
-func (p *Plan) enter(dir string, parent *layer, replacement model.Value) *layer {
+func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *layer {
 	l := &layer{file: File(p.tree, dir), parent: parent}
 	if l.file != "" {
 		f := p.parse(l.file)
-		l.value, p.Err = f.Document(), cmp.Or(p.Err, f.Err)
+		l.value = f.Document()
+		p.Err = cmp.Or(p.Err, f.Err)
 	}
 	if replacement.Present() {
-		l.file, l.value, l.generated = cmp.Or(l.file, path.Join(dir, fileNames[0])), replacement, true
+		l.file = cmp.Or(l.file, path.Join(dir, fileNames[0]))
+		l.value = replacement
+		l.generated = true
 	}
 	for up := parent; up != nil; up = up.parent {
 		if up.file == l.file {
@@ -189,23 +191,24 @@ func (p *Plan) enter(dir string, parent *layer, replacement model.Value) *layer 
 			return l
 		}
 	}
-	switch p.layers = append(p.layers, l); {
+	p.layers = append(p.layers, l)
+	switch {
 	case l.file == "":
 		p.fail(model.Position{File: dir}, "kustomize cannot render it: there is no kustomization file")
 	case len(p.layers) > maxLayers:
 		p.fail(model.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations", maxLayers))
-	case len(p.layers) > maxLayersPerFile*(len(p.read)+1):
+	case len(p.layers) > maxLayersPerFile*(len(p.isInput)+1):
 		p.fail(model.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations for each of its files: its bases include each other too often", maxLayersPerFile))
 	default:
-		p.follow(l)
+		p.followReferences(l)
 	}
 	return l
 }
 
-// digest covers an omitted part and the transformations above it, but not the resources
+// omissionDigest covers an omitted part and the transformations above it, but not the resources
 // beside it: scaling a pool does not change the remote base next to it.
-func (p *Plan) digest(o Omission) string {
-	return manifest.Hash(append([]string{o.Reason, o.Name, o.Digest}, p.transformationsFrom(o.in)...)...)
+func (p *Plan) omissionDigest(o Omission) string {
+	return manifest.Hash(append([]string{o.Reason, o.Name, o.Digest}, p.transformationsFrom(o.layer)...)...)
 }
 
 // transformationsFrom describes what a kustomization, and those above it, do to its resources.

@@ -43,7 +43,8 @@ func (p *Plan) Plugins() []Entry {
 	return found
 }
 
-// MissingValidators lists the entries without a file. A build here leaves all validators out.
+// MissingValidators lists the validators whose file does not exist. Build skips validators, so would
+// not notice.
 func (p *Plan) MissingValidators() []Entry {
 	var found []Entry
 	for _, l := range p.layers {

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// The PolicyGenerator of Open Cluster Management is a plugin, and is not run. It only wraps the
-// files that it lists in policies, so these say what its output can hold.
+// The PolicyGenerator of Open Cluster Management is a kustomize plugin, and is not run. It only wraps
+// the files that it lists in policies, so those files show what its output can contain.
 
 type policyGenerator struct {
 	APIVersion string `yaml:"apiVersion"`
@@ -28,14 +28,16 @@ type policyGenerator struct {
 	}
 }
 
-// Wrapped is what a plugin's output holds, if that is known to be nothing machine-related and no unit.
+// Wrapped lists the output of a plugin that produces nothing machine-related, and no Flux or Argo CD
+// object.
 type Wrapped struct {
 	// Objects are those that a pool may refer to, or whose kind the setting machineKinds names.
 	Objects []kinds.Link
 }
 
-// wrappedBy returns nil unless a file has only PolicyGenerators, whose manifests are all at hand.
-func (p *Plan) wrappedBy(l *layer, file string) *Wrapped {
+// policyGeneratorOutput returns nil unless a file has only PolicyGenerators, whose manifests can all be
+// read.
+func (p *Plan) policyGeneratorOutput(l *layer, file string) *Wrapped {
 	text, err := p.tree.ReadFile(file)
 	if err != nil || mayHoldMachines(text) {
 		return nil
@@ -53,7 +55,7 @@ func (p *Plan) wrappedBy(l *layer, file string) *Wrapped {
 		}
 		for _, policy := range generator.Policies {
 			for _, entry := range policy.Manifests {
-				if !p.wrap(out, p.locate(l, entry.Path), len(entry.Patches) > 0) {
+				if !p.addWrapped(out, p.locate(l, entry.Path), len(entry.Patches) > 0) {
 					return nil
 				}
 			}
@@ -61,27 +63,27 @@ func (p *Plan) wrappedBy(l *layer, file string) *Wrapped {
 	}
 }
 
-// wrap adds a file or a folder. It is not ok if that is missing or may hold machines.
-func (p *Plan) wrap(into *Wrapped, name string, patched bool) (ok bool) {
+// addWrapped adds a file or a folder. It is not ok if that is missing or may hold machines.
+func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 	if name == "" || !p.tree.Exists(name) {
 		return false
 	}
-	files, renamed := p.tree.Files(name), patched
+	files, mayBeRenamed := p.tree.Files(name), patched
 	if File(p.tree, name) != "" {
 		// The folder may hold the generator itself, so its plan must not look into plugins.
-		built := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, wrapped: true}
-		built.enter(name, nil, model.Value{})
+		built := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, inPolicyGenerator: true}
+		built.addLayer(name, nil, model.Value{})
 		if built.Err != nil || len(built.Omitted)+len(built.RemotePatches) > 0 {
 			return false
 		}
-		files, renamed = built.Inputs, true
+		files, mayBeRenamed = built.Inputs, true
 	}
 	for _, file := range files {
 		text, err := p.tree.ReadFile(file)
 		if err != nil || mayHoldMachines(text) {
 			return false
 		}
-		into.add(p.store.File(p.tree, file).Objects, text, renamed)
+		into.add(p.store.File(p.tree, file).Objects, text, mayBeRenamed)
 	}
 	return true
 }
@@ -94,12 +96,12 @@ func mayHoldMachines(text []byte) bool {
 var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
 
 // add takes the objects of a file. A ConfigMap or Secret that is not among them may have any name.
-func (w *Wrapped) add(objects []*model.Object, text []byte, renamed bool) {
+func (w *Wrapped) add(objects []*model.Object, text []byte, mayBeRenamed bool) {
 	unnamed := len(valuesKind.FindAll(text, -1))
 	for _, o := range objects {
 		ref := manifest.SecretOf(o)
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
-		if !renamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
+		if !mayBeRenamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
 			unnamed--
 		}
 	}

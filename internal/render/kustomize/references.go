@@ -15,11 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// remote matches what kustomize would download.
-var remote = regexp.MustCompile(`(?i)^(git::|[a-z][a-z0-9+.-]*://|[a-z][a-z0-9-]*@|github\.com[/:])`)
+// remoteRef matches what kustomize would download.
+var remoteRef = regexp.MustCompile(`(?i)^(git::|[a-z][a-z0-9+.-]*://|[a-z][a-z0-9-]*@|github\.com[/:])`)
 
 func isRemote(ref string) bool {
-	return (strings.ContainsAny(ref, ":@") || strings.Contains(strings.ToLower(ref), "github.com")) && remote.MatchString(ref)
+	return (strings.ContainsAny(ref, ":@") || strings.Contains(strings.ToLower(ref), "github.com")) && remoteRef.MatchString(ref)
 }
 
 // pathFields name files in kustomizations and in the configurations of built-in plugins.
@@ -28,64 +28,64 @@ var pathFields = []string{
 	"valuesFile", "additionalValuesFiles", "targetFilePath", "chartHome",
 }
 
-func oneOf(key string, names ...string) bool {
+func keyIsOneOf(key string, names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(key, name) })
 }
 
-// follow reads what a kustomization refers to. Resources come first: later inputs count
+// followReferences reads what a kustomization refers to. Resources come first: later inputs count
 // as patches of earlier ones when a value is traced to its line.
-func (p *Plan) follow(l *layer) {
+func (p *Plan) followReferences(l *layer) {
 	p.transforms = p.transforms || !l.field("resources").IsList()
 	for key, v := range l.value.Fields() {
-		if oneOf(key, "resources", "bases") {
+		if keyIsOneOf(key, "resources", "bases") {
 			for _, item := range v.Items() {
-				p.resource(l, item)
+				p.addResource(l, item)
 			}
 		}
 	}
 	for key, v := range l.value.Fields() {
-		if oneOf(key, "apiVersion", "kind", "metadata", "resources", "bases") {
+		if keyIsOneOf(key, "apiVersion", "kind", "metadata", "resources", "bases") {
 			continue
 		}
 		p.transforms = true
 		before := len(p.Inputs)
-		var each func(*layer, model.Value)
+		var addItem func(*layer, model.Value)
 		switch {
-		case oneOf(key, "components"):
-			each = p.resource
-		case oneOf(key, "configMapGenerator", "secretGenerator"):
-			each = p.generator
-		case oneOf(key, "generators", "transformers"):
-			each = p.plugin
-		case oneOf(key, "helmCharts", "helmChartInflationGenerator"):
-			each = p.chart
-		case oneOf(key, "validators"): // they change nothing
+		case keyIsOneOf(key, "components"):
+			addItem = p.addResource
+		case keyIsOneOf(key, "configMapGenerator", "secretGenerator"):
+			addItem = p.addGenerator
+		case keyIsOneOf(key, "generators", "transformers"):
+			addItem = p.addPlugin
+		case keyIsOneOf(key, "helmCharts", "helmChartInflationGenerator"):
+			addItem = p.addChart
+		case keyIsOneOf(key, "validators"): // they change nothing
 			l.dropped = append(l.dropped, v.Items()...)
 		default:
-			p.files(l, l.file, paths(key, v))
+			p.addFiles(l, l.file, pathValues(key, v))
 		}
 		for _, item := range v.Items() {
-			if each != nil {
-				each(l, item)
+			if addItem != nil {
+				addItem(l, item)
 			}
 		}
-		if oneOf(key, "components") {
+		if keyIsOneOf(key, "components") {
 			l.patches = append(l.patches, p.Inputs[before:]...)
 		}
 	}
 }
 
-// paths finds the values that name files below a key.
-func paths(key string, v model.Value) []model.Value {
-	if oneOf(key, "commonLabels", "commonAnnotations", "labels", "annotations", "valuesInline", "fieldSpecs") {
+// pathValues finds the values that name files below a key.
+func pathValues(key string, v model.Value) []model.Value {
+	if keyIsOneOf(key, "commonLabels", "commonAnnotations", "labels", "annotations", "valuesInline", "fieldSpecs") {
 		return nil // these keys are the user's, or name fields
 	}
-	if text := v.Text(); text != "" && !strings.Contains(text, "\n") && oneOf(key, pathFields...) {
+	if text := v.Text(); text != "" && !strings.Contains(text, "\n") && keyIsOneOf(key, pathFields...) {
 		return []model.Value{v}
 	}
-	out := lists.Concat(v.Items(), func(item model.Value) []model.Value { return paths(key, item) })
+	out := lists.Concat(v.Items(), func(item model.Value) []model.Value { return pathValues(key, item) })
 	for key, field := range v.Fields() {
-		out = append(out, paths(key, field)...)
+		out = append(out, pathValues(key, field)...)
 	}
 	return out
 }
@@ -112,9 +112,11 @@ func (p *Plan) locate(l *layer, ref string) string {
 	return name
 }
 
+// omit leaves an entry out of the build, and records it in p.Omitted.
 func (p *Plan) omit(l *layer, item model.Value, o Omission) {
-	o.Position, o.in, o.item = manifest.At(l.file, item), l, item
-	p.Omitted, l.dropped = append(p.Omitted, o), append(l.dropped, item)
+	o.Position, o.layer, o.item = manifest.At(l.file, item), l, item
+	p.Omitted = append(p.Omitted, o)
+	l.dropped = append(l.dropped, item)
 }
 
 // NotFetched describes a URL without its credentials and query.
@@ -123,7 +125,7 @@ func NotFetched(url string) string {
 	return "the remote resource " + fetch.NormalizeURL(url) + " is not downloaded"
 }
 
-func (p *Plan) resource(l *layer, item model.Value) {
+func (p *Plan) addResource(l *layer, item model.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
 		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text(), Base: parseRemoteBase(item.Text())}
@@ -132,11 +134,11 @@ func (p *Plan) resource(l *layer, item model.Value) {
 			o.URL = item.Text()
 		}
 		p.omit(l, item, o)
-	case name == "" && p.Err != nil:
+	case name == "" && p.Err != nil: // the plan has already failed
 	case name == "" || !p.tree.Exists(name):
 		p.omit(l, item, Omission{Reason: "it names a file or directory that does not exist: " + item.Text(), Name: item.Text(), Missing: true})
 	case p.tree.IsDir(name):
-		p.enter(name, l, model.Value{})
+		p.addLayer(name, l, model.Value{})
 	case p.parse(name).Encrypted:
 		p.omit(l, item, Omission{Reason: "SOPS encrypted all of " + path.Base(name) + ", including its kind", Name: name, Digest: p.tree.ID(name)})
 	default:
@@ -145,20 +147,20 @@ func (p *Plan) resource(l *layer, item model.Value) {
 	}
 }
 
-// files records patches and other configuration. Kustomize reports those that are missing.
-func (p *Plan) files(l *layer, in string, refs []model.Value) {
+// addFiles records patches and other configuration. Kustomize reports those that are missing.
+func (p *Plan) addFiles(l *layer, containingFile string, refs []model.Value) {
 	for _, ref := range refs {
 		_, file := splitKey(ref.Text())
-		if in == l.file && isFileURL(ref.Text()) && l.holds(ref) {
-			p.RemotePatches = append(p.RemotePatches, RemotePatch{Position: manifest.At(in, ref), URL: ref.Text(), in: l, ref: ref})
+		if containingFile == l.file && isFileURL(ref.Text()) && l.hasOwnPath(ref) {
+			p.RemotePatches = append(p.RemotePatches, RemotePatch{Position: manifest.At(containingFile, ref), URL: ref.Text(), layer: l, ref: ref})
 		} else if isRemote(file) || isRemote(ref.Text()) {
-			p.fail(manifest.At(in, ref), NotFetched(file))
+			p.fail(manifest.At(containingFile, ref), NotFetched(file))
 			p.Remote = true
 		} else if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
 			p.parse(name)
 			l.patches = append(l.patches, name)
 		} else if plainPath.MatchString(file) {
-			p.absent = append(p.absent, absentFile{Position: manifest.At(in, ref), name: file})
+			p.absent = append(p.absent, absentFile{Position: manifest.At(containingFile, ref), name: file})
 		}
 	}
 }
@@ -176,28 +178,29 @@ type absentFile struct {
 // revision. The rest of the value identifies the file.
 const Unavailable = "rollout-pin.dev/unavailable:"
 
-func (p *Plan) generator(l *layer, item model.Value) {
+func (p *Plan) addGenerator(l *layer, item model.Value) {
 	p.Content |= manifest.Values
 	for field, v := range item.Fields() {
-		for _, ref := range paths(field, v) {
+		for _, ref := range pathValues(field, v) {
 			key, file := splitKey(ref.Text())
 			if name := p.locate(l, file); name != "" && !isRemote(ref.Text()) {
-				p.input(name)
+				p.addInput(name)
 				continue
 			}
 			id := manifest.Hash(file)[:16]
-			if !oneOf(field, "files") {
+			if !keyIsOneOf(field, "files") {
 				key = UnknownKeys + id
 			}
 			if l.literals == nil {
 				l.literals = map[model.Value][]string{}
 			}
-			standIn := key + "=" + Unavailable + id
-			l.dropped, l.literals[item] = append(l.dropped, ref), append(l.literals[item], standIn)
+			placeholder := key + "=" + Unavailable + id
+			l.dropped = append(l.dropped, ref)
+			l.literals[item] = append(l.literals[item], placeholder)
 			// The file of a Secret must not end up in the cache.
 			if isFileURL(file) && slices.Contains(l.field("configMapGenerator").Items(), item) {
-				remote := GeneratorFile{Position: manifest.At(l.file, ref), URL: file, in: l, generator: item, ref: ref, standIn: standIn}
-				if oneOf(field, "files") {
+				remote := GeneratorFile{Position: manifest.At(l.file, ref), URL: file, layer: l, generator: item, ref: ref, placeholder: placeholder}
+				if keyIsOneOf(field, "files") {
 					remote.key = key
 				}
 				p.GeneratorFiles = append(p.GeneratorFiles, remote)
@@ -209,7 +212,9 @@ func (p *Plan) generator(l *layer, item model.Value) {
 // UnknownKeys begins the key that stands for all keys of an unavailable env file.
 const UnknownKeys = "rollout-pin.unknown-keys."
 
-func (p *Plan) plugin(l *layer, item model.Value) {
+// addPlugin keeps a built-in plugin, takes the Secrets of KSOPS as they are, and omits any other
+// plugin.
+func (p *Plan) addPlugin(l *layer, item model.Value) {
 	name, f := p.locate(l, item.Text()), new(manifest.File)
 	switch {
 	case strings.Contains(item.Text(), "\n"):
@@ -217,17 +222,17 @@ func (p *Plan) plugin(l *layer, item model.Value) {
 	case name != "" && p.tree.IsFile(name):
 		f = p.parse(name)
 	}
-	refs := lists.Concat(f.Other, func(v model.Value) []model.Value { return paths("", v) })
-	all := func(key, value string) bool {
+	refs := lists.Concat(f.Other, func(v model.Value) []model.Value { return pathValues("", v) })
+	allDocumentsHave := func(key, value string) bool {
 		return f.Err == nil && len(f.Other) > 0 && len(f.Other) == f.Stats.Documents &&
 			!slices.ContainsFunc(f.Other, func(v model.Value) bool { return v.Get(key).Text() != value })
 	}
 	switch {
-	case all("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v model.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
+	case allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v model.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
 		p.Content |= manifest.Values
 		l.patches = append(l.patches, name)
-		p.files(l, cmp.Or(name, l.file), refs)
-	case all("kind", "ksops") && !slices.ContainsFunc(refs, func(ref model.Value) bool { return !p.onlySecrets(p.locate(l, ref.Text())) }):
+		p.addFiles(l, cmp.Or(name, l.file), refs)
+	case allDocumentsHave("kind", "ksops") && !slices.ContainsFunc(refs, func(ref model.Value) bool { return !p.hasOnlySecrets(p.locate(l, ref.Text())) }):
 		l.dropped = append(l.dropped, item)
 		for _, o := range lists.Concat(refs, func(ref model.Value) []*model.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
 			secret := *o
@@ -237,18 +242,18 @@ func (p *Plan) plugin(l *layer, item model.Value) {
 			p.encrypted = append(p.encrypted, &secret)
 		}
 	default:
-		o := Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.contents(l, append(refs, item))}
+		o := Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.addOmittedInputs(l, append(refs, item))}
 		config, _ := p.tree.ReadFile(name) // an inline configuration has no file
 		o.Plugin = cmp.Or(string(config), item.Text())
 		o.Transformer = slices.Contains(l.field("transformers").Items(), item)
-		if f.Stats.Documents > 0 && !p.wrapped {
-			o.Wrapped = p.wrappedBy(l, name)
+		if f.Stats.Documents > 0 && !p.inPolicyGenerator {
+			o.Wrapped = p.policyGeneratorOutput(l, name)
 		}
 		p.omit(l, item, o)
 	}
 }
 
-func (p *Plan) onlySecrets(name string) bool {
+func (p *Plan) hasOnlySecrets(name string) bool {
 	if name == "" {
 		return false
 	}
@@ -256,18 +261,18 @@ func (p *Plan) onlySecrets(name string) bool {
 	return len(f.Objects) > 0 && f.Content == manifest.Values && !f.Encrypted
 }
 
-// contents records files and folders that an omitted part would read, and returns their ids.
-func (p *Plan) contents(l *layer, refs []model.Value) string {
+// addOmittedInputs records files and folders that an omitted part would read, and returns their ids.
+func (p *Plan) addOmittedInputs(l *layer, refs []model.Value) string {
 	var ids []string
 	for _, ref := range refs {
 		if name := p.locate(l, ref.Text()); name != "" {
-			included := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, layers: slices.Clip(p.layers)}
-			if File(p.tree, name) != "" && !p.read[File(p.tree, name)] {
-				included.read = maps.Clone(p.read)
-				included.enter(name, l, model.Value{})
+			included := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, layers: slices.Clip(p.layers)}
+			if File(p.tree, name) != "" && !p.isInput[File(p.tree, name)] {
+				included.isInput = maps.Clone(p.isInput)
+				included.addLayer(name, l, model.Value{})
 			}
 			for _, file := range append(p.tree.Files(name), included.Inputs...) {
-				p.input(file)
+				p.addInput(file)
 				ids = append(ids, p.tree.ID(file))
 			}
 		}

@@ -17,7 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// sandbox shows kustomize the inputs of a plan, with the root of the revision at "/".
+// sandbox is a file system that shows kustomize only the inputs of a plan, with the revision's root at
+// "/".
 type sandbox struct {
 	// FileSystem is empty. It answers the calls that a build does not need.
 	filesys.FileSystem
@@ -107,7 +108,7 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 		return s.plan.supplied[name], nil
 	case s.plan.tree.IsDir(name):
 		return nil, errors.New("is a directory")
-	case !s.plan.read[name]:
+	case !s.plan.isInput[name]:
 		return nil, fs.ErrNotExist
 	}
 	text, err := s.plan.tree.ReadFile(name)

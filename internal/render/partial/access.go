@@ -6,30 +6,34 @@ import (
 	"slices"
 )
 
-// entry returns what a map holds under a key, which may be missing.
-func (e *Evaluator) entry(m map[string]any, key string) any {
+// This file reads fields and map entries of template values. A value may be an *unknown, which has
+// a stand-in (a concrete value used in the output), or a *choice between two values.
+
+// mapEntry returns the value under a key, or missing{}. A map with unknown entries may have any key.
+func (e *Evaluator) mapEntry(m map[string]any, key string) any {
 	if v, ok := m[key]; ok {
 		return v
 	}
-	if rest, ok := m[restKey]; ok {
+	if rest, ok := m[unknownEntriesKey]; ok {
 		return e.entryOf(rest, key)
 	}
 	return missing{}
 }
 
-// entryOf is entry for any value. What is no map has no entries.
+// entryOf is mapEntry for any value. A value that is not a map gives missing{}.
 func (e *Evaluator) entryOf(v any, key string) any {
-	v = e.resolve(v)
+	v = e.narrow(v)
 	if m, ok := asMap(v); ok {
-		return e.entry(m, key)
+		return e.mapEntry(m, key)
 	}
 	switch v := v.(type) {
 	case *choice:
-		then, otherwise := bothSides(e, v, func(side any) any { return e.resolve(e.entryOf(side, key)) })
+		then, otherwise := bothSides(e, v, func(side any) any { return e.narrow(e.entryOf(side, key)) })
 		return e.choose(v.when, then, otherwise)
 	case *unknown:
-		u := part(v, v.contents.entry(key), "entry", key)
-		u.standIn, u.optional = e.entryOf(v.standIn, key), true
+		u := derivePart(v, v.aliases.entry(key), "entry", key)
+		u.standIn = e.entryOf(v.standIn, key)
+		u.optional = true
 		return u
 	}
 	if m := reflect.ValueOf(v); m.Kind() == reflect.Map && m.Type().Key() == reflect.TypeFor[string]() {
@@ -40,109 +44,116 @@ func (e *Evaluator) entryOf(v any, key string) any {
 	return missing{}
 }
 
-// orElse turns the entry of a map into a value.
-func (e *Evaluator) orElse(entry, fallback any) any {
-	switch v := e.resolve(entry).(type) {
+// entryOrDefault returns a map entry, or fallback in the cases in which the entry is missing.
+func (e *Evaluator) entryOrDefault(entry, fallback any) any {
+	switch v := e.narrow(entry).(type) {
 	case missing:
 		return fallback
 	case *choice:
-		return e.choose(v.when, e.orElse(v.then, fallback), e.orElse(v.otherwise, fallback))
+		return e.choose(v.when, e.entryOrDefault(v.then, fallback), e.entryOrDefault(v.otherwise, fallback))
 	case *unknown:
 		if !v.optional {
 			return v
 		}
 		value := *v
-		if value.optional = false; isMissing(v.standIn) {
+		value.optional = false
+		if isMissing(v.standIn) {
 			value.standIn = nil
 		}
 		if fallback == nil {
 			return &value
 		}
-		return e.choose(e.exists(v), &value, fallback)
+		return e.choose(e.existenceOf(v), &value, fallback)
 	}
 	return entry
 }
 
-// chain follows field names. The last one may be a method that takes the arguments.
-func (e *Evaluator) chain(receiver any, names []string, args []any) (any, error) {
-	return e.chainAt(receiver, names, args, true)
+// evalFieldChain evaluates `.a.b.c`. The last name may be a method that takes the arguments.
+func (e *Evaluator) evalFieldChain(receiver any, names []string, args []any) (any, error) {
+	return e.evalFieldChainAt(receiver, names, args, true)
 }
 
-// chainAt is chain after some names. As in text/template, only the first receiver may be nil.
-func (e *Evaluator) chainAt(receiver any, names []string, args []any, first bool) (any, error) {
+// evalFieldChainAt continues a chain. As in text/template, only the first receiver may be nil.
+func (e *Evaluator) evalFieldChainAt(receiver any, names []string, args []any, isFirst bool) (any, error) {
 	if len(names) == 0 {
 		return receiver, nil
 	}
-	var own []any
+	var lastNameArgs []any
 	if len(names) == 1 {
-		own = args
+		lastNameArgs = args
 	}
 	var next any
 	var err error
-	switch v := e.resolve(receiver).(type) {
+	switch v := e.narrow(receiver).(type) {
 	case nil:
-		if first {
+		if isFirst {
 			return nil, nil
 		}
 		return nil, e.errorf("nil pointer evaluating interface {}.%s", names[0])
 	case *choice:
-		return e.each(v, func(side any) (any, error) { return e.chainAt(side, names, args, first) })
+		return e.forkOnChoice(v, func(side any) (any, error) { return e.evalFieldChainAt(side, names, args, isFirst) })
 	case *unknown:
-		return e.unknownChain(v, names, args, first), nil
+		return e.evalUnknownFieldChain(v, names, args, isFirst), nil
 	default:
-		next, err = e.field(v, names[0], own)
+		next, err = e.evalField(v, names[0], lastNameArgs)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return e.chainAt(next, names[1:], args, false)
+	return e.evalFieldChainAt(next, names[1:], args, false)
 }
 
-func (e *Evaluator) unknownChain(v *unknown, names []string, args []any, first bool) any {
+// evalUnknownFieldChain derives a new unknown value, whose stand-in is the chain evaluated on v's
+// stand-in. `.Capabilities.APIVersions.Has` is simply true for an API that is known to be served.
+func (e *Evaluator) evalUnknownFieldChain(v *unknown, names []string, args []any, isFirst bool) any {
 	asksForAPI := names[len(names)-1] == "Has" && len(args) == 1 && v.causes.Sources == Capability
 	if asksForAPI {
 		if api, ok := args[0].(string); ok && e.Served(api) {
 			return true
 		}
 	}
+
 	u := v
 	for _, name := range names {
-		u = part(u, u.contents.entry(name), "entry", name)
+		u = derivePart(u, u.aliases.entry(name), "entry", name)
 	}
 	var standIns []any
 	if len(args) > 0 {
-		given := e.summarize(args)
-		u = derive(u, "method", given.id)
-		u.causes, standIns = u.causes.With(given.causes), given.standIn.([]any)
-		u.causes.code, u.contents = u.causes.code.unseen(), e.contentsOf(v)
+		argsSummary := e.summarize(args)
+		u = derive(u, "method", argsSummary.id)
+		u.causes = u.causes.With(argsSummary.causes)
+		u.causes.actions = u.causes.actions.derived()
+		u.aliases = e.aliasNodeFor(v)
+		standIns = argsSummary.standIn.([]any)
 	}
+
 	var err error
-	if u.standIn, err = e.chainAt(v.standIn, names, standIns, first); err != nil {
-		u.standIn, u.invented = nil, true
+	if u.standIn, err = e.evalFieldChainAt(v.standIn, names, standIns, isFirst); err != nil {
+		u.standIn, u.arbitraryStandIn = nil, true
 	} else if asksForAPI && e.AssumeServed {
 		u.standIn = true
 	}
 	return u
 }
 
-// field evaluates one name on a receiver that is known itself.
-func (e *Evaluator) field(receiver any, name string, args []any) (any, error) {
+// evalField evaluates one name on a receiver that is not itself unknown.
+func (e *Evaluator) evalField(receiver any, name string, args []any) (any, error) {
 	if m, ok := receiver.(map[string]any); ok {
-		return e.orElse(e.entry(m, name), nil), nil
+		return e.entryOrDefault(e.mapEntry(m, name), nil), nil
 	}
 	v := reflect.Indirect(reflect.ValueOf(receiver))
 	if method := methodOf(receiver, name); method.IsValid() {
 		if _, isValues := asMap(receiver); isValues && name == "AsMap" {
 			return receiver, nil
 		}
-		return e.method(receiver, name, args)
+		return e.callMethod(receiver, name, args)
 	}
 	switch v.Kind() {
 	case reflect.Map:
 		if m, ok := asMap(receiver); ok {
-			return e.field(m, name, args)
+			return e.evalField(m, name, args)
 		}
-		return e.orElse(e.entryOf(receiver, name), reflect.Zero(v.Type().Elem()).Interface()), nil
+		return e.entryOrDefault(e.entryOf(receiver, name), reflect.Zero(v.Type().Elem()).Interface()), nil
 	case reflect.Struct:
 		if field := v.FieldByName(name); field.IsValid() && field.CanInterface() {
 			return field.Interface(), nil
@@ -161,10 +172,10 @@ func methodOf(receiver any, name string) reflect.Value {
 	return v.MethodByName(name)
 }
 
-func (e *Evaluator) method(receiver any, name string, args []any) (any, error) {
+func (e *Evaluator) callMethod(receiver any, name string, args []any) (any, error) {
 	call := func(all []any) (any, error) {
 		self := all[0]
-		if m, ok := asMap(self); ok { // summarizing drops the type
+		if m, ok := asMap(self); ok { // a stand-in is a plain map, without the receiver's methods
 			self = reflect.ValueOf(m).Convert(reflect.TypeOf(receiver)).Interface()
 		}
 		return e.invoke(name, methodOf(self, name), all[1:])
@@ -172,22 +183,23 @@ func (e *Evaluator) method(receiver any, name string, args []any) (any, error) {
 	return e.apply("method "+name, selecting, append([]any{receiver}, args...), call)
 }
 
-// keysOf returns a map that has the keys of another one, and nothing of its values.
-func (e *Evaluator) keysOf(m map[string]any) map[string]any {
+// keysOnly returns a map with the keys of m and true for each value.
+func (e *Evaluator) keysOnly(m map[string]any) map[string]any {
 	out := make(map[string]any, len(m))
 	for key, entry := range m {
-		if key == restKey {
+		if key == unknownEntriesKey {
 			out[key] = entry
-		} else if exists := e.exists(entry); !exists.is(false) {
+		} else if exists := e.existenceOf(entry); !exists.isConstant(false) {
 			out[key] = e.choose(exists, true, missing{})
 		}
 	}
 	return out
 }
 
-// entries returns a value as a map to read from. An unknown value may have any entry.
-func (e *Evaluator) entries(v any) (map[string]any, bool) {
-	v = e.resolve(v)
+// asReadableMap returns a value as a map, or false if it cannot be one. An unknown value may have any
+// entry.
+func (e *Evaluator) asReadableMap(v any) (map[string]any, bool) {
+	v = e.narrow(v)
 	if m, ok := asMap(v); ok || v == nil || isMissing(v) {
 		return m, true
 	}
@@ -198,22 +210,22 @@ func (e *Evaluator) entries(v any) (map[string]any, bool) {
 		for key := range standIn {
 			out[key] = e.entryOf(v, key)
 		}
-		out[restKey] = taken(v)
+		out[unknownEntriesKey] = withEditsAtRead(v)
 	case *choice:
 		allMaps := true
 		then, otherwise := bothSides(e, v, func(side any) map[string]any {
-			m, ok := e.entries(side)
+			m, ok := e.asReadableMap(side)
 			allMaps = allMaps && ok
 			return m
 		})
 		if !allMaps {
-			return e.entries(e.blur(v))
+			return e.asReadableMap(e.toUnknown(v))
 		}
-		for _, key := range keysOfAll(then, otherwise) {
-			out[key] = e.choose(v.when, e.entry(then, key), e.entry(otherwise, key))
+		for _, key := range sortedKeys(then, otherwise) {
+			out[key] = e.choose(v.when, e.mapEntry(then, key), e.mapEntry(otherwise, key))
 		}
-		if then[restKey] != nil || otherwise[restKey] != nil {
-			out[restKey] = e.choose(v.when, restOf(then), restOf(otherwise))
+		if then[unknownEntriesKey] != nil || otherwise[unknownEntriesKey] != nil {
+			out[unknownEntriesKey] = e.choose(v.when, unknownEntriesOf(then), unknownEntriesOf(otherwise))
 		}
 	default:
 		return nil, false
@@ -221,19 +233,18 @@ func (e *Evaluator) entries(v any) (map[string]any, bool) {
 	return out, true
 }
 
-func restOf(m map[string]any) any {
-	if rest, ok := m[restKey]; ok {
+func unknownEntriesOf(m map[string]any) any {
+	if rest, ok := m[unknownEntriesKey]; ok {
 		return rest
 	}
 	return missing{}
 }
 
-// keysOfAll lists the keys of some maps in order.
-func keysOfAll(all ...map[string]any) []string {
+func sortedKeys(all ...map[string]any) []string {
 	var keys []string
 	for _, m := range all {
 		keys = slices.AppendSeq(keys, maps.Keys(m))
 	}
 	slices.Sort(keys)
-	return slices.DeleteFunc(slices.Compact(keys), func(key string) bool { return key == restKey })
+	return slices.DeleteFunc(slices.Compact(keys), func(key string) bool { return key == unknownEntriesKey })
 }

@@ -5,15 +5,18 @@ import (
 	"slices"
 )
 
-// variable is a variable of a template.
+// This file evaluates both sides of a template branch whose condition is unknown. Each side's
+// assignments are recorded and undone, and then joined into choices: "this if the condition holds,
+// else that". Stand-ins, the concrete values used for unknown inputs, say which side is likely.
+
 type variable struct {
-	name  string
-	value any
-	born  int
+	name      string
+	value     any
+	createdAt int
 }
 
-// place identifies what a template can assign to: a variable, or the entry of a map.
-type place struct {
+// location is what a template can assign to: a variable, or a map entry.
+type location struct {
 	variable *variable
 	dict     uintptr
 	key      string
@@ -21,29 +24,30 @@ type place struct {
 
 // write is an assignment within a branch.
 type write struct {
-	place
+	location
 	dict          map[string]any
 	before, after any
 	existed       bool
 }
 
-// branch is one side of a decision that cannot be made.
+// branch is the evaluation of one side of an unknown condition.
 type branch struct {
 	when condition
-	// start tells the variables and maps that the branch made from those that it shares.
-	start  int
-	writes []*write
-	places map[place]*write
+	// startedAt is a time of Evaluator.clock. Writes to values that are created later need no undo.
+	startedAt        int
+	writes           []*write
+	writesByLocation map[location]*write
 
 	value  any
 	output Text
 	err    error
 }
 
-// birth keeps a map or list alive, so that no other one gets its address.
-type birth struct {
-	value any
-	time  int
+// allocation records when a map or list was created. It keeps the value alive, so that its address
+// stays unique.
+type allocation struct {
+	value     any
+	createdAt int
 }
 
 func address(m map[string]any) uintptr { return reflect.ValueOf(m).Pointer() }
@@ -53,98 +57,106 @@ func (e *Evaluator) tick() int {
 	return e.clock
 }
 
-// created notes a new map. What its own branch writes to it need not be undone.
-func (e *Evaluator) created(m map[string]any) map[string]any {
+// trackNewMap records when a map was created.
+func (e *Evaluator) trackNewMap(m map[string]any) map[string]any {
 	if len(e.branches) > 0 {
-		e.births[address(m)] = birth{m, e.tick()}
+		e.allocations[address(m)] = allocation{m, e.tick()}
 	}
 	return m
 }
 
-// createdWithin notes the maps and the lists of texts in a new value, which is known.
-func (e *Evaluator) createdWithin(v any) any {
+// trackNewValue records when the maps and string slices in a fully known value were created.
+func (e *Evaluator) trackNewValue(v any) any {
 	if len(e.branches) == 0 {
 		return v
 	}
 	switch v := v.(type) {
 	case map[string]any:
-		for _, entry := range e.created(v) {
-			e.createdWithin(entry)
+		for _, entry := range e.trackNewMap(v) {
+			e.trackNewValue(entry)
 		}
 	case []any:
 		for _, item := range v {
-			e.createdWithin(item)
+			e.trackNewValue(item)
 		}
 	case []string:
-		e.births[reflect.ValueOf(v).Pointer()] = birth{v, e.tick()}
+		e.allocations[reflect.ValueOf(v).Pointer()] = allocation{v, e.tick()}
 	}
 	return v
 }
 
 func (e *Evaluator) assign(v *variable, value any) {
-	e.record(&write{place: place{variable: v}, before: v.value}, v.born)
+	e.recordWrite(&write{location: location{variable: v}, before: v.value}, v.createdAt)
 	v.value = value
 }
 
-func (e *Evaluator) store(m map[string]any, key string, value any) {
+func (e *Evaluator) setEntry(m map[string]any, key string, value any) {
 	before, existed := m[key]
 	if existed && same(before, value) {
 		return
 	}
-	e.record(&write{place: place{dict: address(m), key: key}, dict: m, before: before, existed: existed}, e.births[address(m)].time)
-	if isMissing(value) && m[restKey] == nil {
+	e.recordWrite(&write{location: location{dict: address(m), key: key}, dict: m, before: before, existed: existed}, e.allocations[address(m)].createdAt)
+	if isMissing(value) && m[unknownEntriesKey] == nil {
 		delete(m, key)
 	} else {
 		m[key] = value
 	}
 }
 
-func (e *Evaluator) record(w *write, born int) {
+// recordWrite remembers the first write of the current branch to a location that is older than the
+// branch.
+func (e *Evaluator) recordWrite(w *write, createdAt int) {
 	if len(e.branches) == 0 {
 		return
 	}
 	b := e.branches[len(e.branches)-1]
-	if born > b.start || b.places[w.place] != nil {
+	if createdAt > b.startedAt || b.writesByLocation[w.location] != nil {
 		return
 	}
-	if b.places == nil {
-		b.places = map[place]*write{}
+	if b.writesByLocation == nil {
+		b.writesByLocation = map[location]*write{}
 	}
-	b.places[w.place], b.writes = w, append(b.writes, w)
+	b.writesByLocation[w.location] = w
+	b.writes = append(b.writes, w)
 }
 
-func (e *Evaluator) read(w *write) any {
+func (e *Evaluator) currentValue(w *write) any {
 	switch {
 	case w.variable != nil:
 		return w.variable.value
-	case w.key == restKey && w.dict[restKey] == nil:
+	case w.key == unknownEntriesKey && w.dict[unknownEntriesKey] == nil:
 		return missing{}
-	case w.key == restKey:
-		return w.dict[restKey]
+	case w.key == unknownEntriesKey:
+		return w.dict[unknownEntriesKey]
 	}
-	return e.entry(w.dict, w.key)
+	return e.mapEntry(w.dict, w.key)
 }
 
-func (e *Evaluator) rewrite(w *write, value any) {
+func (e *Evaluator) writeToLocation(w *write, value any) {
 	if w.variable != nil {
 		e.assign(w.variable, value)
 	} else {
-		e.store(w.dict, w.key, value)
+		e.setEntry(w.dict, w.key, value)
 	}
 }
 
-// explore evaluates a body as if a condition held, and then undoes its assignments.
-func (e *Evaluator) explore(when condition, body func() (any, error)) *branch {
+// evalBranch evaluates a body as if a condition held, and then undoes its assignments.
+func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch {
 	e.budget.Step()
-	b := &branch{when: when, start: e.tick()}
-	output, facts := e.output, e.suppose(when, 0)
-	e.branches, e.output = append(e.branches, b), nil
+	b := &branch{when: when, startedAt: e.tick()}
+	outerOutput := e.output
+	facts := e.addFacts(when, 0)
+	e.branches = append(e.branches, b)
+	e.output = nil
 	if body != nil {
 		b.value, b.err = body()
 	}
-	e.branches, b.output, e.output = e.branches[:len(e.branches)-1], e.output, output
+	e.branches = e.branches[:len(e.branches)-1]
+	b.output = e.output
+	e.output = outerOutput
+
 	for _, w := range b.writes {
-		w.after = e.read(w)
+		w.after = e.currentValue(w)
 	}
 	for _, w := range b.writes {
 		switch {
@@ -156,92 +168,93 @@ func (e *Evaluator) explore(when condition, body func() (any, error)) *branch {
 			delete(w.dict, w.key)
 		}
 	}
-	e.forget(facts)
+	e.removeFacts(facts)
 	return b
 }
 
-// fork evaluates the body that a condition selects, or both. Either may be nil.
-//
-// A side that fails is ruled out: if it were the real one, Helm would apply nothing.
+// fork evaluates the body that a condition selects, or both if it is unknown. Either may be nil. A side
+// that fails is ruled out: if it were the real one, Helm would apply nothing.
 func (e *Evaluator) fork(c condition, then, otherwise func() (any, error)) (any, error) {
-	switch c = e.decide(c); {
-	case c.is(true) && then != nil:
+	switch c = e.simplify(c); {
+	case c.isConstant(true) && then != nil:
 		return then()
-	case c.is(false) && otherwise != nil:
+	case c.isConstant(false) && otherwise != nil:
 		return otherwise()
-	case c.test == nil:
+	case c.predicate == nil:
 		return nil, nil
 	}
-	a, b := e.explore(c, then), e.explore(c.not(), otherwise)
+	a, b := e.evalBranch(c, then), e.evalBranch(c.not(), otherwise)
 	likely, unlikely := a, b
-	if !c.likely() {
+	if !c.holdsForStandIns() {
 		likely, unlikely = b, a
 	}
 	switch {
 	case likely.err != nil && unlikely.err != nil:
 		return nil, likely.err
 	case likely.err != nil:
-		return e.commit(unlikely), nil //nolint:nilerr // a render that fails applies nothing
+		return e.commitBranch(unlikely), nil //nolint:nilerr // a render that fails applies nothing
 	case unlikely.err != nil:
-		return e.commit(likely), nil //nolint:nilerr // as above
+		return e.commitBranch(likely), nil //nolint:nilerr // as above
 	}
 	e.emitBranch(a, a != likely)
 	e.emitBranch(b, b != likely)
-	e.join(a, b)
+	e.joinBranches(a, b)
 	return e.choose(c, a.value, b.value), nil
 }
 
-func (e *Evaluator) commit(b *branch) any {
+// commitBranch applies the output and the assignments of a branch as if it were certain.
+func (e *Evaluator) commitBranch(b *branch) any {
 	e.emitBranch(b, false)
 	for _, w := range b.writes {
-		e.rewrite(w, w.after)
+		e.writeToLocation(w, w.after)
 	}
 	return b.value
 }
 
-// join applies the assignments of both sides of a decision.
-func (e *Evaluator) join(a, b *branch) {
+// joinBranches applies the assignments of both sides of a decision.
+func (e *Evaluator) joinBranches(a, b *branch) {
 	writes := slices.Clone(a.writes)
 	for _, w := range b.writes {
-		if a.places[w.place] == nil {
+		if a.writesByLocation[w.location] == nil {
 			writes = append(writes, w)
 		}
 	}
-	// All are read before any is written, since an entry falls back to the rest of its map.
+	// Read all values before writing any, since a missing entry falls back to its map's unknown
+	// entries.
 	values := make([]any, len(writes))
 	for i, w := range writes {
-		values[i] = e.choose(a.when, e.after(a, w), e.after(b, w))
+		values[i] = e.choose(a.when, e.valueAfter(a, w), e.valueAfter(b, w))
 	}
 	for i, w := range writes {
-		e.rewrite(w, values[i])
+		e.writeToLocation(w, values[i])
 	}
 }
 
-func (e *Evaluator) after(b *branch, w *write) any {
-	if own := b.places[w.place]; own != nil {
-		return own.after
+func (e *Evaluator) valueAfter(b *branch, w *write) any {
+	if branchWrite := b.writesByLocation[w.location]; branchWrite != nil {
+		return branchWrite.after
 	}
-	return e.read(w)
+	return e.currentValue(w)
 }
 
-func (e *Evaluator) emitBranch(b *branch, absent bool) {
+func (e *Evaluator) emitBranch(b *branch, notTaken bool) {
 	if len(b.output) == 0 {
 		return
 	}
 	e.budget.Allocate(16 * len(b.output))
-	e.output = append(e.output, piece{kind: opening, id: b.when.key(), causes: b.when.causes, absent: absent})
-	e.output = append(append(e.output, b.output...), piece{kind: closing})
+	e.output = append(e.output, piece{kind: branchStart, id: b.when.key(), causes: b.when.causes, notTaken: notTaken})
+	e.output = append(append(e.output, b.output...), piece{kind: branchEnd})
 }
 
-// each applies an operation to every alternative of a value.
-func (e *Evaluator) each(v *choice, operation func(any) (any, error)) (any, error) {
+// forkOnChoice applies an operation to every alternative of a value.
+func (e *Evaluator) forkOnChoice(v *choice, operation func(any) (any, error)) (any, error) {
 	return e.fork(v.when, func() (any, error) { return operation(v.then) }, func() (any, error) { return operation(v.otherwise) })
 }
 
-// unlikely reports whether the stand-ins lead elsewhere, by a decision that has no other
-// sources than the given ones.
-func (e *Evaluator) unlikely(sources Source) bool {
-	return slices.ContainsFunc(e.branches, func(b *branch) bool { return !b.when.likely() && !b.when.causes.Has(^sources) })
+// inUnlikelyBranch reports whether an enclosing branch is one that the stand-ins do not take. Only
+// conditions whose causes are all among sources count.
+func (e *Evaluator) inUnlikelyBranch(sources Source) bool {
+	return slices.ContainsFunc(e.branches, func(b *branch) bool { return !b.when.holdsForStandIns() && !b.when.causes.Has(^sources) })
 }
 
 const anySource = ^Source(0)

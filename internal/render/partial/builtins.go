@@ -52,7 +52,7 @@ func equalsAny(a any, others ...any) (bool, error) {
 		x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 		order, err := compare(a, b)
 		switch {
-		case err == nil && order != 0:
+		case err == nil && order != 0: // they differ
 		case err == nil, isNil(x) && isNil(y):
 			return true, nil
 		case isNil(x), isNil(y):
@@ -91,10 +91,10 @@ func compare(a, b any) (int, error) {
 
 func isInteger(v reflect.Value) bool { return v.CanInt() || v.CanUint() }
 
-func ordered(holds func(order int) bool) func(a, b any) (bool, error) {
+func ordered(accepts func(order int) bool) func(a, b any) (bool, error) {
 	return func(a, b any) (bool, error) {
 		order, err := compare(a, b)
-		return holds(order), err
+		return accepts(order), err
 	}
 }
 
@@ -109,14 +109,14 @@ func encodings(b *sandbox.Budget) template.FuncMap {
 	}
 	fromYAML := func(text []byte, into any) error { return yaml.Unmarshal(text, into) }
 	return template.FuncMap{
-		"toYaml": encode(rememberingYAML()), "fromYaml": decodeMap(b, fromYAML), "fromYamlArray": decodeList(b, fromYAML),
+		"toYaml": encode(cachingYAMLMarshal()), "fromYaml": decodeMap(b, fromYAML), "fromYamlArray": decodeList(b, fromYAML),
 		"toJson": encode(json.Marshal), "fromJson": decodeMap(b, json.Unmarshal), "fromJsonArray": decodeList(b, json.Unmarshal),
 	}
 }
 
-// rememberingYAML is yaml.Marshal, which spends most of its time on turning JSON into YAML. Both
-// sides of a branch on a hidden value encode much the same.
-func rememberingYAML() func(any) ([]byte, error) {
+// cachingYAMLMarshal is yaml.Marshal with a cache for its slow step, JSON to YAML. Both sides of a
+// branch on an unknown value encode much the same.
+func cachingYAMLMarshal() func(any) ([]byte, error) {
 	known := map[string][]byte{}
 	return func(v any) ([]byte, error) {
 		asJSON, err := json.Marshal(v)

@@ -2,34 +2,34 @@ package partial
 
 import "slices"
 
-// maxChoices bounds the alternatives that one value keeps apart.
+// maxChoices limits the alternatives of one value. More are collapsed into one unknown value.
 const maxChoices = 4
 
-// choose returns the value that is then if c holds, and otherwise if not.
+// choose is the conditional expression `c ? then : otherwise`. If c is unknown, it returns a *choice.
 func (e *Evaluator) choose(c condition, then, otherwise any) any {
-	switch c = e.decide(c); {
-	case c.is(true):
+	switch c = e.simplify(c); {
+	case c.isConstant(true):
 		return then
-	case c.is(false):
+	case c.isConstant(false):
 		return otherwise
 	}
-	then, otherwise = e.resolveIf(c, then), e.resolveIf(c.not(), otherwise)
+	then, otherwise = e.narrowAssuming(c, then), e.narrowAssuming(c.not(), otherwise)
 	if same(then, otherwise) {
 		return then
 	}
-	out := &choice{c, then, otherwise, alternatives(then) + alternatives(otherwise)}
+	out := &choice{c, then, otherwise, countAlternatives(then) + countAlternatives(otherwise)}
 	// Nested branches that keep an old value would otherwise repeat it at every level.
-	if out.size <= maxChoices && !repeats(out) {
+	if out.size <= maxChoices && !hasDuplicates(out) {
 		return out
 	}
-	cases := e.addCases(nil, constant(true), out)
+	cases := e.appendAlternatives(nil, constant(true), out)
 	if len(cases) > maxChoices {
-		cases = e.fuse(cases)
+		cases = e.collapseAlternatives(cases)
 	}
-	return chainOf(cases)
+	return buildChoice(cases)
 }
 
-func repeats(c *choice) bool {
+func hasDuplicates(c *choice) bool {
 	var seen []any
 	for queue := []any{c}; len(queue) > 0; queue = queue[1:] {
 		if inner, ok := queue[0].(*choice); ok {
@@ -43,21 +43,20 @@ func repeats(c *choice) bool {
 	return false
 }
 
-// chainOf takes the last alternative if no other one applies.
-func chainOf(cases []alternative) any {
+// buildChoice nests alternatives like an if-else chain. The last one is the final else.
+func buildChoice(cases []alternative) any {
 	value := cases[len(cases)-1].value
 	for _, one := range slices.Backward(cases[:len(cases)-1]) {
-		value = &choice{one.when, one.value, value, 1 + alternatives(value)}
+		value = &choice{one.when, one.value, value, 1 + countAlternatives(value)}
 	}
 	return value
 }
 
-// maxMapChoices bounds the maps that one value keeps apart.
 const maxMapChoices = 16
 
-// fuse makes one unknown value of the alternatives. Maps stay apart if there are few, so that
-// their entries stay known.
-func (e *Evaluator) fuse(cases []alternative) (fused []alternative) {
+// collapseAlternatives merges alternatives into one unknown value. Up to maxMapChoices maps stay
+// separate, so that their entries stay known.
+func (e *Evaluator) collapseAlternatives(cases []alternative) (fused []alternative) {
 	var dicts, others []alternative
 	for _, one := range cases {
 		_, isMap := asMap(one.value)
@@ -77,12 +76,12 @@ func (e *Evaluator) fuse(cases []alternative) (fused []alternative) {
 	case len(others) == 1:
 		fused = append(fused, others...)
 	case len(others) > 1:
-		fused = append(fused, alternative{anyOf(others), e.blur(chainOf(others))})
+		fused = append(fused, alternative{anyCondition(others), e.toUnknown(buildChoice(others))})
 	}
 	return append(fused, dicts...)
 }
 
-func anyOf(cases []alternative) condition {
+func anyCondition(cases []alternative) condition {
 	when := constant(false)
 	for _, one := range cases {
 		when = or(when, one.when)
@@ -96,13 +95,13 @@ type alternative struct {
 	value any
 }
 
-// addCases adds the distinct alternatives of a value.
-func (e *Evaluator) addCases(cases []alternative, when condition, v any) []alternative {
-	if when.is(false) {
+// appendAlternatives flattens v into cases, and merges equal values.
+func (e *Evaluator) appendAlternatives(cases []alternative, when condition, v any) []alternative {
+	if when.isConstant(false) {
 		return cases
 	}
 	if c, ok := v.(*choice); ok {
-		return e.addCases(e.addCases(cases, and(when, c.when), c.then), and(when, c.when.not()), c.otherwise)
+		return e.appendAlternatives(e.appendAlternatives(cases, and(when, c.when), c.then), and(when, c.when.not()), c.otherwise)
 	}
 	for i := range cases {
 		if same(cases[i].value, v) {
@@ -113,15 +112,15 @@ func (e *Evaluator) addCases(cases []alternative, when condition, v any) []alter
 	return append(cases, alternative{when, v})
 }
 
-func (e *Evaluator) resolveIf(c condition, v any) any {
+func (e *Evaluator) narrowAssuming(c condition, v any) any {
 	if _, ok := v.(*choice); ok {
-		defer e.forget(e.suppose(c, 0))
-		return e.resolve(v)
+		defer e.removeFacts(e.addFacts(c, 0))
+		return e.narrow(v)
 	}
 	return v
 }
 
-func alternatives(v any) int {
+func countAlternatives(v any) int {
 	if c, ok := v.(*choice); ok {
 		return c.size
 	}
@@ -131,11 +130,11 @@ func alternatives(v any) int {
 // bothSides reads each side of a choice as if it were the real one. What was assigned to a map
 // through the choice holds only under that condition.
 func bothSides[T any](e *Evaluator, v *choice, read func(any) T) (then, otherwise T) {
-	facts := e.suppose(v.when, 0)
+	facts := e.addFacts(v.when, 0)
 	then = read(v.then)
-	e.forget(facts)
-	facts = e.suppose(v.when.not(), 0)
+	e.removeFacts(facts)
+	facts = e.addFacts(v.when.not(), 0)
 	otherwise = read(v.otherwise)
-	e.forget(facts)
+	e.removeFacts(facts)
 	return then, otherwise
 }

@@ -2,12 +2,12 @@ package partial
 
 import "strings"
 
-// class says what a function can do with its arguments. A function is evaluated with unknown
-// arguments only as far as its class allows, and one without a class ends the evaluation.
-type class int
+// functionClass says what a template function can do with its arguments, and thus what its result may
+// refer to if they are unknown. A call of an unclassified function ends the evaluation.
+type functionClass int
 
 const (
-	unclassified class = iota
+	unclassified functionClass = iota
 	// modelled functions modify an argument, run templates or ask the cluster. This package has
 	// its own implementation of each.
 	modelled
@@ -20,7 +20,7 @@ const (
 	selecting
 )
 
-var classes = classify(map[class]string{
+var functionClasses = classify(map[functionClass]string{
 	modelled: `and or include tpl lookup fail set unset merge mustMerge mergeOverwrite mustMergeOverwrite sortAlpha`,
 	computing: `not eq ne lt le gt ge len print printf println html js urlquery call
 		empty all any has mustHas hasKey deepEqual typeOf typeIs typeIsLike kindOf kindIs
@@ -50,11 +50,10 @@ var classes = classify(map[class]string{
 		compact mustCompact slice mustSlice chunk mustChunk`,
 })
 
-// knows reports whether a function has a class. Helm defines all of those.
-func knows(function string) bool { return classes[function] != unclassified }
+func isClassified(function string) bool { return functionClasses[function] != unclassified }
 
-func classify(names map[class]string) map[string]class {
-	out := map[string]class{}
+func classify(names map[functionClass]string) map[string]functionClass {
+	out := map[string]functionClass{}
 	for c, list := range names {
 		for name := range strings.FieldsSeq(list) {
 			out[name] = c

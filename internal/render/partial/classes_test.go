@@ -25,16 +25,16 @@ var ofTextTemplate = strings.Fields("and or not call html js urlquery index slic
 func TestEveryFunctionHasAClass(t *testing.T) {
 	all := slices.AppendSeq(slices.Clone(ofTextTemplate), maps.Keys(helmFunctions()))
 	for _, name := range all {
-		assert.NotEqual(t, unclassified, classes[name], name)
+		assert.NotEqual(t, unclassified, functionClasses[name], name)
 	}
-	for name := range classes {
+	for name := range functionClasses {
 		assert.Contains(t, all, name, "Helm has no such function")
 	}
 }
 
 func TestComputingFunctionsCannotReturnAMapOrList(t *testing.T) {
 	for name, function := range helmFunctions() {
-		if classes[name] == computing {
+		if functionClasses[name] == computing {
 			assert.NotContains(t, []reflect.Kind{reflect.Interface, reflect.Map, reflect.Slice}, reflect.TypeOf(function).Out(0).Kind(), name)
 		}
 	}
@@ -79,12 +79,12 @@ func TestOnlyModelledFunctionsModifyTheirArguments(t *testing.T) {
 	}
 	for name, function := range helmFunctions() {
 		isSlow := strings.HasPrefix(name, "gen") || name == "bcrypt" || name == "htpasswd"
-		if classes[name] == modelled || isSlow || name == "getHostByName" {
+		if functionClasses[name] == modelled || isSlow || name == "getHostByName" {
 			continue
 		}
 		for _, indexes := range calls {
 			samples := sampleArguments()
-			if result := callWith(reflect.ValueOf(function), samples, indexes); classes[name] == building {
+			if result := callWith(reflect.ValueOf(function), samples, indexes); functionClasses[name] == building {
 				clearMaps(result) // its maps must be new
 			}
 			assert.Equal(t, sampleArguments(), samples, "%s with the samples %v", name, indexes)

@@ -5,43 +5,43 @@ import (
 	"text/template"
 )
 
-// condition is a truth value. It is a constant if it has no test.
+// condition is a truth value that may be unknown. Without a predicate it is the constant !negated.
 type condition struct {
-	*test
+	*predicate
 	negated bool
 }
 
-// test is a truth value that is not known.
-type test struct {
+// predicate is an unknown truth value. standIn is its value with the stand-ins, the concrete values
+// that are used in place of unknown inputs.
+type predicate struct {
 	id      string
 	causes  Causes
 	standIn bool
-	// all, if set, are the conditions that must all hold.
-	all []condition
+	// conjuncts, if set, are the two conditions of which this is the `and`.
+	conjuncts []condition
 }
 
 func constant(value bool) condition { return condition{negated: !value} }
 
-func (c condition) is(value bool) bool { return c.test == nil && c.negated != value }
+func (c condition) isConstant(value bool) bool { return c.predicate == nil && c.negated != value }
 
-func (c condition) not() condition { return condition{c.test, !c.negated} }
+func (c condition) not() condition { return condition{c.predicate, !c.negated} }
 
-// likely is the value with the stand-ins.
-func (c condition) likely() bool { return (c.test == nil || c.standIn) != c.negated }
+func (c condition) holdsForStandIns() bool { return (c.predicate == nil || c.standIn) != c.negated }
 
 func (c condition) key() string {
 	key := "is"
 	if c.negated {
 		key = "not"
 	}
-	if c.test != nil {
+	if c.predicate != nil {
 		key += c.id
 	}
 	return key
 }
 
-// excludes reports whether two keys are those of a condition and its negation.
-func excludes(a, b string) bool {
+// areOpposite reports whether two keys are those of a condition and its negation.
+func areOpposite(a, b string) bool {
 	if id, ok := strings.CutPrefix(a, "is"); ok {
 		return b == "not"+id
 	}
@@ -49,95 +49,96 @@ func excludes(a, b string) bool {
 	return ok && b == "is"+id
 }
 
-// ask makes a condition about an unknown value.
-func ask(u *unknown, question string, standIn bool) condition {
-	return condition{test: &test{id: hash(question, u.id), causes: u.causes.withoutCode(), standIn: standIn}}
+// newCondition makes a condition about an unknown value. The same question gives the same id.
+func newCondition(u *unknown, question string, standIn bool) condition {
+	return condition{predicate: &predicate{id: hash(question, u.id), causes: u.causes.withoutActions(), standIn: standIn}}
 }
 
 func and(a, b condition) condition {
 	switch {
-	case a.is(false), b.is(true), a.key() == b.key():
+	case a.isConstant(false), b.isConstant(true), a.key() == b.key():
 		return a
-	case b.is(false), a.is(true):
+	case b.isConstant(false), a.isConstant(true):
 		return b
 	case a.key() == b.not().key():
 		return constant(false)
 	}
-	return condition{test: &test{id: hash("and", a.key(), b.key()), causes: a.causes.With(b.causes), standIn: a.likely() && b.likely(), all: []condition{a, b}}}
+	return condition{predicate: &predicate{id: hash("and", a.key(), b.key()), causes: a.causes.With(b.causes), standIn: a.holdsForStandIns() && b.holdsForStandIns(), conjuncts: []condition{a, b}}}
 }
 
 func or(a, b condition) condition { return and(a.not(), b.not()).not() }
 
-// either is a if c holds, and b otherwise.
-func either(c, a, b condition) condition {
+// ifElse is a if c holds, and b otherwise.
+func ifElse(c, a, b condition) condition {
 	switch {
 	case a.key() == b.key():
 		return a
-	case a.is(true):
+	case a.isConstant(true):
 		return or(c, b)
-	case b.is(true):
+	case b.isConstant(true):
 		return or(c.not(), a)
 	}
 	return or(and(c, a), and(c.not(), b))
 }
 
-// maxConjunction is how deep the parts of a condition are searched for what is known.
+// maxConjunction limits how deep conjuncts are searched for facts.
 const maxConjunction = 4
 
-// decide returns a constant if the branches around the evaluation settle a condition.
-func (e *Evaluator) decide(c condition) condition { return e.decideAt(c, 0) }
+// simplify returns a constant if the conditions of the enclosing branches decide c.
+func (e *Evaluator) simplify(c condition) condition { return e.simplifyAt(c, 0) }
 
-func (e *Evaluator) decideAt(c condition, depth int) condition {
-	if c.test == nil || len(e.facts) == 0 {
+func (e *Evaluator) simplifyAt(c condition, depth int) condition {
+	if c.predicate == nil || len(e.facts) == 0 {
 		return c
 	}
 	if value, ok := e.facts[c.id]; ok {
 		return constant(value != c.negated)
 	}
-	if c.all == nil || depth == maxConjunction {
+	if c.conjuncts == nil || depth == maxConjunction {
 		return c
 	}
-	a, b := e.decideAt(c.all[0], depth+1), e.decideAt(c.all[1], depth+1)
+	a, b := e.simplifyAt(c.conjuncts[0], depth+1), e.simplifyAt(c.conjuncts[1], depth+1)
 	switch {
-	case a.is(false), b.is(false):
+	case a.isConstant(false), b.isConstant(false):
 		return constant(c.negated)
-	case a.is(true) && b.is(true):
+	case a.isConstant(true) && b.isConstant(true):
 		return constant(!c.negated)
 	}
 	return c
 }
 
-// suppose takes a condition for true. It returns the facts to forget afterwards.
-func (e *Evaluator) suppose(c condition, depth int) (added []string) {
+// addFacts assumes that a condition holds. It returns the ids to pass to removeFacts.
+func (e *Evaluator) addFacts(c condition, depth int) (added []string) {
 	if _, settled := e.facts[c.id]; settled {
 		return nil
 	}
-	e.facts[c.id], added = !c.negated, []string{c.id}
+	e.facts[c.id] = !c.negated
+	added = []string{c.id}
 	if !c.negated && depth < maxConjunction {
-		for _, part := range c.all {
-			added = append(added, e.suppose(part, depth+1)...)
+		for _, part := range c.conjuncts {
+			added = append(added, e.addFacts(part, depth+1)...)
 		}
 	}
 	return added
 }
 
-func (e *Evaluator) forget(facts []string) {
+func (e *Evaluator) removeFacts(facts []string) {
 	for _, id := range facts {
 		delete(e.facts, id)
 	}
 }
 
-// resolve drops the alternatives of a value that the branches around it rule out.
-func (e *Evaluator) resolve(v any) any {
+// narrow drops the alternatives of a value that the enclosing branches rule out.
+func (e *Evaluator) narrow(v any) any {
 	for {
 		c, ok := v.(*choice)
 		if !ok {
 			return v
 		}
-		switch when := e.decide(c.when); {
-		case when.is(true):
+		switch when := e.simplify(c.when); {
+		case when.isConstant(true):
 			v = c.then
-		case when.is(false):
+		case when.isConstant(false):
 			v = c.otherwise
 		default:
 			return v
@@ -145,18 +146,17 @@ func (e *Evaluator) resolve(v any) any {
 	}
 }
 
-// boolean turns a condition into a value.
-func (e *Evaluator) boolean(c condition) any { return e.choose(c, true, false) }
+func (e *Evaluator) conditionValue(c condition) any { return e.choose(c, true, false) }
 
-// across answers a question for each alternative of a value.
-func (e *Evaluator) across(v *choice, question func(any) condition) condition {
+// conditionOfChoice combines the conditions that question gives for the two sides of a choice.
+func (e *Evaluator) conditionOfChoice(v *choice, question func(any) condition) condition {
 	then, otherwise := bothSides(e, v, question)
-	return e.decide(either(v.when, then, otherwise))
+	return e.simplify(ifElse(v.when, then, otherwise))
 }
 
-// truth is what `if` makes of a value.
-func (e *Evaluator) truth(v any) condition {
-	v = e.resolve(v)
+// truthOf returns the condition under which `if` takes a value as true.
+func (e *Evaluator) truthOf(v any) condition {
+	v = e.narrow(v)
 	if m, ok := asMap(v); ok {
 		return e.hasEntries(m)
 	}
@@ -164,29 +164,29 @@ func (e *Evaluator) truth(v any) condition {
 	case missing:
 		return constant(false)
 	case *choice:
-		return e.across(v, e.truth)
+		return e.conditionOfChoice(v, e.truthOf)
 	case Text:
-		return e.truth(v.summary())
+		return e.truthOf(v.summary())
 	case *unknown:
-		if e.edited(v).filled {
+		if e.withCurrentEdits(v).nonEmpty {
 			return constant(true)
 		}
-		return e.decide(ask(e.edited(v), "truth", e.truth(v.standIn).likely()))
+		return e.simplify(newCondition(e.withCurrentEdits(v), "truth", e.truthOf(v.standIn).holdsForStandIns()))
 	}
 	truth, _ := template.IsTrue(v)
 	return constant(truth)
 }
 
-// exists says whether the entry of a map is there.
-func (e *Evaluator) exists(entry any) condition {
-	switch entry := e.resolve(entry).(type) {
+// existenceOf returns the condition under which a map entry exists.
+func (e *Evaluator) existenceOf(entry any) condition {
+	switch entry := e.narrow(entry).(type) {
 	case missing:
 		return constant(false)
 	case *choice:
-		return e.across(entry, e.exists)
+		return e.conditionOfChoice(entry, e.existenceOf)
 	case *unknown:
 		if entry.optional {
-			return e.decide(ask(e.edited(entry), "exists", !isMissing(entry.standIn)))
+			return e.simplify(newCondition(e.withCurrentEdits(entry), "exists", !isMissing(entry.standIn)))
 		}
 	}
 	return constant(true)
@@ -197,14 +197,14 @@ func (e *Evaluator) hasEntries(m map[string]any) condition {
 		return constant(true)
 	}
 	for key, entry := range m {
-		if key != restKey && e.exists(entry).is(true) {
+		if key != unknownEntriesKey && e.existenceOf(entry).isConstant(true) {
 			return constant(true)
 		}
 	}
 	if len(m) == 0 {
 		return constant(false)
 	}
-	keys := e.summarize(e.keysOf(m))
+	keys := e.summarize(e.keysOnly(m))
 	entries, _ := asMap(keys.standIn)
-	return e.decide(ask(keys, "entries", len(entries) > 0))
+	return e.simplify(newCondition(keys, "entries", len(entries) > 0))
 }

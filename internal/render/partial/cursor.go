@@ -9,20 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// cursor splits a text into documents, and finds the field of each line by its indentation.
-// A YAML parser cannot do that, since the branches that are not taken are in the text too.
-// Each of those is read by a copy of the cursor.
+// cursor splits template output into YAML documents, and finds the field of each line by its
+// indentation. A YAML parser cannot, since the output also contains the untaken branches: those that
+// the stand-ins (concrete values used for unknown inputs) do not take. A copy of the cursor reads each.
+// Every line records its dependencies: the unknown values and branch conditions that shape it.
 type cursor struct {
-	drafts *[]*draft
-	draft  *draft
-	// absent is true for a copy.
-	absent bool
-	guards []mark
-	levels []level
-	// rivals are keys and items of branches that are not taken, below which the next line may be.
-	rivals []rival
-	// lines counts those that have ended.
-	lines int
+	drafts *[]*documentDraft
+	draft  *documentDraft
+	// notTaken is true for such a copy. guards are the conditions of the enclosing branches.
+	notTaken bool
+	guards   []dependency
+	levels   []level
+	// untakenParents are keys and list items of untaken branches that may enclose the next line.
+	untakenParents []untakenParent
+	lineCount      int
 	// inBlock is true while lines belong to a block scalar, or to a quoted one that is not closed.
 	inBlock bool
 	line    pendingLine
@@ -36,41 +36,42 @@ type level struct {
 	// items counts its own list items.
 	items int
 	// guards are the conditions under which it is there.
-	guards []mark
+	guards []dependency
 }
 
+// pendingLine is the line that is being read.
 type pendingLine struct {
 	line
-	// own is true once this cursor has written something that counts.
-	own bool
-	// inItem is true if the line began a list item before the branch that is not taken.
+	hasContent bool
+	// inItem is true if the line began a list item before the untaken branch.
 	inItem bool
-	// structural are the holes that may be any fields at this indentation.
-	structural []mark
+	// structuralHoles are unknown values at the start of the line, which may expand to any fields.
+	structuralHoles []dependency
+	// leaves are the unknown parts of a map that toYaml wrote at this line.
 	leaves     []leaf
 	leafLayout string
 	// firstGuards and lastGuards are the conditions of its first and last text.
-	firstGuards, lastGuards []mark
-	// seams are the ends of branches that matter if more text follows on the line.
-	seams []mark
-	// rivals count from the next line on.
-	rivals []rival
-	// taken is the branch that the line ends with, if that is all on this line.
-	taken takenBranch
+	firstGuards, lastGuards []dependency
+	// boundaries are the starts and ends of branches, which matter if more text follows on the line.
+	boundaries []dependency
+	// untakenParents take effect on the next line.
+	untakenParents []untakenParent
+	// lastTakenBranch is the branch that the line ends with, if it lies wholly on this line.
+	lastTakenBranch takenBranch
 }
 
 // takenBranch is a branch that the stand-ins take, with the line as it was before.
 type takenBranch struct{ id, before string }
 
-func documents(t Text) []Document {
+func splitDocuments(t Text) []Document {
 	if text, ok := largeKnownText(t); ok {
 		return []Document{{Text: text}}
 	}
-	var drafts []*draft
+	var drafts []*documentDraft
 	c := &cursor{drafts: &drafts}
 	c.startDocument()
 	c.read(t)
-	if c.line.shown != "" || c.line.own {
+	if c.line.renderedText != "" || c.line.hasContent {
 		c.endLine()
 	}
 	var out []Document
@@ -85,12 +86,12 @@ func documents(t Text) []Document {
 // largeText is a size that CRDs reach.
 const largeText = 16 << 10
 
-// largeKnownText joins an output without any hole or branch. Nothing in it is uncertain, so nobody
-// asks for its fields, and it can stay in one piece.
+// largeKnownText returns a large output without unknown values or branches as one string. Such an
+// output needs no tracking of fields, nor splitting.
 func largeKnownText(t Text) (text string, ok bool) {
 	size := 0
 	for _, p := range t {
-		if p.kind != literal || p.invented || p.encoded != nil {
+		if p.kind != literalPiece || p.arbitraryStandIn || p.encoded != nil {
 			return "", false
 		}
 		size += len(p.text)
@@ -107,7 +108,10 @@ func largeKnownText(t Text) (text string, ok bool) {
 }
 
 func (c *cursor) startDocument() {
-	c.draft, c.levels, c.rivals, c.inBlock = new(draft), []level{{indent: -1}}, nil, false
+	c.draft = new(documentDraft)
+	c.levels = []level{{indent: -1}}
+	c.untakenParents = nil
+	c.inBlock = false
 	*c.drafts = append(*c.drafts, c.draft)
 }
 
@@ -115,10 +119,11 @@ func (c *cursor) startDocument() {
 func (c *cursor) read(t Text) Text {
 	for len(t) > 0 {
 		p := t[0]
-		switch t = t[1:]; p.kind {
-		case closing:
+		t = t[1:]
+		switch p.kind {
+		case branchEnd:
 			return t
-		case opening:
+		case branchStart:
 			t = c.readBranch(p, t)
 		default:
 			c.write(p)
@@ -128,82 +133,93 @@ func (c *cursor) read(t Text) Text {
 }
 
 func (c *cursor) readBranch(p piece, t Text) Text {
-	// What a chart writes when it finds nothing, such as "N/A", is a stand-in too.
-	standIn := !p.absent && !c.absent && p.causes.Has(Encrypted|Lookup)
-	guard := mark{role: guardMark, id: p.id, layout: p.layout, causes: p.causes, standIn: standIn}
-	if p.absent {
-		return c.readAbsent(guard, t)
+	// What a chart writes when `lookup` finds nothing, such as "N/A", is a stand-in too.
+	standIn := !p.notTaken && !c.notTaken && p.causes.Has(Encrypted|Lookup)
+	guard := dependency{role: guardRole, id: p.id, layout: p.layout, causes: p.causes, standIn: standIn}
+	if p.notTaken {
+		return c.readUntakenBranch(guard, t)
 	}
-	outer, before, lines := c.guards, c.line.shown, c.lines
+	outer, before, lines := c.guards, c.line.renderedText, c.lineCount
 	c.guards = append(slices.Clip(outer), guard)
-	c.line.seams = append(c.line.seams, c.openingSeam(guard)...)
+	c.line.boundaries = append(c.line.boundaries, c.openingBoundary(guard)...)
 	t = c.read(t)
 	c.guards = outer
-	c.line.seams = append(c.line.seams, c.closingSeam(guard, before, c.line.shown, lines == c.lines)...)
-	if lines == c.lines {
-		c.line.taken = takenBranch{p.id, before}
+	c.line.boundaries = append(c.line.boundaries, c.closingBoundary(guard, before, c.line.renderedText, lines == c.lineCount)...)
+	if lines == c.lineCount {
+		c.line.lastTakenBranch = takenBranch{p.id, before}
 	}
 	return t
 }
 
-func (c *cursor) readAbsent(guard mark, t Text) Text {
-	other := *c
-	other.absent, other.guards = true, append(slices.Clip(c.guards), guard)
-	other.levels, other.rivals = slices.Clone(c.levels), slices.Clone(c.rivals)
-	other.line.own, other.line.structural, other.line.leaves = false, nil, nil
-	other.line.marks, other.line.rivals = slices.Clone(c.line.marks), slices.Clone(c.line.rivals)
-	other.line.seams = slices.Concat(c.line.seams, c.openingSeam(guard))
-	other.line.inItem = c.line.inItem || !c.absent && strings.HasPrefix(strings.TrimLeft(c.line.shown, " "), "- ")
-	if excludes(c.line.taken.id, guard.id) {
-		other.line.shown = c.line.taken.before
+// readUntakenBranch reads a branch with a copy of the cursor, and returns the pieces after it.
+func (c *cursor) readUntakenBranch(guard dependency, t Text) Text {
+	copied := *c
+	copied.notTaken = true
+	copied.guards = append(slices.Clip(c.guards), guard)
+	copied.levels, copied.untakenParents = slices.Clone(c.levels), slices.Clone(c.untakenParents)
+	copied.line.hasContent, copied.line.structuralHoles, copied.line.leaves = false, nil, nil
+	copied.line.dependencies, copied.line.untakenParents = slices.Clone(c.line.dependencies), slices.Clone(c.line.untakenParents)
+	copied.line.boundaries = slices.Concat(c.line.boundaries, c.openingBoundary(guard))
+	copied.line.inItem = c.line.inItem || !c.notTaken && strings.HasPrefix(strings.TrimLeft(c.line.renderedText, " "), "- ")
+	// An `else` continues the line as it was before its `if`.
+	if areOpposite(c.line.lastTakenBranch.id, guard.id) {
+		copied.line.renderedText = c.line.lastTakenBranch.before
 	}
-	before := other.line.shown
-	t = other.read(t)
-	c.line.seams = append(c.line.seams, c.closingSeam(guard, before, other.line.shown, other.lines == c.lines)...)
-	other.endLine()
-	// What follows a separator at the end of the branch is another document than what preceded it.
-	if other.draft != c.draft && !c.draft.present && strings.TrimSpace(c.line.shown) == "" {
+
+	before := copied.line.renderedText
+	t = copied.read(t)
+	c.line.boundaries = append(c.line.boundaries, c.closingBoundary(guard, before, copied.line.renderedText, copied.lineCount == c.lineCount)...)
+	copied.endLine()
+	// If the branch ends with "---", the text after it belongs to a new document.
+	if copied.draft != c.draft && !c.draft.hasContent && strings.TrimSpace(c.line.renderedText) == "" {
 		c.startDocument()
 	}
-	c.addRivals(other.openLevels(guard))
+	c.addUntakenParents(copied.parentsLeftOpen(guard))
 	return t
 }
 
+// write adds literal text or an unknown value to the current line. In knownText, a NUL replaces the
+// latter.
 func (c *cursor) write(p piece) {
 	text := strings.ReplaceAll(p.text, noValue, "")
-	atStart := strings.Trim(c.line.shown, " -") == ""
-	if p.invented && strings.TrimSpace(text) == "" && !atStart {
-		text = filler
+	atStart := strings.Trim(c.line.renderedText, " -") == ""
+	if p.arbitraryStandIn && strings.TrimSpace(text) == "" && !atStart {
+		text = fillerText
 	}
-	if p.kind == hole && p.encoded == nil && c.line.shown == "" && strings.TrimSpace(text) == "" {
-		c.draft.mayContinue = true
+	if p.kind == unknownPiece && p.encoded == nil && c.line.renderedText == "" && strings.TrimSpace(text) == "" {
+		c.draft.mayAddDocuments = true
 	}
-	if p.encoded != nil && p.encoded.leaves != nil && strings.TrimSpace(c.line.shown) == "" && !c.withinBlock(len(c.line.shown)) {
-		c.line.leaves, p.kind = append(c.line.leaves, p.encoded.leaves...), literal
+	// A map from toYaml counts as known text, and only its unknown leaves become dependencies.
+	if p.encoded != nil && p.encoded.leaves != nil && strings.TrimSpace(c.line.renderedText) == "" && !c.withinBlock(len(c.line.renderedText)) {
+		c.line.leaves = append(c.line.leaves, p.encoded.leaves...)
+		p.kind = literalPiece
 		c.line.leafLayout += p.layout
 	}
-	m := mark{id: p.id, layout: p.layout, causes: p.causes, standIn: !c.absent && (p.invented || p.causes.Has(Encrypted|Lookup))}
+
+	m := dependency{id: p.id, layout: p.layout, causes: p.causes, standIn: !c.notTaken && (p.arbitraryStandIn || p.causes.Has(Encrypted|Lookup))}
 	segments := strings.Split(text, "\n")
 	for i, segment := range segments {
 		if i > 0 {
 			c.endLine()
 		}
 		blank := strings.TrimSpace(segment) == ""
-		if p.kind == literal {
-			c.line.text += segment
+		if p.kind == literalPiece {
+			c.line.knownText += segment
 		} else if !blank || i == len(segments)-1 {
 			if atStart || i > 0 {
-				c.line.structural = append(c.line.structural, m)
+				c.line.structuralHoles = append(c.line.structuralHoles, m)
 			}
-			c.line.text, c.line.marks, blank = c.line.text+"\x00", append(c.line.marks, m), false
+			c.line.knownText += "\x00"
+			c.line.dependencies = append(c.line.dependencies, m)
+			blank = false
 		}
 		if !blank {
-			c.crossSeams(segment)
-			c.claimLine()
+			c.applyBoundaries(segment)
+			c.addGuardsToLine()
 		}
-		c.line.shown += segment
+		c.line.renderedText += segment
 		if segment != "" {
-			c.line.taken = takenBranch{}
+			c.line.lastTakenBranch = takenBranch{}
 		}
 		c.readSeparator()
 	}
@@ -211,73 +227,78 @@ func (c *cursor) write(p piece) {
 
 // readSeparator starts a document as soon as a line begins with "---", since a branch may follow.
 func (c *cursor) readSeparator() {
-	rest, separates := strings.CutPrefix(c.line.shown, "---")
+	rest, separates := strings.CutPrefix(c.line.renderedText, "---")
 	if !separates {
 		return
 	}
 	c.startDocument()
-	c.line.shown, c.line.text = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(c.line.text, "---"), " ")
-	c.line.rivals = nil
-	if c.line.shown == "" && len(c.line.structural) == 0 {
+	c.line.renderedText, c.line.knownText = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(c.line.knownText, "---"), " ")
+	c.line.untakenParents = nil
+	if c.line.renderedText == "" && len(c.line.structuralHoles) == 0 {
 		c.line = pendingLine{}
 	}
 }
 
-// claimLine makes the current line depend on the conditions around the cursor.
-func (c *cursor) claimLine() {
-	if strings.TrimSpace(c.line.shown) == "" {
+func (c *cursor) addGuardsToLine() {
+	if strings.TrimSpace(c.line.renderedText) == "" {
 		c.line.firstGuards = c.guards
 	}
-	c.line.own, c.line.lastGuards = true, c.guards
+	c.line.hasContent = true
+	c.line.lastGuards = c.guards
 	for _, guard := range c.guards {
-		if !slices.Contains(c.line.marks, guard) {
-			c.line.marks = append(c.line.marks, guard)
+		if !slices.Contains(c.line.dependencies, guard) {
+			c.line.dependencies = append(c.line.dependencies, guard)
 		}
 	}
 }
 
+// endLine finds the field that the finished line belongs to, and adds the line to the document.
 func (c *cursor) endLine() {
-	if c.inBlock && strings.TrimSpace(c.line.shown) == "" && len(c.guards) > 0 {
-		c.claimLine() // a blank line is content there
+	if c.inBlock && strings.TrimSpace(c.line.renderedText) == "" && len(c.guards) > 0 {
+		c.addGuardsToLine() // a blank line is content there
 	}
-	if c.inBlock && c.withinBlock(indentOf(c.line.shown)) {
-		c.crossInlineSeams()
+	if c.inBlock && c.withinBlock(indentOf(c.line.renderedText)) {
+		c.applyInlineBoundaries()
 	}
 	l := c.line
-	c.line, l.absent = pendingLine{}, c.absent
-	c.lines++
-	if !c.absent {
-		c.draft.text.WriteString(l.shown + "\n")
+	l.notTaken = c.notTaken
+	c.line = pendingLine{}
+	c.lineCount++
+	if !c.notTaken {
+		c.draft.text.WriteString(l.renderedText + "\n")
 	}
-	content := strings.TrimLeft(l.shown, " ")
-	indent, blank := len(l.shown)-len(content), strings.TrimSpace(content) == ""
+
+	content := strings.TrimLeft(l.renderedText, " ")
+	indent, blank := len(l.renderedText)-len(content), strings.TrimSpace(content) == ""
 	inBlock := c.inBlock && blank || c.withinBlock(indent)
-	defer func() { c.rivals = append(c.rivals, l.rivals...) }()
-	l.isText = inBlock
+	defer func() { c.untakenParents = append(c.untakenParents, l.untakenParents...) }()
+	l.inMultilineScalar = inBlock
+
 	var parent []string
 	switch {
-	case inBlock && blank && !l.own: // its position among the other lines counts
-		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(c.pathAbove(maxIndent)), blank: true, absent: c.absent})
+	case inBlock && blank && !l.hasContent: // its position among the other lines counts
+		c.draft.lines = append(c.draft.lines, line{path: cutAtUntakenItem(c.pathAbove(maxIndent)), blank: true, notTaken: c.notTaken})
 		return
-	case inBlock && blank && len(l.structural) > 0 && !c.withinBlock(indent):
+	case inBlock && blank && len(l.structuralHoles) > 0 && !c.withinBlock(indent): // an unknown value after the block
 		l.path = c.pathAbove(indent)
 	case inBlock:
 		l.path = c.pathAbove(maxIndent)
-	case blank && len(l.structural) == 0, strings.HasPrefix(content, "#") && len(l.structural) == 0:
+	case blank && len(l.structuralHoles) == 0, strings.HasPrefix(content, "#") && len(l.structuralHoles) == 0:
 		return
-	case blank, strings.HasPrefix(content, "#"):
+	case blank, strings.HasPrefix(content, "#"): // only an unknown value may add fields here
 		l.path = c.pathAbove(indent)
 	default:
-		parent = c.enter(indent, content, l.own && c.absent && !l.inItem, l.firstGuards)
-		c.dropRivals(indent, isItem(content))
+		isUntakenItem := l.hasContent && c.notTaken && !l.inItem
+		parent = c.enterField(indent, content, isUntakenItem, l.firstGuards)
+		c.closeUntakenParents(indent, isItem(content))
 		l.path = c.pathAbove(maxIndent)
 		l.opensPath = len(l.path) > len(parent)
-		c.draft.present = c.draft.present || !c.absent
+		c.draft.hasContent = c.draft.hasContent || !c.notTaken
 	}
-	if l.own {
-		l.marks = append(l.marks, c.listPosition(l, indent)...)
-		c.record(l, parent, !inBlock && !blank)
-		c.recordMisplaced(l, indent)
+	if l.hasContent {
+		l.dependencies = append(l.dependencies, c.listPosition(l, indent)...)
+		c.recordLine(l, parent, !inBlock && !blank)
+		c.recordUncertainParent(l, indent)
 	}
 }
 
@@ -290,29 +311,30 @@ func (c *cursor) withinBlock(indent int) bool {
 // maxIndent is deeper than any line.
 const maxIndent = 1 << 24
 
-func (c *cursor) record(l pendingLine, parent []string, startsField bool) {
-	guards := slices.DeleteFunc(slices.Clone(l.marks), func(m mark) bool { return m.role != guardMark })
-	add := func(path []string, marks ...mark) {
-		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(path), fullPath: path, marks: slices.Concat(guards, marks), absent: l.absent})
+func (c *cursor) recordLine(l pendingLine, parent []string, startsField bool) {
+	guards := slices.DeleteFunc(slices.Clone(l.dependencies), func(m dependency) bool { return m.role != guardRole })
+	add := func(path []string, marks ...dependency) {
+		c.draft.lines = append(c.draft.lines, line{path: cutAtUntakenItem(path), fullPath: path, dependencies: slices.Concat(guards, marks), notTaken: l.notTaken})
 	}
-	l.path, l.fullPath = untilAbsentItem(l.path), l.path
+	l.fullPath = l.path
+	l.path = cutAtUntakenItem(l.path)
 	c.draft.lines = append(c.draft.lines, l.line)
-	if startsField && len(l.structural) > 0 {
-		add(parent, l.structural...)
+	if startsField && len(l.structuralHoles) > 0 {
+		add(parent, l.structuralHoles...)
 	}
 	for _, leaf := range l.leaves {
-		standIn := !l.absent && (leaf.invented || leaf.causes.Has(Encrypted|Lookup))
-		add(slices.Concat(parent, leaf.path), mark{id: hash(append([]string{leaf.id}, leaf.path...)...), layout: l.leafLayout, causes: leaf.causes, standIn: standIn})
+		standIn := !l.notTaken && (leaf.arbitraryStandIn || leaf.causes.Has(Encrypted|Lookup))
+		add(slices.Concat(parent, leaf.path), dependency{id: hash(append([]string{leaf.id}, leaf.path...)...), layout: l.leafLayout, causes: leaf.causes, standIn: standIn})
 	}
 }
 
-// absentItem is the index of a list item in a branch that is not taken.
-const absentItem = "-"
+// untakenItem is the index of a list item in an untaken branch.
+const untakenItem = "-"
 
-// untilAbsentItem cuts a path after such an item. Those of one list are one field, which
-// keeps their order in its token.
-func untilAbsentItem(path []string) []string {
-	if i := slices.Index(path, absentItem); i >= 0 {
+// cutAtUntakenItem ends a path at such an item. All of one list form one field, whose digest covers
+// their order.
+func cutAtUntakenItem(path []string) []string {
+	if i := slices.Index(path, untakenItem); i >= 0 {
 		return path[:i+1]
 	}
 	return path
@@ -328,9 +350,8 @@ func (c *cursor) pathAbove(indent int) (path []string) {
 	return path
 }
 
-// enter moves to the field that a line starts. It returns the path of the map or list that
-// holds it.
-func (c *cursor) enter(indent int, content string, absent bool, guards []mark) (parent []string) {
+// enterField moves to the field that a line starts, and returns the path of its parent map or list.
+func (c *cursor) enterField(indent int, content string, notTaken bool, guards []dependency) (parent []string) {
 	content = strings.TrimRight(content, " \t\r")
 	startsItem := isItem(content)
 	for !c.levels[len(c.levels)-1].encloses(indent, startsItem) {
@@ -339,8 +360,8 @@ func (c *cursor) enter(indent int, content string, absent bool, guards []mark) (
 	parent = c.pathAbove(maxIndent)
 	for isItem(content) {
 		list := &c.levels[len(c.levels)-1]
-		key := absentItem
-		if !absent {
+		key := untakenItem
+		if !notTaken {
 			key, list.items = strconv.Itoa(list.items), list.items+1
 		}
 		c.levels = append(c.levels, level{indent: indent, key: key, isItem: true, guards: guards})
@@ -350,12 +371,12 @@ func (c *cursor) enter(indent int, content string, absent bool, guards []mark) (
 	if key, value, ok := cutKey(content); ok {
 		c.levels, content = append(c.levels, level{indent: indent, key: key, guards: guards}), value
 	}
-	c.inBlock = textStart.MatchString(content)
+	c.inBlock = multilineScalarStart.MatchString(content)
 	return parent
 }
 
-// textStart matches a value whose text goes on in the next line: a block scalar, or an open quote.
-var textStart = regexp.MustCompile(`^(?:[&!]\S*\s+)*(?:[|>]|"(?:[^"\\]|\\.)*\\?$|'(?:[^']|'')*$)`)
+// multilineScalarStart matches a value whose text goes on in the next line: a block scalar, or an open quote.
+var multilineScalarStart = regexp.MustCompile(`^(?:[&!]\S*\s+)*(?:[|>]|"(?:[^"\\]|\\.)*\\?$|'(?:[^']|'')*$)`)
 
 func isItem(content string) bool { return content == "-" || strings.HasPrefix(content, "- ") }
 

@@ -7,22 +7,23 @@ import (
 	"strings"
 )
 
-// Document is a YAML document of a template's output.
+// Document is a YAML document in the output of a template whose inputs are partly unknown.
 type Document struct {
-	// Text is what the stand-ins give. It is empty if only other values give the document.
+	// Text is the output with stand-ins, the concrete values used for unknown inputs. It is empty if
+	// only other values produce the document.
 	Text string
 	Types
-	// Name is computed if several branches write one.
+	// Name is metadata.name. It is Computed if several branches write one.
 	Name Scalar
 	// Items are the types of the entries of `items`, which count if the document is a list.
 	Items Types
-	// Guard stands for the conditions under which the document exists.
+	// Guard covers the conditions under which the document exists.
 	Guard Field
 	// Fields cover all lines, also those of the branches that are not taken.
 	Fields []Field
 }
 
-// Types say what an object may be. They have an entry for each branch that writes one.
+// Types are the possible apiVersions and kinds of an object: one for each branch that writes one.
 type Types struct{ APIVersions, Kinds []Scalar }
 
 // addUnknown notes that an unknown value may give an object of any type.
@@ -42,51 +43,50 @@ type Scalar struct {
 	Computed bool
 }
 
-// Field is a place in a document.
+// Field is a field of a document, with digests of what it depends on.
 type Field struct {
 	// Path has keys and list indexes. The index of the items that only other values give is "-".
 	Path []string
-	// Token covers the text of the field and its unknown values. Layout covers how they are put
-	// together: indentation, the ends of branches, aliases. If both are the same in two revisions,
-	// so is the real value. Stored approvals hold the Token alone.
+	// Token is a digest of the field's text and unknown values. Layout is a digest of how they are
+	// assembled: indentation, branch boundaries, YAML aliases. If both are equal in two revisions, so
+	// is the real value. Stored approvals hold only the Token.
 	Token, Layout string
 	// Causes are empty if the field is known, given that the document exists.
 	Causes Causes
-	// StandIn is true if the text of the field is not a probable value.
+	// StandIn is true if the field's text is only a placeholder, and not its probable value.
 	StandIn bool
 }
 
-// mark is an unknown value or condition that a line depends on.
-type mark struct {
-	role markRole
+// dependency is an unknown value or condition that a line depends on.
+type dependency struct {
+	role dependencyRole
 	// id enters the Token of the field, and layout its Layout. Either may be empty.
 	id, layout string
 	causes     Causes
 	standIn    bool
-	// closes is the condition of the branch whose end this is, if it is one.
+	// closes is the condition of the branch that ends here, if any.
 	closes string
 }
 
-type markRole uint8
+type dependencyRole uint8
 
 const (
-	// valueMark is for what gives a part of the line's text.
-	valueMark markRole = iota
-	// guardMark is for the condition of a branch around the line.
-	guardMark
-	// placeMark is for what decides where the line belongs.
-	placeMark
+	// valueRole is for a value that supplies part of the line's text.
+	valueRole dependencyRole = iota
+	// guardRole is for the condition of a branch around the line.
+	guardRole
+	// placementRole is for what decides where the line belongs.
+	placementRole
 )
 
 type line struct {
-	// path is that of the field, and fullPath goes on into a list item that the stand-ins lack.
+	// path is the line's field. fullPath also continues into list items of branches that are not taken.
 	path, fullPath []string
-	// text is the line without stand-ins, and shown with them.
-	text, shown string
-	marks       []mark
-	absent      bool
-	// isText is true within a scalar of several lines, and blank for an empty line there.
-	isText, blank bool
+	// knownText has a NUL for each unknown value, and renderedText has its stand-in.
+	knownText, renderedText  string
+	dependencies             []dependency
+	notTaken                 bool
+	inMultilineScalar, blank bool
 	// opensPath is true if the line has the last key or item of its path.
 	opensPath bool
 }
@@ -95,67 +95,71 @@ func (l line) isBelow(path []string) bool {
 	return len(l.path) >= len(path) && slices.Equal(l.path[:len(path)], path)
 }
 
-func (l line) computed() bool {
-	return slices.ContainsFunc(l.marks, func(m mark) bool { return m.role == valueMark })
+func (l line) isComputed() bool {
+	return slices.ContainsFunc(l.dependencies, func(m dependency) bool { return m.role == valueRole })
 }
 
-// draft is a document while it is read.
-type draft struct {
-	text  strings.Builder
-	lines []line
-	// present is true once the stand-ins give it content.
-	present bool
-	// mayContinue is true if an unknown text starts at the margin, where it can add documents.
-	mayContinue bool
+// documentDraft collects the lines of a document while it is read.
+type documentDraft struct {
+	text       strings.Builder
+	lines      []line
+	hasContent bool
+	// mayAddDocuments is true if an unknown text starts in the first column.
+	mayAddDocuments bool
 }
 
-func (d *draft) document() Document {
+// document groups the lines by field, and computes the digests of each field.
+func (d *documentDraft) document() Document {
 	var out Document
-	if d.present {
+	if d.hasContent {
 		out.Text = d.text.String()
 	}
-	guards := slices.DeleteFunc(slices.Clone(d.anchor().marks), func(m mark) bool { return m.role != guardMark })
+
+	guards := slices.DeleteFunc(slices.Clone(d.kindLine().dependencies), func(m dependency) bool { return m.role != guardRole })
 	for _, m := range guards {
 		out.Guard.add(m)
 	}
 	d.markRepeatedKeys(guards)
 	d.followAliases()
+
 	index := map[string]int{}
 	for _, l := range d.lines {
 		key := strings.Join(l.path, "\x00")
 		if _, seen := index[key]; !seen {
-			index[key], out.Fields = len(out.Fields), append(out.Fields, Field{Path: l.path, Token: key})
+			index[key] = len(out.Fields)
+			out.Fields = append(out.Fields, Field{Path: l.path, Token: key})
 		}
 		field := &out.Fields[index[key]]
 		if l.blank {
-			field.add(mark{layout: "blank line"})
+			field.add(dependency{layout: "blank line"})
 			continue
 		}
-		field.Token = hash(field.Token, l.text)
-		for _, m := range l.marks {
+		field.Token = hash(field.Token, l.knownText)
+		for _, m := range l.dependencies {
 			if !hasGuard(guards, m) {
 				field.add(m)
 			}
 		}
-		out.identify(l)
+		out.readTypeOrName(l)
 	}
-	if d.mayContinue && len(out.Kinds) > 0 {
+
+	if d.mayAddDocuments && len(out.Kinds) > 0 {
 		out.addUnknown()
 	}
-	out.Guard.encode()
+	out.Guard.encodeAsHex()
 	for i := range out.Fields {
-		out.Fields[i].encode()
+		out.Fields[i].encodeAsHex()
 	}
 	return out
 }
 
-// anchor is the line whose conditions are those of the document.
-func (d *draft) anchor() line {
-	isKind := func(l line) bool { return slices.Equal(l.path, []string{"kind"}) && l.absent != d.present }
+// kindLine returns the line with `kind`, or else the first. Its conditions are those of the document.
+func (d *documentDraft) kindLine() line {
+	isKind := func(l line) bool { return slices.Equal(l.path, []string{"kind"}) && l.notTaken != d.hasContent }
 	return d.lines[max(0, slices.IndexFunc(d.lines, isKind))]
 }
 
-func (f *Field) add(m mark) {
+func (f *Field) add(m dependency) {
 	if m.id != "" {
 		f.Token = hash(f.Token, m.id)
 	}
@@ -166,31 +170,33 @@ func (f *Field) add(m mark) {
 	f.StandIn = f.StandIn || m.standIn
 }
 
-func (f *Field) encode() {
+func (f *Field) encodeAsHex() {
 	f.Token, f.Layout = hex.EncodeToString([]byte(f.Token)), hex.EncodeToString([]byte(f.Layout))
 }
 
 // flowName matches metadata in flow style that starts with the name.
 var flowName = regexp.MustCompile(`^\{ *name: +["']?([\w.-]+)["']? *[,}]`)
 
-// identify takes the type or the name from a line.
-func (d *Document) identify(l line) {
+// readTypeOrName records the apiVersion, kind or name that a line sets, if any.
+func (d *Document) readTypeOrName(l line) {
 	types, path := &d.Types, strings.Join(l.fullPath, "\x00")
 	if len(l.fullPath) > 0 && l.fullPath[0] == "items" {
 		types, path = &d.Items, strings.Join(l.fullPath[min(2, len(l.fullPath)):], "\x00")
 	}
-	_, text, isEntry := strings.Cut(l.shown, ":")
+	_, text, isEntry := strings.Cut(l.renderedText, ":")
 	text, _, _ = strings.Cut(text, " #")
-	value := Scalar{Text: strings.Trim(text, " \t\r\"'"), Computed: l.computed()}
+	value := Scalar{Text: strings.Trim(text, " \t\r\"'"), Computed: l.isComputed()}
 	if m := flowName.FindStringSubmatch(value.Text); m != nil && path == "metadata" {
 		path, value.Text = "metadata\x00name", m[1]
 	}
 	switch {
 	case types == &d.Items && path == "":
-		if content := strings.Trim(l.shown, " -"); value.Computed || content != "" && content != "items:" && value.Text != "[]" {
+		content := strings.Trim(l.renderedText, " -")
+		hasInlineItems := content != "" && content != "items:" && value.Text != "[]"
+		if value.Computed || hasInlineItems {
 			types.addUnknown()
 		}
-	case !isEntry && !value.Computed && l.shown == "", isEntry && value == Scalar{}:
+	case !isEntry && !value.Computed && l.renderedText == "", isEntry && value == Scalar{}: // no value
 	case path == "apiVersion":
 		types.APIVersions = addScalar(types.APIVersions, value, isEntry)
 	case path == "kind":

@@ -8,7 +8,7 @@ import (
 )
 
 func TestRememberedYAMLIsThatOfMarshal(t *testing.T) {
-	remembered := rememberingYAML()
+	remembered := cachingYAMLMarshal()
 	compare := func(v any) {
 		t.Helper()
 		want, wantErr := yaml.Marshal(v)

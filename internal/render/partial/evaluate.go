@@ -21,7 +21,7 @@ type File struct {
 	defines      map[string]*parse.Tree
 	// definesModifier is true if one of the definitions has a function that modifies a map.
 	definesModifier func() bool
-	// callsUnknown is true if it names a function without a class.
+	// callsUnknown is true if the file names a function that classes.go does not list.
 	callsUnknown bool
 }
 
@@ -40,7 +40,7 @@ func Parse(path, source string) (*File, error) {
 	delete(trees, main)
 	f.definesModifier = sync.OnceValue(func() bool {
 		for _, tree := range trees {
-			if codeOfText(tree.Root.String())&modifyingActions != 0 {
+			if actionsInText(tree.Root.String())&modifyingActions != 0 {
 				return true
 			}
 		}
@@ -56,7 +56,7 @@ func (f *File) CallsUnknownFunction() bool { return f.callsUnknown }
 func callsUnknown(node parse.Node) bool {
 	switch n := node.(type) {
 	case *parse.IdentifierNode:
-		return !knows(n.Ident)
+		return !isClassified(n.Ident)
 	case *parse.ListNode:
 		return n != nil && slices.ContainsFunc(n.Nodes, callsUnknown)
 	case *parse.PipeNode:
@@ -88,24 +88,25 @@ type definition struct {
 // ErrRequested is the cause of a failure by `fail` or `required`, whose message is the chart's.
 var ErrRequested = errors.New("the chart asks to fail")
 
-// Evaluator runs the templates of one release.
+// Evaluator runs the templates of one Helm release whose inputs are partly unknown. Each unknown value
+// has a stand-in, a concrete value that is used in the output.
 type Evaluator struct {
 	// Lookup answers `lookup`. Without it, every call finds nothing.
 	Lookup func(Call) Answer
 	// Served reports whether the cluster is known to serve an API.
 	Served func(apiVersion string) bool
-	// AssumeServed is the stand-in of the answer for any other API.
+	// AssumeServed is the stand-in for whether any other API is served.
 	AssumeServed bool
-	// Other calls a function that the evaluator lacks.
-	Other func(name string, args []any) (any, error)
+	// CallOther calls a function that the evaluator lacks.
+	CallOther func(name string, args []any) (any, error)
 	// Unanswered are the calls of `lookup` that Causes refer to.
 	Unanswered []Call
 
 	budget    *sandbox.Budget
 	functions template.FuncMap
 	templates map[string]definition
-	// sources identifies the text of all templates.
-	sources string
+	// sourcesDigest covers the text of all templates.
+	sourcesDigest string
 
 	// The state of the running template.
 	file      *File
@@ -115,37 +116,38 @@ type Evaluator struct {
 	output    Text
 
 	loopDepth int
-	calls     map[string]int
-	clock     int
-	births    map[uintptr]birth
-	branches  []*branch
+	callDepth map[string]int
+	// clock orders the creation of values and the start of branches; see branch.go.
+	clock       int
+	allocations map[uintptr]allocation
+	branches    []*branch
 	// facts are the values of conditions within those branches.
 	facts map[string]bool
-	// holders are the unknown values that may be, or hold, a known map.
-	holders  map[uintptr][]holder
-	holdings map[holding]bool
-	// These grow with each holding, write and retired lazy map, so that a loop finds its own.
-	holdingAges   []int
-	logged        []*editLog
-	retiredBirths []int
+	// holders are the unknown values that may refer to a known map; see aliases.go.
+	holders    map[uintptr][]holder
+	aliasEdges map[aliasEdge]bool
+	// These logs only grow, so that a loop can see what one pass added; see unknown_loop.go.
+	aliasEdgeTimes  []int
+	loggedWrites    []*editLog
+	retiredMapTimes []int
 	// carriedBits counts the placeholders of the loops around the evaluation.
 	carriedBits int
-	// The lazy maps, by the entry that holds each and by its own address.
-	lazyByEntry   map[place]*lazyMap
+	// These index the maps that a chart creates on first use; see lazy.go.
+	lazyByEntry   map[location]*lazyMap
 	lazyByAddress map[uintptr]*lazyMap
-	// found are the results of `lookup` by the id of its arguments, and lookedUp by their maps.
-	found    map[string]*lookupResult
-	lookedUp map[uintptr]*lookupResult
+	// These index the results of `lookup` by the id of its arguments, and by the address of each map.
+	lookupsByArgs map[string]*lookupResult
+	lookupsByMap  map[uintptr]*lookupResult
 }
 
 // New makes an evaluator with the functions of Sprig.
 func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 	e := &Evaluator{
 		budget: b, functions: maps.Clone(functions), templates: map[string]definition{},
-		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{},
-		holders: map[uintptr][]holder{}, holdings: map[holding]bool{},
-		lazyByEntry: map[place]*lazyMap{}, lazyByAddress: map[uintptr]*lazyMap{},
-		found: map[string]*lookupResult{}, lookedUp: map[uintptr]*lookupResult{},
+		callDepth: map[string]int{}, allocations: map[uintptr]allocation{}, facts: map[string]bool{},
+		holders: map[uintptr][]holder{}, aliasEdges: map[aliasEdge]bool{},
+		lazyByEntry: map[location]*lazyMap{}, lazyByAddress: map[uintptr]*lazyMap{},
+		lookupsByArgs: map[string]*lookupResult{}, lookupsByMap: map[uintptr]*lookupResult{},
 	}
 	maps.Copy(e.functions, builtins)
 	maps.Copy(e.functions, encodings(b))
@@ -154,7 +156,7 @@ func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 
 // Add makes a file and its definitions known. A later definition wins unless it is empty.
 func (e *Evaluator) Add(name string, f *File) {
-	e.sources = hash(e.sources, f.source)
+	e.sourcesDigest = hash(e.sourcesDigest, f.source)
 	e.templates[name] = definition{f, f.main}
 	e.addDefinitions(f)
 }
@@ -167,44 +169,46 @@ func (e *Evaluator) addDefinitions(f *File) {
 	}
 }
 
-// Execute evaluates a file that was added. If enabled is unknown, so is whether the output
-// exists. The error is a *manifest.Error, and no unknown value can avert it.
+// Execute evaluates a file that was added. If enabled is unknown, so is whether the output exists. An
+// error is a *manifest.Error that occurs whatever the unknown values are.
 func (e *Evaluator) Execute(name string, dot, enabled any) ([]Document, error) {
 	e.output = nil
-	_, err := e.fork(e.branchOn(enabled), func() (any, error) { return nil, e.run(e.templates[name], dot) }, nil)
+	_, err := e.fork(e.branchCondition(enabled), func() (any, error) { return nil, e.runTemplate(e.templates[name], dot) }, nil)
 	if err != nil {
 		return nil, err
 	}
-	return documents(e.output), nil
+	return splitDocuments(e.output), nil
 }
 
-// Switch says whether a subchart is enabled: true, false or an unknown value. The first
-// boolean at one of the paths decides, and likely is the result with the stand-ins.
-func (e *Evaluator) Switch(parent any, values map[string]any, paths [][]string, likely bool) any {
+// SubchartEnabled returns true, false or an unknown value. parent says whether the parent chart is
+// enabled, and paths are those of the subchart's condition: the first boolean among them decides.
+func (e *Evaluator) SubchartEnabled(parent any, values map[string]any, paths [][]string, enabledWithStandIns bool) any {
 	var deciders []any
 	for _, path := range paths {
 		var v any = values
 		for _, key := range path {
 			v = e.entryOf(v, key)
 		}
-		if _, decides := v.(bool); !isMissing(v) {
-			if deciders = append(deciders, v); decides {
-				break
-			}
+		if isMissing(v) {
+			continue
+		}
+		deciders = append(deciders, v)
+		if _, isBool := v.(bool); isBool {
+			break
 		}
 	}
-	own := constant(likely)
-	if !e.known(deciders) {
-		own = ask(e.summarize(deciders), "enables", likely)
+	enabled := constant(enabledWithStandIns)
+	if !e.isFullyKnown(deciders) {
+		enabled = newCondition(e.summarize(deciders), "enables", enabledWithStandIns)
 	}
-	return e.boolean(and(e.truth(parent), own))
+	return e.conditionValue(and(e.truthOf(parent), enabled))
 }
 
 // callNesting is what one call counts towards the limit on nesting.
 const callNesting = 4
 
-// run evaluates a template into the current output.
-func (e *Evaluator) run(d definition, dot any) error {
+// runTemplate evaluates a template into the current output.
+func (e *Evaluator) runTemplate(d definition, dot any) error {
 	if d.tree == nil {
 		return nil
 	}
@@ -212,7 +216,7 @@ func (e *Evaluator) run(d definition, dot any) error {
 	file, node, variables, loop := e.file, e.node, e.variables, e.loop
 	e.file, e.variables, e.loop = d.file, nil, nil
 	e.declare("$", dot)
-	err := e.list(dot, d.tree.Root)
+	err := e.evalList(dot, d.tree.Root)
 	// The text of `tpl` is a value, so the position is that of the call.
 	if failed, ok := errors.AsType[*manifest.Error](err); ok && failed.File == "" && file != nil {
 		failed.File, failed.Line = file.path, file.line(node)
@@ -233,45 +237,48 @@ func (e *Evaluator) errorf(format string, args ...any) *manifest.Error {
 	return manifest.Errorf(model.Position{File: e.file.path, Line: e.file.line(e.node)}, format, args...)
 }
 
-func (e *Evaluator) list(dot any, list *parse.ListNode) error { return e.nodes(dot, list.Nodes) }
+func (e *Evaluator) evalList(dot any, list *parse.ListNode) error {
+	return e.evalNodes(dot, list.Nodes)
+}
 
-func (e *Evaluator) nodes(dot any, nodes []parse.Node) error {
+func (e *Evaluator) evalNodes(dot any, nodes []parse.Node) error {
 	for i, node := range nodes {
+		// After a `break` or `continue` that may have run, the remaining nodes run only if it has not.
 		if e.loop != nil {
-			if skipped := e.truth(e.loop.skipped.value); !skipped.is(false) {
+			if skipped := e.truthOf(e.loop.skipped.value); !skipped.isConstant(false) {
 				_, err := e.fork(skipped, nil, func() (any, error) {
 					e.assign(e.loop.skipped, false)
-					return nil, e.nodes(dot, nodes[i:])
+					return nil, e.evalNodes(dot, nodes[i:])
 				})
 				return err
 			}
 		}
 		e.node = node
-		if err := e.evaluate(dot, node); err != nil {
+		if err := e.evalNode(dot, node); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (e *Evaluator) evaluate(dot any, node parse.Node) error {
+func (e *Evaluator) evalNode(dot any, node parse.Node) error {
 	switch n := node.(type) {
 	case *parse.TextNode:
 		e.emit(string(n.Text))
 	case *parse.ActionNode:
-		v, err := e.pipeline(dot, n.Pipe)
+		v, err := e.evalPipeline(dot, n.Pipe)
 		if err == nil && len(n.Pipe.Decl) == 0 {
 			e.emit(v)
 		}
 		return err
 	case *parse.IfNode:
-		return e.conditional(dot, &n.BranchNode)
+		return e.evalIfOrWith(dot, &n.BranchNode)
 	case *parse.WithNode:
-		return e.conditional(dot, &n.BranchNode)
+		return e.evalIfOrWith(dot, &n.BranchNode)
 	case *parse.RangeNode:
-		return e.rangeNode(dot, n)
+		return e.evalRange(dot, n)
 	case *parse.TemplateNode:
-		argument, err := e.pipeline(dot, n.Pipe)
+		argument, err := e.evalPipeline(dot, n.Pipe)
 		if err != nil {
 			return err
 		}
@@ -289,9 +296,9 @@ func (e *Evaluator) evaluate(dot any, node parse.Node) error {
 	return nil
 }
 
-func (e *Evaluator) conditional(dot any, n *parse.BranchNode) error {
+func (e *Evaluator) evalIfOrWith(dot any, n *parse.BranchNode) error {
 	defer e.popVariables(len(e.variables))
-	v, err := e.pipeline(dot, n.Pipe)
+	v, err := e.evalPipeline(dot, n.Pipe)
 	if err != nil {
 		return err
 	}
@@ -299,28 +306,28 @@ func (e *Evaluator) conditional(dot any, n *parse.BranchNode) error {
 	if n.NodeType == parse.NodeWith {
 		inner = v
 	}
-	_, err = e.fork(e.branchOn(v), e.body(inner, n.List), e.body(dot, n.ElseList))
+	_, err = e.fork(e.branchCondition(v), e.bodyFunc(inner, n.List), e.bodyFunc(dot, n.ElseList))
 	return err
 }
 
-// branchOn is truth for a decision that the template makes.
-func (e *Evaluator) branchOn(v any) condition {
-	c := e.truth(v)
-	if c.test != nil && c.causes.Has(Encrypted) {
-		marked := *c.test
+// branchCondition is truthOf for an `if` or `with`. It records a dependency on an encrypted value.
+func (e *Evaluator) branchCondition(v any) condition {
+	c := e.truthOf(v)
+	if c.predicate != nil && c.causes.Has(Encrypted) {
+		marked := *c.predicate
 		marked.causes.Sources |= EncryptedBranch
-		c.test = &marked
+		c.predicate = &marked
 	}
 	return c
 }
 
-func (e *Evaluator) body(dot any, list *parse.ListNode) func() (any, error) {
+func (e *Evaluator) bodyFunc(dot any, list *parse.ListNode) func() (any, error) {
 	if list == nil {
 		return nil
 	}
 	return func() (any, error) {
 		defer e.popVariables(len(e.variables))
-		return nil, e.list(dot, list)
+		return nil, e.evalList(dot, list)
 	}
 }
 
@@ -330,7 +337,7 @@ func (e *Evaluator) declare(name string, value any) {
 
 func (e *Evaluator) popVariables(count int) { e.variables = e.variables[:count] }
 
-func (e *Evaluator) variable(name string) (*variable, error) {
+func (e *Evaluator) findVariable(name string) (*variable, error) {
 	for i := len(e.variables) - 1; i >= 0; i-- {
 		if e.variables[i].name == name {
 			return e.variables[i], nil
@@ -339,13 +346,13 @@ func (e *Evaluator) variable(name string) (*variable, error) {
 	return nil, e.errorf("undefined variable: %s", name)
 }
 
-func (e *Evaluator) pipeline(dot any, pipe *parse.PipeNode) (value any, err error) {
+func (e *Evaluator) evalPipeline(dot any, pipe *parse.PipeNode) (value any, err error) {
 	if pipe == nil {
 		return nil, nil
 	}
 	var piped []any
 	for _, command := range pipe.Cmds {
-		if value, err = e.command(dot, command.Args[0], command.Args[1:], piped); err != nil {
+		if value, err = e.evalCommand(dot, command.Args[0], command.Args[1:], piped); err != nil {
 			return nil, err
 		}
 		piped = []any{value}
@@ -355,7 +362,7 @@ func (e *Evaluator) pipeline(dot any, pipe *parse.PipeNode) (value any, err erro
 			e.declare(declared.Ident[0], value)
 			continue
 		}
-		v, err := e.variable(declared.Ident[0])
+		v, err := e.findVariable(declared.Ident[0])
 		if err != nil {
 			return nil, err
 		}
@@ -364,14 +371,14 @@ func (e *Evaluator) pipeline(dot any, pipe *parse.PipeNode) (value any, err erro
 	return value, nil
 }
 
-// command evaluates a word with its operands, and with the value that is piped into it.
-func (e *Evaluator) command(dot any, word parse.Node, operands []parse.Node, piped []any) (any, error) {
+// evalCommand evaluates a word with its operands, and with the value that is piped into it.
+func (e *Evaluator) evalCommand(dot any, word parse.Node, operands []parse.Node, piped []any) (any, error) {
 	if n, ok := word.(*parse.IdentifierNode); ok && (n.Ident == "and" || n.Ident == "or") {
 		return e.shortCircuit(dot, n.Ident == "or", operands, piped)
 	}
 	args := make([]any, 0, len(operands)+1)
 	for _, operand := range operands {
-		v, err := e.command(dot, operand, nil, nil)
+		v, err := e.evalCommand(dot, operand, nil, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -383,23 +390,23 @@ func (e *Evaluator) command(dot any, word parse.Node, operands []parse.Node, pip
 		if setsEmptyDict(n.Ident, operands) {
 			args[2] = e.emptyMapFor(args[0], args[1], args[2])
 		}
-		return e.function(n.Ident, args)
+		return e.evalFunction(n.Ident, args)
 	case *parse.FieldNode:
-		return e.chain(dot, n.Ident, args)
+		return e.evalFieldChain(dot, n.Ident, args)
 	case *parse.VariableNode:
-		v, err := e.variable(n.Ident[0])
+		v, err := e.findVariable(n.Ident[0])
 		if err != nil {
 			return nil, err
 		}
-		return e.chain(v.value, n.Ident[1:], args)
+		return e.evalFieldChain(v.value, n.Ident[1:], args)
 	case *parse.ChainNode:
-		receiver, err := e.command(dot, n.Node, nil, nil)
+		receiver, err := e.evalCommand(dot, n.Node, nil, nil)
 		if err != nil {
 			return nil, err
 		}
-		return e.chain(receiver, n.Field, args)
+		return e.evalFieldChain(receiver, n.Field, args)
 	case *parse.PipeNode:
-		return e.pipeline(dot, n)
+		return e.evalPipeline(dot, n)
 	case *parse.DotNode:
 		return dot, nil
 	case *parse.BoolNode:
@@ -407,36 +414,36 @@ func (e *Evaluator) command(dot any, word parse.Node, operands []parse.Node, pip
 	case *parse.StringNode:
 		return n.Text, nil
 	case *parse.NumberNode:
-		return number(n), nil
+		return numberValue(n), nil
 	}
 	return nil, nil
 }
 
-// number gives a constant the type that text/template gives it.
-func number(n *parse.NumberNode) any {
+// numberValue gives a constant the type that text/template gives it.
+func numberValue(n *parse.NumberNode) any {
 	hex := strings.HasPrefix(strings.ToLower(n.Text), "0x")
-	written := !hex && n.Text[0] != '\'' && strings.ContainsAny(n.Text, ".eEpP")
-	if written || !n.IsInt {
+	looksLikeFloat := !hex && n.Text[0] != '\'' && strings.ContainsAny(n.Text, ".eEpP")
+	if looksLikeFloat || !n.IsInt {
 		return n.Float64
 	}
 	return int(n.Int64)
 }
 
-// shortCircuit is `or`, which ends at a true operand, or `and`, which ends at a false one.
-func (e *Evaluator) shortCircuit(dot any, endsAt bool, operands []parse.Node, piped []any) (any, error) {
+// shortCircuit evaluates `or`, which ends at a true operand, or `and`, which ends at a false one.
+func (e *Evaluator) shortCircuit(dot any, isOr bool, operands []parse.Node, piped []any) (any, error) {
 	if len(operands) == 0 {
 		if len(piped) == 0 {
 			return nil, e.errorf("wrong number of args for and or or")
 		}
 		return piped[0], nil
 	}
-	first, err := e.command(dot, operands[0], nil, nil)
+	first, err := e.evalCommand(dot, operands[0], nil, nil)
 	if err != nil || len(operands)+len(piped) == 1 {
 		return first, err
 	}
-	ends := e.truth(first)
-	if !endsAt {
+	ends := e.truthOf(first)
+	if !isOr {
 		ends = ends.not()
 	}
-	return e.fork(ends, func() (any, error) { return first, nil }, func() (any, error) { return e.shortCircuit(dot, endsAt, operands[1:], piped) })
+	return e.fork(ends, func() (any, error) { return first, nil }, func() (any, error) { return e.shortCircuit(dot, isOr, operands[1:], piped) })
 }

@@ -24,12 +24,12 @@ func evaluateWith(t *testing.T, text string, configure func(*Evaluator)) (docume
 	file, err := Parse("a.yaml", text)
 	require.NoError(t, err)
 	open := map[string]any{"web": map[string]any{"size": "small"}}
-	Open(open, nil)
+	MarkOverridable(open, nil)
 	dot := map[string]any{
-		"secret": Ciphertext("one", filler, true),
+		"secret": Ciphertext("one", fillerText, true),
 		"on":     Ciphertext("two", true, true),
 		"open":   open,
-		"pools":  map[string]any{"web": map[string]any{"key": Ciphertext("three", filler, true)}},
+		"pools":  map[string]any{"web": map[string]any{"key": Ciphertext("three", fillerText, true)}},
 	}
 	err = sandbox.Run(t.Context(), func(b *sandbox.Budget) error {
 		functions := sprig.TxtFuncMap()

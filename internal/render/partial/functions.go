@@ -7,31 +7,31 @@ import (
 	"strings"
 )
 
-// function calls a function. Those that only pass values on are evaluated here, so that the
-// known parts of their arguments stay known. The others give an unknown result if anything
-// in their arguments is unknown; their class says what else that result stands for.
-func (e *Evaluator) function(name string, args []any) (any, error) {
+// evalFunction calls a template function. Those that only pass values on are modelled here, so that the
+// known parts of their arguments stay known. The others give an unknown result if any argument is
+// partly unknown; their class (classes.go) says which maps that result may refer to.
+func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 	for i := range args {
-		args[i] = e.resolve(args[i])
+		args[i] = e.narrow(args[i])
 	}
-	if classes[name] == unclassified {
+	if functionClasses[name] == unclassified {
 		e.giveUp("it is unknown what the function %s does with its arguments", name)
 	}
-	name = baseName(name)
+	name = withoutMustPrefix(name)
 	for _, family := range []func(string, []any) (any, bool, error){e.logicFunction, e.mapFunction, e.listFunction, e.textFunction} {
 		if result, handled, err := family(name, args); handled {
 			return result, err
 		}
 	}
-	if classes[name] == modelled {
+	if functionClasses[name] == modelled {
 		return nil, e.errorf("wrong number of args for %s", name)
 	}
-	return e.opaqueFunction(name, args)
+	return e.applyByClass(name, args)
 }
 
-// baseName drops "must" from the functions that this package evaluates. Such a variant differs
-// only in how it fails.
-func baseName(name string) string {
+// withoutMustPrefix maps a modelled function such as mustMerge to merge. They differ only in how they
+// fail.
+func withoutMustPrefix(name string) string {
 	switch name {
 	case "mustMerge", "mustMergeOverwrite", "mustDeepCopy", "mustAppend", "mustPush", "mustPrepend", "mustFirst", "mustLast", "mustToYaml", "mustToJson":
 		return strings.ToLower(name[4:5]) + name[5:]
@@ -39,44 +39,50 @@ func baseName(name string) string {
 	return name
 }
 
-func (e *Evaluator) opaqueFunction(name string, args []any) (any, error) {
-	return e.apply(name, classes[name], args, func(args []any) (any, error) { return e.call(name, args) })
+func (e *Evaluator) applyByClass(name string, args []any) (any, error) {
+	return e.apply(name, functionClasses[name], args, func(args []any) (any, error) { return e.call(name, args) })
 }
 
-// apply computes an operation, or its stand-in if something in the arguments is unknown.
-func (e *Evaluator) apply(name string, c class, args []any, operation func([]any) (any, error)) (any, error) {
-	if e.known(args) {
+// apply computes an operation. If an argument is partly unknown, so is the result, and the operation
+// runs on the stand-ins (the concrete values used in place of unknown ones) to give the result's
+// stand-in.
+func (e *Evaluator) apply(name string, c functionClass, args []any, operation func([]any) (any, error)) (any, error) {
+	if e.isFullyKnown(args) {
 		return operation(args)
 	}
-	given := e.summarize(args)
-	standIns := given.standIn.([]any)
+	argsSummary := e.summarize(args)
+	standIns := argsSummary.standIn.([]any)
 	for i, arg := range args {
-		if standIns[i] == nil && uncertain(arg) && given.invented {
-			standIns[i] = filler
+		if standIns[i] == nil && isSymbolic(arg) && argsSummary.arbitraryStandIn {
+			standIns[i] = fillerText
 		}
 	}
-	u := derive(given, name)
-	u.causes.code = codeOfResult(name, args, u.causes.code)
+
+	u := derive(argsSummary, name)
+	u.causes.actions = actionsInResult(name, args, u.causes.actions)
 	var err error
 	if u.standIn, err = operation(standIns); err != nil {
-		u.standIn, u.invented, u.causes.code = nil, true, u.causes.code.unseen()
+		u.standIn = nil
+		u.arbitraryStandIn = true
+		u.causes.actions = u.causes.actions.derived()
 	}
+
 	switch c {
 	case computing:
 		u.shape = scalarShape
 	case building:
-		u.contents = newContents(e.tick())
+		u.aliases = newAliasNode(e.tick())
 	default:
-		u.contents = e.contentsOf(args...)
+		u.aliases = e.aliasNodeFor(args...)
 	}
-	if slices.Contains(selectors, name) {
-		u.among = e.visibleTexts(args[0])
+	if slices.Contains(selectorFunctions, name) {
+		u.possibleTexts = e.visibleTexts(args[0])
 	}
 	// These never turn a text into an empty one.
 	if slices.Contains([]string{"b64enc", "quote", "squote", "upper", "lower", "sha256sum"}, name) && len(args) == 1 {
 		source, _ := args[0].(*unknown)
-		u.filled = source != nil && source.filled && source.typed
-		u.typed = u.filled
+		u.nonEmpty = source != nil && source.nonEmpty && source.typeKnown
+		u.typeKnown = u.nonEmpty
 	}
 	return u, nil
 }
@@ -85,14 +91,14 @@ func (e *Evaluator) apply(name string, c class, args []any, operation func([]any
 func (e *Evaluator) call(name string, args []any) (any, error) {
 	function := e.functions[name]
 	if function == nil {
-		function = func(args ...any) (any, error) { return e.Other(name, args) }
+		function = func(args ...any) (any, error) { return e.CallOther(name, args) }
 	}
 	result, err := e.invoke(name, reflect.ValueOf(function), args)
 	if m, ok := result.(map[string]any); ok && name == "dict" {
-		e.created(m)
+		e.trackNewMap(m)
 	}
-	if classes[name] == building {
-		e.createdWithin(result)
+	if functionClasses[name] == building {
+		e.trackNewValue(result)
 	}
 	if chunks, ok := result.([][]any); ok { // unknown values are found only in plain lists
 		result = plainList(chunks)
@@ -149,18 +155,19 @@ func (e *Evaluator) convert(arg any, want reflect.Type) (reflect.Value, error) {
 	return v, e.errorf("wrong type for value; expected %s; got %s", want, v.Type())
 }
 
+// logicFunction models conditions, defaults, failures, type tests and `lookup`.
 func (e *Evaluator) logicFunction(name string, args []any) (result any, handled bool, err error) {
 	switch n := len(args); {
 	case (name == "not" || name == "empty") && n == 1:
-		result = e.boolean(e.truth(args[0]).not())
+		result = e.conditionValue(e.truthOf(args[0]).not())
 	case name == "default" && n == 2:
-		result = e.choose(e.truth(args[1]), args[1], args[0])
+		result = e.choose(e.truthOf(args[1]), args[1], args[0])
 	case name == "coalesce":
 		for _, arg := range slices.Backward(args) {
-			result = e.choose(e.truth(arg), arg, result)
+			result = e.choose(e.truthOf(arg), arg, result)
 		}
-	case name == "ternary" && n == 3 && uncertain(args[2]):
-		result = e.choose(e.branchOn(args[2]), args[0], args[1])
+	case name == "ternary" && n == 3 && isSymbolic(args[2]):
+		result = e.choose(e.branchCondition(args[2]), args[0], args[1])
 	case name == "ternary" && n == 3:
 		result, err = e.call(name, args)
 	case name == "required" && n == 2:
@@ -170,7 +177,7 @@ func (e *Evaluator) logicFunction(name string, args []any) (result any, handled 
 	case slices.Contains([]string{"kindIs", "kindOf", "typeIs", "typeIsLike", "typeOf"}, name) && n > 0:
 		result, err = e.typeFunction(name, args[:n-1], args[n-1])
 	case name == "lookup" && n == 4:
-		result = e.lookup(args)
+		result = e.evalLookup(args)
 	default:
 		return nil, false, nil
 	}
@@ -183,15 +190,16 @@ func (e *Evaluator) failure(message any) error {
 	return failed
 }
 
+// required assumes that an unknown value is set, since Helm would apply nothing otherwise.
 func (e *Evaluator) required(message, v any) (any, error) {
-	switch v := e.resolve(v).(type) {
+	switch v := e.narrow(v).(type) {
 	case *choice:
-		return e.each(v, func(side any) (any, error) { return e.required(message, side) })
+		return e.forkOnChoice(v, func(side any) (any, error) { return e.required(message, side) })
 	case *unknown:
 		if v.standIn == nil || same(v.standIn, "") {
-			given := *v
-			given.standIn, given.invented = nil, true
-			return &given, nil
+			assumedPresent := *v
+			assumedPresent.standIn, assumedPresent.arbitraryStandIn = nil, true
+			return &assumedPresent, nil
 		}
 	case nil:
 		return nil, e.failure(message)
@@ -204,21 +212,22 @@ func (e *Evaluator) required(message, v any) (any, error) {
 }
 
 func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error) {
-	switch u := e.resolve(v).(type) {
+	switch u := e.narrow(v).(type) {
 	case *choice:
-		return e.each(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
+		return e.forkOnChoice(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
 	case Text:
 		v = ""
 	case *unknown:
-		if v = u; u.typed {
+		v = u
+		if u.typeKnown {
 			v = u.standIn
 		}
 	default:
 		v = u
 	}
 	args := append(slices.Clone(leading), v)
-	if slices.ContainsFunc(args, uncertain) {
-		return e.opaqueFunction(name, args)
+	if slices.ContainsFunc(args, isSymbolic) {
+		return e.applyByClass(name, args)
 	}
 	return e.call(name, args)
 }
@@ -241,21 +250,21 @@ func (e *Evaluator) listFunction(name string, args []any) (result any, handled b
 	default:
 		return nil, false, nil
 	}
-	if slices.ContainsFunc(inspected, uncertain) {
+	if slices.ContainsFunc(inspected, isSymbolic) {
 		return nil, false, nil
 	}
 	result, err = e.call(name, args)
 	return result, true, err
 }
 
-// sortAlpha sorts a list of texts, such as `splitList` gives, in place. It copies any other list.
+// sortAlpha models Sprig's function, which sorts a []string in place and copies any other list.
 func (e *Evaluator) sortAlpha(list any) (any, error) {
 	const name = "sortAlpha"
-	if c, ok := list.(*choice); ok && holdsTexts(c) {
-		return e.each(c, func(side any) (any, error) { return e.sortAlpha(e.resolve(side)) })
+	if c, ok := list.(*choice); ok && mayBeStringSlice(c) {
+		return e.forkOnChoice(c, func(side any) (any, error) { return e.sortAlpha(e.narrow(side)) })
 	}
 	if texts, ok := list.([]string); ok {
-		if !slices.IsSorted(texts) && !e.ownsList(texts) {
+		if !slices.IsSorted(texts) && !e.isLocalToBranch(texts) {
 			e.giveUp("a branch on a hidden input sorts a list that is also used outside it")
 		}
 		return e.call(name, []any{texts})
@@ -263,27 +272,27 @@ func (e *Evaluator) sortAlpha(list any) (any, error) {
 	sorted, err := e.apply(name, building, []any{list}, func(args []any) (any, error) {
 		return e.call(name, []any{e.clone(args[0], false, 0)})
 	})
-	if u, ok := list.(*unknown); ok && !u.verbatim && u.contents != nil {
-		e.noteWrite(u.contents, e.describeWrite(name, u.id), map[*contents]bool{})
+	if u, ok := list.(*unknown); ok && !u.rawInput && u.aliases != nil {
+		e.noteWrite(u.aliases, e.describeWrite(name, u.id), map[*aliasNode]bool{})
 	}
 	return sorted, err
 }
 
-func holdsTexts(v any) bool {
+func mayBeStringSlice(v any) bool {
 	switch v := v.(type) {
 	case *choice:
-		return holdsTexts(v.then) || holdsTexts(v.otherwise)
+		return mayBeStringSlice(v.then) || mayBeStringSlice(v.otherwise)
 	case *unknown:
-		return !v.verbatim
+		return !v.rawInput
 	}
 	_, ok := v.([]string)
 	return ok
 }
 
-// ownsList reports whether a change of a list need not be undone when the current branch ends.
-func (e *Evaluator) ownsList(texts []string) bool {
+// isLocalToBranch reports whether the current branch created a list, so that a change needs no undo.
+func (e *Evaluator) isLocalToBranch(texts []string) bool {
 	if len(e.branches) == 0 {
 		return true
 	}
-	return e.births[reflect.ValueOf(texts).Pointer()].time > e.branches[len(e.branches)-1].start
+	return e.allocations[reflect.ValueOf(texts).Pointer()].createdAt > e.branches[len(e.branches)-1].startedAt
 }

@@ -16,9 +16,9 @@ import (
 func withStandIns(t *testing.T, text string) (string, error) {
 	t.Helper()
 	dot := map[string]any{
-		"secret": filler, "on": true,
+		"secret": fillerText, "on": true,
 		"open":  map[string]any{"web": map[string]any{"size": "small"}},
-		"pools": map[string]any{"web": map[string]any{"key": filler}},
+		"pools": map[string]any{"web": map[string]any{"key": fillerText}},
 	}
 	var out strings.Builder
 	err := sandbox.Run(t.Context(), func(b *sandbox.Budget) error {

@@ -14,14 +14,14 @@ func TestALargeKnownTextGivesTheSameDocuments(t *testing.T) {
 	known := Text{{text: "kind: A\nname: " + noValue + "\n---\n"}, {text: "kind: B\nitems:\n" + strings.Repeat("- item\n", largeText)}}
 	var slow []string
 	shortcut.Without(func() {
-		for _, d := range documents(known) {
+		for _, d := range splitDocuments(known) {
 			assert.False(t, d.Uncertain())
 			slow = append(slow, strings.TrimLeft(d.Text, "\n")) // as Helm trims it
 		}
 	})
-	assert.Equal(t, []Document{{Text: strings.Join(slow, "---\n")}}, documents(known))
+	assert.Equal(t, []Document{{Text: strings.Join(slow, "---\n")}}, splitDocuments(known))
 
-	withHole := documents(append(known, piece{text: "last: "}, piece{kind: hole, text: "x", id: "x", causes: Causes{Sources: Encrypted}}))
+	withHole := splitDocuments(append(known, piece{text: "last: "}, piece{kind: unknownPiece, text: "x", id: "x", causes: Causes{Sources: Encrypted}}))
 	require.Len(t, withHole, 2)
 	assert.True(t, withHole[1].Uncertain())
 }

@@ -6,18 +6,18 @@ import "text/template/parse"
 //
 //	{{ if not $.cache }}{{ $_ := set $ "cache" dict }}{{ end }}
 //
-// Each branch and each iteration that may be the first would make a map of its own, until there
-// are too many to keep apart. A real render makes only one, so one map stands for them all.
+// With unknown conditions, each branch and iteration that may be the first would make its own map,
+// until there are too many to track. A real render makes only one, so one shared map stands for all.
 
-// lazyMap is the map of one entry. As long as only this map is assigned to the entry, a render
-// in which the entry is missing has not used the map yet.
+// lazyMap is the shared map for one entry of owner. Sharing is sound as long as nothing else is
+// assigned to the entry: a render in which the entry is missing has not used the map yet.
 type lazyMap struct {
 	// owner is kept alive, so that no other map gets its address.
 	owner, entries map[string]any
-	// filled is true if the map has an entry, or is not made yet. The conditions of its entries
-	// would not show that the chart never leaves it empty.
-	filled *variable
-	// retired is true once the entry got another value, or the map may have lost an entry.
+	// nonEmpty is true if the map has an entry, or is not created yet. The conditions of the single
+	// entries would not show that the chart never leaves it empty.
+	nonEmpty *variable
+	// retired ends the sharing: the entry got another value, or the map may have lost an entry.
 	retired bool
 }
 
@@ -30,34 +30,34 @@ func setsEmptyDict(function string, operands []parse.Node) bool {
 	return value == "dict" || value == "(dict)"
 }
 
-// emptyMapFor returns the map to assign to an entry, in place of the given new one.
-func (e *Evaluator) emptyMapFor(target, key, created any) any {
-	owner, _ := asMap(e.resolve(target))
+// emptyMapFor returns the map to assign for `set target key dict`: the shared one, or else newMap.
+func (e *Evaluator) emptyMapFor(target, key, newMap any) any {
+	owner, _ := asMap(e.narrow(target))
 	name, named := key.(string)
 	if owner == nil || !named || len(e.branches) == 0 {
-		return created
+		return newMap
 	}
-	if !e.exists(e.entry(owner, name)).is(false) {
-		return created
+	if !e.existenceOf(e.mapEntry(owner, name)).isConstant(false) {
+		return newMap
 	}
-	at := place{dict: address(owner), key: name}
-	lazy := e.lazyByEntry[at]
+	entry := location{dict: address(owner), key: name}
+	lazy := e.lazyByEntry[entry]
 	if lazy == nil {
 		// It is as old as its owner, so that the same branches undo the writes to both.
-		born := e.births[address(owner)].time
-		lazy = &lazyMap{owner: owner, entries: map[string]any{}, filled: &variable{value: true, born: born}}
-		e.births[address(lazy.entries)] = birth{lazy.entries, born}
-		e.lazyByEntry[at], e.lazyByAddress[address(lazy.entries)] = lazy, lazy
+		createdAt := e.allocations[address(owner)].createdAt
+		lazy = &lazyMap{owner: owner, entries: map[string]any{}, nonEmpty: &variable{value: true, createdAt: createdAt}}
+		e.allocations[address(lazy.entries)] = allocation{lazy.entries, createdAt}
+		e.lazyByEntry[entry], e.lazyByAddress[address(lazy.entries)] = lazy, lazy
 	}
 	if lazy.retired {
-		return created
+		return newMap
 	}
-	e.assign(lazy.filled, false)
+	e.assign(lazy.nonEmpty, false)
 	return lazy.entries
 }
 
-// lazyMapAt returns the only map that a place can hold, or nil.
-func (e *Evaluator) lazyMapAt(at place) map[string]any {
+// lazyMapAt returns the shared map of a location, or nil if it has none.
+func (e *Evaluator) lazyMapAt(at location) map[string]any {
 	lazy := e.lazyByEntry[at]
 	if lazy == nil || lazy.retired {
 		return nil
@@ -71,20 +71,20 @@ func (e *Evaluator) isFilledLazyMap(m map[string]any) bool {
 	if lazy == nil || lazy.retired {
 		return false
 	}
-	return e.truth(lazy.filled.value).is(true)
+	return e.truthOf(lazy.nonEmpty.value).isConstant(true)
 }
 
 // updateLazyMaps notes a write to a lazy map, or to the entry that holds one.
 func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
-	held := e.lazyByEntry[place{dict: address(m), key: key}]
-	if held != nil && !same(value, held.entries) {
-		e.retire(held)
+	replaced := e.lazyByEntry[location{dict: address(m), key: key}]
+	if replaced != nil && !same(value, replaced.entries) {
+		e.retire(replaced)
 	}
 	written := e.lazyByAddress[address(m)]
 	switch {
 	case written == nil:
-	case key != restKey && e.exists(value).is(true):
-		e.assign(written.filled, true)
+	case key != unknownEntriesKey && e.existenceOf(value).isConstant(true):
+		e.assign(written.nonEmpty, true)
 	default:
 		e.retire(written)
 	}
@@ -93,6 +93,6 @@ func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
 func (e *Evaluator) retire(lazy *lazyMap) {
 	if !lazy.retired {
 		lazy.retired = true
-		e.retiredBirths = append(e.retiredBirths, lazy.filled.born)
+		e.retiredMapTimes = append(e.retiredMapTimes, lazy.nonEmpty.createdAt)
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// Call is a call of `lookup`. Without a name it asks for a list.
+// Call is a call of Helm's `lookup`. Without a name it asks for a list.
 type Call struct {
 	APIVersion, Kind, Namespace, Name string
-	// Indirect is true if the arguments are not known either.
+	// Indirect is true if the arguments are unknown, so that the call cannot be answered.
 	Indirect bool
 }
 
@@ -22,41 +22,44 @@ type Answer struct {
 	Unknown [][]string
 }
 
-// maxCalls is how many calls Causes tell apart.
+// maxCalls is how many calls Causes.Calls has bits for.
 const maxCalls = 64
 
-func (e *Evaluator) lookup(args []any) any {
+// evalLookup returns the object that `lookup` finds, or an unknown value if there is no answer.
+func (e *Evaluator) evalLookup(args []any) any {
 	if e.Lookup == nil {
-		return e.created(map[string]any{})
+		return e.trackNewMap(map[string]any{})
 	}
-	// Charts repeat a call in every helper. Its results must be one value, or they pile up as
-	// alternatives of whatever holds them.
-	given := e.summarize(args)
-	result := e.found[given.id]
+	// Charts repeat a call in every helper. Equal calls share one result, or alternatives would pile
+	// up.
+	argsSummary := e.summarize(args)
+	result := e.lookupsByArgs[argsSummary.id]
 	if result == nil {
-		result = &lookupResult{id: given.id, contents: newContents(0)}
-		e.found[given.id] = result
+		result = &lookupResult{id: argsSummary.id, aliases: newAliasNode(0)}
+		e.lookupsByArgs[argsSummary.id] = result
 	}
 	result.calls++
 	if result.answer != nil {
 		return result.answer
 	}
+
 	var texts [4]string
-	for i, standIn := range given.standIn.([]any) {
+	for i, standIn := range argsSummary.standIn.([]any) {
 		texts[i], _ = standIn.(string)
 	}
 	call := Call{APIVersion: texts[0], Kind: texts[1], Namespace: texts[2], Name: texts[3]}
 	var answer Answer
-	if call.Indirect = given.invented || given.causes.Has(Encrypted|Lookup); !call.Indirect {
+	call.Indirect = argsSummary.arbitraryStandIn || argsSummary.causes.Has(Encrypted|Lookup)
+	if !call.Indirect {
 		answer = e.Lookup(call)
 	}
 	if !answer.Known {
-		u := e.unanswered(call, given, map[string]any{})
-		u.contents = result.contents
+		u := e.unansweredValue(call, argsSummary, map[string]any{})
+		u.aliases = result.aliases
 		return u
 	}
-	result.answer = e.answered(call, given, answer)
-	e.noteMaps(result.answer, result)
+	result.answer = e.answeredValue(call, argsSummary, answer)
+	e.trackLookupMaps(result.answer, result)
 	return result.answer
 }
 
@@ -64,43 +67,44 @@ func (e *Evaluator) lookup(args []any) any {
 type lookupResult struct {
 	id    string
 	calls int
-	// answer is nil if there is none. The unknown results then have the contents.
-	answer   any
-	contents *contents
+	// answer is nil if there is none. The unknown results then share aliases.
+	answer  any
+	aliases *aliasNode
 }
 
-// detachLookup prepares a write to a map. Helm gives each call of `lookup` an object of its own,
-// so no other call may see the write.
+// detachLookup stops sharing a result that is about to be modified: Helm gives each call its own
+// object.
 func (e *Evaluator) detachLookup(m map[string]any) {
-	result := e.lookedUp[address(m)]
-	if result == nil || e.found[result.id] != result {
+	result := e.lookupsByMap[address(m)]
+	if result == nil || e.lookupsByArgs[result.id] != result {
 		return
 	}
 	if result.calls > 1 {
 		e.giveUp("a template may modify an object that it looks up more than once")
 	}
-	delete(e.found, result.id)
+	delete(e.lookupsByArgs, result.id)
 }
 
-// noteMaps records that the maps of a value belong to a result.
-func (e *Evaluator) noteMaps(v any, result *lookupResult) {
+// trackLookupMaps records that the maps of a value belong to a result.
+func (e *Evaluator) trackLookupMaps(v any, result *lookupResult) {
 	switch v := v.(type) {
 	case *choice:
-		e.noteMaps(v.then, result)
+		e.trackLookupMaps(v.then, result)
 	case map[string]any:
-		e.lookedUp[address(v)] = result
+		e.lookupsByMap[address(v)] = result
 		for _, entry := range v {
-			e.noteMaps(entry, result)
+			e.trackLookupMaps(entry, result)
 		}
 	case []any:
 		for _, item := range v {
-			e.noteMaps(item, result)
+			e.trackLookupMaps(item, result)
 		}
 	}
 }
 
-func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
-	// The object outlives the branch that asks first.
+// answeredValue converts an Answer to a template value, with unknown values for its Unknown fields.
+func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer) any {
+	// The object outlives the branch that asks first, so no branch may own its maps.
 	branches := e.branches
 	e.branches = nil
 	defer func() { e.branches = branches }()
@@ -111,39 +115,41 @@ func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
 			parent, _ = asMap(parent[key])
 		}
 		if parent != nil {
-			field := e.unanswered(call, derive(given, strings.Join(path, ".")), missing{})
-			field.optional, field.contents = true, newContents(0)
+			field := e.unansweredValue(call, derive(argsSummary, strings.Join(path, ".")), missing{})
+			field.optional, field.aliases = true, newAliasNode(0)
 			parent[path[len(path)-1]] = field
 		}
 	}
-	if given.causes.Sources == 0 {
+	if argsSummary.causes.Sources == 0 {
 		return object
 	}
-	// Other arguments would find another object.
+	// The arguments are only assumed, and other ones would find another object.
 	found := e.summarize(object)
-	other := derive(given, "lookup", found.id)
-	other.filled, other.contents = len(object) > 0, newContents(0)
-	return &choice{ask(given, "as assumed", true), object, other, 2}
+	other := derive(argsSummary, "lookup", found.id)
+	other.nonEmpty, other.aliases = len(object) > 0, newAliasNode(0)
+	return &choice{newCondition(argsSummary, "as assumed", true), object, other, 2}
 }
 
-func (e *Evaluator) unanswered(call Call, args *unknown, standIn any) *unknown {
+// unansweredValue returns the unknown result of a call, and adds the call to e.Unanswered.
+func (e *Evaluator) unansweredValue(call Call, args *unknown, standIn any) *unknown {
 	u := derive(args, "lookup")
-	u.standIn, u.invented, u.causes = standIn, false, u.causes.withoutCode()
-	// A call that only other values than the assumed ones make is not asked for.
-	if e.unlikely(Assumed) {
+	u.standIn, u.arbitraryStandIn, u.causes = standIn, false, u.causes.withoutActions()
+	// A call in a branch that the probable values do not take is not reported as unanswered.
+	if e.inUnlikelyBranch(Assumed) {
 		u.causes.Sources |= Assumed
 		return u
 	}
 	i := slices.Index(e.Unanswered, call)
 	if i < 0 {
-		i, e.Unanswered = len(e.Unanswered), append(e.Unanswered, call)
+		i = len(e.Unanswered)
+		e.Unanswered = append(e.Unanswered, call)
 	}
 	u.causes = u.causes.With(Causes{Sources: Lookup, Calls: 1 << min(i, maxCalls-1)})
 	return u
 }
 
-// Among lists the calls that the causes refer to.
-func (c Causes) Among(unanswered []Call) (calls []Call) {
+// CallsIn lists the calls that the causes refer to.
+func (c Causes) CallsIn(unanswered []Call) (calls []Call) {
 	for i, call := range unanswered {
 		if c.Calls&(1<<min(i, maxCalls-1)) != 0 {
 			calls = append(calls, call)

@@ -39,7 +39,7 @@ func TestLookup(t *testing.T) {
 		"a name that is assumed":    {field: "{{ " + configMap(".open.web.size") + ".data.size }}", text: "large", sources: Assumed},
 		"an encrypted name": {
 			"{{ len " + configMap(".secret") + " }}", "0", Encrypted | Lookup,
-			[]Call{{APIVersion: "v1", Kind: "ConfigMap", Namespace: "a", Name: filler, Indirect: true}},
+			[]Call{{APIVersion: "v1", Kind: "ConfigMap", Namespace: "a", Name: fillerText, Indirect: true}},
 		},
 		"a call that only other values make": {field: "{{ if .open.more }}{{ len " + configMap(`"other"`) + " }}{{ end }}a", text: "a", sources: Assumed},
 		"each call gets its own object":      {field: "{{ $_ := set " + found + `.data "size" 1 }}{{ ` + found + ".data.size }}", text: "large"},
@@ -51,7 +51,7 @@ func TestLookup(t *testing.T) {
 			assert.Equal(t, "v: "+test.text+"\n", documents[0].Text)
 			causes := documents[0].Fields[0].Causes
 			assert.Equal(t, test.sources, causes.Sources)
-			assert.Equal(t, test.unanswered, causes.Among(evaluator.Unanswered))
+			assert.Equal(t, test.unanswered, causes.CallsIn(evaluator.Unanswered))
 		})
 	}
 }

@@ -8,39 +8,42 @@ import (
 	"text/template/parse"
 )
 
-// loop is the state of a `range`. `break` and `continue` assign to it like to variables,
-// so that they can depend on an unknown value.
+// loop is the state of a `range`. `break` sets stopped and skipped, and `continue` sets skipped. Both
+// are variables, so that they can depend on an unknown condition.
 type loop struct {
 	node             *parse.RangeNode
 	stopped, skipped *variable
-	// bound are the variables of the key and the element.
-	bound []*variable
+	loopVariables    []*variable
 }
 
-func (e *Evaluator) rangeNode(dot any, n *parse.RangeNode) error {
+func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 	defer e.popVariables(len(e.variables))
-	collection, err := e.pipeline(dot, n.Pipe)
+	collection, err := e.evalPipeline(dot, n.Pipe)
 	if err != nil {
 		return err
 	}
-	l := &loop{node: n, stopped: &variable{value: false, born: e.tick()}, skipped: &variable{value: false, born: e.tick()}}
+	l := &loop{node: n, stopped: &variable{value: false, createdAt: e.tick()}, skipped: &variable{value: false, createdAt: e.tick()}}
 	for _, declared := range n.Pipe.Decl {
-		v, _ := e.variable(declared.Ident[0]) // the pipeline has just set it
-		l.bound = append(l.bound, v)
+		v, _ := e.findVariable(declared.Ident[0]) // the pipeline has just set it
+		l.loopVariables = append(l.loopVariables, v)
 	}
 	if n.ElseList != nil {
-		if _, err := e.fork(e.truth(collection), nil, e.body(dot, n.ElseList)); err != nil {
+		if _, err := e.fork(e.truthOf(collection), nil, e.bodyFunc(dot, n.ElseList)); err != nil {
 			return err
 		}
 	}
 	outer := e.loop
-	e.loop, e.loopDepth = l, e.loopDepth+1
-	defer func() { e.loop, e.loopDepth = outer, e.loopDepth-1 }()
+	e.loop = l
+	e.loopDepth++
+	defer func() {
+		e.loop = outer
+		e.loopDepth--
+	}()
 	return e.iterate(l, collection)
 }
 
 func (e *Evaluator) iterate(l *loop, collection any) error {
-	collection = e.resolve(collection)
+	collection = e.narrow(collection)
 	if m, ok := asMap(collection); ok {
 		return e.iterateMap(l, m)
 	}
@@ -48,17 +51,17 @@ func (e *Evaluator) iterate(l *loop, collection any) error {
 	case nil:
 		return nil
 	case *choice:
-		_, err := e.each(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
+		_, err := e.forkOnChoice(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
 		return err
 	case *unknown, Text:
-		return e.iterateUnknown(l, e.blur(c))
+		return e.iterateUnknown(l, e.toUnknown(c))
 	}
 	keys, elements, ok := e.elementsOf(collection)
 	if !ok {
 		return e.errorf("range can't iterate over a %T", collection)
 	}
 	for i := range keys {
-		if err := e.iteration(l, constant(true), keys[i], elements[i]); err != nil {
+		if err := e.evalIteration(l, constant(true), keys[i], elements[i]); err != nil {
 			return err
 		}
 	}
@@ -93,54 +96,57 @@ func (e *Evaluator) elementsOf(collection any) (keys, elements []any, ok bool) {
 
 func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	entries := maps.Clone(m)
-	rest, isOpen := entries[restKey]
-	delete(entries, restKey)
-	// Further entries may come before, between and after the known ones.
-	var further *unknown
+	rest, hasUnknownEntries := entries[unknownEntriesKey]
+	delete(entries, unknownEntriesKey)
+	// Unknown entries may sort before, between and after the known ones. That order matters only if the
+	// body changes or reads state outside the loop.
+	var unknownEntries *unknown
 	effect := changesNothing
-	if isOpen {
-		further = e.blur(rest)
-		effect = e.furtherIterations(l, further)
+	if hasUnknownEntries {
+		unknownEntries = e.toUnknown(rest)
+		effect = e.evalUnknownIterations(l, unknownEntries)
 	}
 	keys := slices.Sorted(maps.Keys(entries))
 	for i, key := range keys {
-		if err := e.iteration(l, e.exists(entries[key]), key, e.orElse(entries[key], nil)); err != nil {
+		if err := e.evalIteration(l, e.existenceOf(entries[key]), key, e.entryOrDefault(entries[key], nil)); err != nil {
 			return err
 		}
 		isLast := i == len(keys)-1
 		if effect == readsState || effect == changesState && isLast {
-			e.furtherIterations(l, further)
+			e.evalUnknownIterations(l, unknownEntries)
 		}
 	}
 	return nil
 }
 
-func keyOf(collection *unknown, at string) *unknown {
-	key := derive(collection, "key", at)
+func unknownKey(collection *unknown, iterationID string) *unknown {
+	key := derive(collection, "key", iterationID)
 	key.shape = scalarShape
 	return key
 }
 
-func elementOf(collection *unknown, at string) *unknown {
-	return part(collection, collection.contents.elements(), "element", at)
+func unknownElement(collection *unknown, iterationID string) *unknown {
+	return derivePart(collection, collection.aliases.elements(), "element", iterationID)
 }
 
+// iterateUnknown visits the elements of u's stand-in (the concrete value used in its place), and then
+// any number of further ones.
 func (e *Evaluator) iterateUnknown(l *loop, u *unknown) error {
 	keys, elements, _ := e.elementsOf(u.standIn) // other stand-ins have no elements
 	for i := range keys {
-		at := strconv.Itoa(i) + " at depth " + strconv.Itoa(e.loopDepth)
-		key, element := keyOf(u, at), elementOf(u, at)
+		iterationID := strconv.Itoa(i) + " at depth " + strconv.Itoa(e.loopDepth)
+		key, element := unknownKey(u, iterationID), unknownElement(u, iterationID)
 		key.standIn, element.standIn = keys[i], elements[i]
-		if err := e.iteration(l, ask(u, "reaches "+at, true), key, element); err != nil {
+		if err := e.evalIteration(l, newCondition(u, "reaches "+iterationID, true), key, element); err != nil {
 			return err
 		}
 	}
-	e.furtherIterations(l, u)
+	e.evalUnknownIterations(l, u)
 	return nil
 }
 
-func (e *Evaluator) iteration(l *loop, when condition, key, element any) error {
-	_, err := e.fork(and(when, e.truth(l.stopped.value).not()), e.loopBody(l, key, element), nil)
+func (e *Evaluator) evalIteration(l *loop, when condition, key, element any) error {
+	_, err := e.fork(and(when, e.truthOf(l.stopped.value).not()), e.loopBody(l, key, element), nil)
 	return err
 }
 
@@ -148,9 +154,9 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 	return func() (any, error) {
 		e.budget.Step()
 		defer e.popVariables(len(e.variables))
-		for i, v := range l.bound {
+		for i, v := range l.loopVariables {
 			value := element
-			if i+1 < len(l.bound) {
+			if i+1 < len(l.loopVariables) {
 				value = key
 			}
 			if l.node.Pipe.IsAssign {
@@ -159,7 +165,7 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 				e.declare(v.name, value)
 			}
 		}
-		l.skipped = &variable{value: false, born: e.tick()}
-		return nil, e.list(element, l.node.List)
+		l.skipped = &variable{value: false, createdAt: e.tick()}
+		return nil, e.evalList(element, l.node.List)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 )
 
+// mapFunction models Sprig's map functions for values that may be unknown, or a choice of two values. A
+// map holds any entries whose keys are unknown under unknownEntriesKey.
 func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bool, err error) {
 	n := len(args)
 	switch {
@@ -22,23 +24,23 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 		result, err = e.set(args[0], args[1], missing{})
 	case (name == "merge" || name == "mergeOverwrite") && n > 0:
 		result, err = e.mergeAll(name, args)
-	case name == "dig" && n > 2 && allText(args[:n-2]):
+	case name == "dig" && n > 2 && allStrings(args[:n-2]):
 		result = args[n-1]
 		for _, key := range args[:n-2] {
 			result = e.entryOf(result, key.(string))
 		}
-		result = e.orElse(result, args[n-2])
-	case name == "get" && n == 2 && allText(args[1:]):
-		result = e.orElse(e.entryOf(args[0], args[1].(string)), "")
-	case name == "hasKey" && n == 2 && allText(args[1:]):
-		result = e.boolean(e.exists(e.entryOf(args[0], args[1].(string))))
-	case (name == "pick" || name == "omit") && n > 0 && allText(args[1:]):
-		return e.subset(name, args[0], args[1:])
+		result = e.entryOrDefault(result, args[n-2])
+	case name == "get" && n == 2 && allStrings(args[1:]):
+		result = e.entryOrDefault(e.entryOf(args[0], args[1].(string)), "")
+	case name == "hasKey" && n == 2 && allStrings(args[1:]):
+		result = e.conditionValue(e.existenceOf(e.entryOf(args[0], args[1].(string))))
+	case (name == "pick" || name == "omit") && n > 0 && allStrings(args[1:]):
+		return e.pickOrOmit(name, args[0], args[1:])
 	case name == "keys" || name == "len":
 		return e.keyFunction(name, args)
 	case name == "values" && n == 1 && e.hasKnownKeys(args[0]):
 		result, err = e.call(name, args)
-	case name == "pluck" && n > 0 && allText(args[:1]) && e.hasKnownKeys(args[1:]...):
+	case name == "pluck" && n > 0 && allStrings(args[:1]) && e.hasKnownKeys(args[1:]...):
 		result, err = e.call(name, args)
 	default:
 		return nil, false, nil
@@ -46,15 +48,15 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 	return result, true, err
 }
 
-// hasKnownKeys reports whether all values are maps of which it is known which entries they have.
+// hasKnownKeys reports whether all values are maps whose set of keys is known.
 func (e *Evaluator) hasKnownKeys(values ...any) bool {
 	for _, v := range values {
 		m, isMap := asMap(v)
-		if !isMap || m[restKey] != nil {
+		if !isMap || m[unknownEntriesKey] != nil {
 			return false
 		}
 		for _, entry := range m {
-			if !e.exists(entry).is(true) {
+			if !e.existenceOf(entry).isConstant(true) {
 				return false
 			}
 		}
@@ -62,7 +64,7 @@ func (e *Evaluator) hasKnownKeys(values ...any) bool {
 	return true
 }
 
-func allText(args []any) bool {
+func allStrings(args []any) bool {
 	return !slices.ContainsFunc(args, func(arg any) bool {
 		_, isText := arg.(string)
 		return !isText
@@ -71,8 +73,8 @@ func allText(args []any) bool {
 
 func (e *Evaluator) dict(args []any) (any, error) {
 	for i := 0; i < len(args); i += 2 {
-		if !e.known(args[i]) {
-			return e.opaqueFunction("dict", args)
+		if !e.isFullyKnown(args[i]) {
+			return e.applyByClass("dict", args)
 		}
 	}
 	return e.call("dict", args)
@@ -82,20 +84,20 @@ func (e *Evaluator) index(v any, keys []any) (any, error) {
 	if len(keys) == 0 {
 		return v, nil
 	}
-	v = e.resolve(v)
+	v = e.narrow(v)
 	name, named := keys[0].(string)
 	_, isMap := asMap(v)
 	var err error
 	switch container := v.(type) {
 	case *choice:
-		return e.each(container, func(side any) (any, error) { return e.index(side, keys) })
+		return e.forkOnChoice(container, func(side any) (any, error) { return e.index(side, keys) })
 	case *unknown:
 		isMap = true
 	}
 	switch {
 	case isMap && named:
-		v = e.orElse(e.entryOf(v, name), nil)
-	case uncertain(v) || uncertain(keys[0]):
+		v = e.entryOrDefault(e.entryOf(v, name), nil)
+	case isSymbolic(v) || isSymbolic(keys[0]):
 		v, err = e.indexUnknown(v, keys[0])
 	default:
 		v, err = e.call("index", []any{v, keys[0]})
@@ -106,36 +108,37 @@ func (e *Evaluator) index(v any, keys []any) (any, error) {
 	return e.index(v, keys[1:])
 }
 
-// indexUnknown keeps the entry that the stand-in of the key selects apart from the others.
+// indexUnknown indexes with an unknown container or key. The entry for the key's stand-in (the concrete
+// value used in its place) stays a separate alternative, so that it stays known.
 func (e *Evaluator) indexUnknown(container, key any) (any, error) {
-	other, err := e.opaqueFunction("index", []any{container, key})
+	other, err := e.applyByClass("index", []any{container, key})
 	m, isMap := asMap(container)
 	selector := e.summarize(key)
 	name, named := selector.standIn.(string)
 	if err != nil || !isMap || !named {
 		return other, err
 	}
-	return e.choose(ask(selector, "is "+name, true), e.orElse(e.entry(m, name), nil), other), nil
+	return e.choose(newCondition(selector, "is "+name, true), e.entryOrDefault(e.mapEntry(m, name), nil), other), nil
 }
 
 func (e *Evaluator) set(target, key, value any) (any, error) {
-	target = e.resolve(target)
+	target = e.narrow(target)
 	m, isMap := asMap(target)
 	name, named := key.(string)
 	switch t := target.(type) {
 	case *choice:
-		_, err := e.each(t, func(side any) (any, error) { return e.set(side, key, value) })
+		_, err := e.forkOnChoice(t, func(side any) (any, error) { return e.set(side, key, value) })
 		return target, err
 	case *unknown:
 		return e.setUnknown(t, key, value), nil
 	}
 	switch {
-	case m == nil && isMissing(value):
+	case m == nil && isMissing(value): // `unset` on nil does nothing
 	case !isMap || m == nil:
 		return nil, e.errorf("error calling set: the first argument is not a map")
 	case named:
-		e.update(m, name, value)
-	case uncertain(key):
+		e.updateKnownMap(m, name, value)
+	case isSymbolic(key):
 		e.setAnyKey(m, e.summarize(key), value)
 	default:
 		return nil, e.errorf("wrong type for value; expected string; got %T", key)
@@ -143,55 +146,60 @@ func (e *Evaluator) set(target, key, value any) (any, error) {
 	return target, nil
 }
 
+// setUnknown writes through an unknown map. Its stand-in changes only in branches that the stand-ins
+// take.
 func (e *Evaluator) setUnknown(u *unknown, key, value any) any {
-	e.modify(u, modification{operation: "set", key: key, value: value})
+	e.writeThroughUnknown(u, modification{operation: "set", key: key, value: value})
 	standIn, _ := asMap(u.standIn)
 	name, named := e.summarize(key).standIn.(string)
-	if standIn == nil || !named || e.unlikely(anySource) {
+	if standIn == nil || !named || e.inUnlikelyBranch(anySource) {
 		return u
 	}
-	if standIn[name] = e.summarize(value).standIn; isMissing(value) {
+	standIn[name] = e.summarize(value).standIn
+	if isMissing(value) {
 		delete(standIn, name)
 	}
 	return u
 }
 
-// setAnyKey assigns to an entry whose key is not known, which may be each of them.
+// setAnyKey assigns under an unknown key, which may be any existing key or a new one.
 func (e *Evaluator) setAnyKey(m map[string]any, key *unknown, value any) {
 	likely, named := key.standIn.(string)
-	names := keysOfAll(m)
-	if named && !e.unlikely(anySource) && !slices.Contains(names, likely) {
+	names := sortedKeys(m)
+	if named && !e.inUnlikelyBranch(anySource) && !slices.Contains(names, likely) {
 		names = append(names, likely)
 	}
 	for _, name := range names {
-		e.update(m, name, e.choose(ask(key, "is "+name, named && name == likely), value, e.entry(m, name)))
+		e.updateKnownMap(m, name, e.choose(newCondition(key, "is "+name, named && name == likely), value, e.mapEntry(m, name)))
 	}
-	e.update(m, restKey, e.newRest("set", restOf(m), key, value))
+	e.updateKnownMap(m, unknownEntriesKey, e.newUnknownEntries("set", unknownEntriesOf(m), key, value))
 }
 
-// newRest stands for the further entries of a map after an operation. From starts with the old ones.
-func (e *Evaluator) newRest(operation string, from ...any) *unknown {
+// newUnknownEntries returns the value for a map's unknownEntriesKey after an operation. from starts
+// with the old one.
+func (e *Evaluator) newUnknownEntries(operation string, from ...any) *unknown {
 	u := derive(e.summarize(from), operation)
-	u.invented, u.causes.code = false, u.causes.code.unseen()
-	u.contents = e.contentsOf(from...)
+	u.arbitraryStandIn = false
+	u.causes.actions = u.causes.actions.derived()
+	u.aliases = e.aliasNodeFor(from...)
 	return u
 }
 
-func (e *Evaluator) subset(name string, from any, keys []any) (any, bool, error) {
-	m, ok := e.entries(from)
+func (e *Evaluator) pickOrOmit(name string, from any, keys []any) (any, bool, error) {
+	m, ok := e.asReadableMap(from)
 	if !ok {
 		return nil, false, nil
 	}
-	out := e.created(map[string]any{})
+	out := e.trackNewMap(map[string]any{})
 	if name == "omit" {
 		maps.Copy(out, m)
 	}
 	for _, key := range keys {
 		var entry any = missing{}
 		if name == "pick" {
-			entry = e.entry(m, key.(string))
+			entry = e.mapEntry(m, key.(string))
 		}
-		e.store(out, key.(string), entry)
+		e.setEntry(out, key.(string), entry)
 	}
 	return out, true, nil
 }
@@ -204,11 +212,11 @@ func (e *Evaluator) keyFunction(name string, args []any) (any, bool, error) {
 		if !ok {
 			return nil, false, nil
 		}
-		keys[i] = e.keysOf(m)
+		keys[i] = e.keysOnly(m)
 	}
-	result, err := e.opaqueFunction(name, keys)
+	result, err := e.applyByClass(name, keys)
 	if texts, ok := result.([]string); ok { // their order is random, so any branch may sort them
-		e.births[reflect.ValueOf(texts).Pointer()] = birth{texts, math.MaxInt}
+		e.allocations[reflect.ValueOf(texts).Pointer()] = allocation{texts, math.MaxInt}
 	}
 	return result, true, err
 }

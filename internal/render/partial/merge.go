@@ -1,12 +1,13 @@
 package partial
 
-// This file models `merge` and `mergeOverwrite`. Both modify their first argument, and the maps
-// within it. An entry that the target lacks becomes the very map of the source.
+// This file models Sprig's `merge` and `mergeOverwrite` for partly unknown maps. Both modify their
+// first argument and the maps within it. A map that the target lacks is shared, not copied. A stand-in
+// is the concrete value that is used in place of an unknown one.
 
 func (e *Evaluator) mergeAll(name string, args []any) (result any, err error) {
-	// Sprig's own writes can be neither undone nor followed.
-	unobserved := len(e.branches) == 0 && len(e.holders) == 0 && len(e.lookedUp) == 0
-	if unobserved && e.known(args) {
+	// Sprig's own writes cannot be undone or tracked, so it runs only if neither is needed.
+	needsNoTracking := len(e.branches) == 0 && len(e.holders) == 0 && len(e.lookupsByMap) == 0
+	if needsNoTracking && e.isFullyKnown(args) {
 		return e.call(name, args)
 	}
 	result = args[0]
@@ -20,64 +21,65 @@ func (e *Evaluator) mergeAll(name string, args []any) (result any, err error) {
 
 // merge modifies a map as Sprig does, entry by entry.
 func (e *Evaluator) merge(name string, target, source any, depth int) (any, error) {
-	e.visit(depth)
-	target = e.resolve(target)
+	e.chargeVisit(depth)
+	target = e.narrow(target)
 	if c, ok := target.(*choice); ok {
-		return e.each(c, func(side any) (any, error) { return e.merge(name, side, source, depth+1) })
+		return e.forkOnChoice(c, func(side any) (any, error) { return e.merge(name, side, source, depth+1) })
 	}
-	from, sourceOK := e.entries(source)
+	from, sourceOK := e.asReadableMap(source)
 	if u, ok := target.(*unknown); ok && sourceOK {
 		return e.mergeIntoUnknown(name, u, from), nil
 	}
-	into, targetOK := e.entries(target)
+	into, targetOK := e.asReadableMap(target)
 	if !targetOK || !sourceOK {
 		return nil, e.errorf("wrong type for value; expected map[string]interface {}")
 	}
 	if into == nil {
-		into = e.created(map[string]any{})
+		into = e.trackNewMap(map[string]any{})
 	}
-	keys, ownRest := keysOfAll(from), restOf(into)
+	keys := sortedKeys(from)
+	oldUnknownEntries := unknownEntriesOf(into)
 	var rest *unknown
-	if from[restKey] != nil {
-		keys, rest = keysOfAll(from, into), e.mergedRest(name, ownRest, from[restKey])
+	if from[unknownEntriesKey] != nil {
+		keys = sortedKeys(from, into)
+		rest = e.mergedUnknownEntries(name, oldUnknownEntries, from[unknownEntriesKey])
 	}
 	for _, key := range keys {
-		merged, err := e.mergeEntry(name, e.entry(into, key), e.entry(from, key), depth+1)
+		merged, err := e.mergeEntry(name, e.mapEntry(into, key), e.mapEntry(from, key), depth+1)
 		if err != nil {
 			return nil, err
 		}
-		e.update(into, key, merged)
+		e.updateKnownMap(into, key, merged)
 	}
 	if rest == nil {
 		return into, nil
 	}
-	if !isMissing(ownRest) {
-		e.modify(e.blur(ownRest), modification{operation: name, value: from[restKey], deep: true})
+	if !isMissing(oldUnknownEntries) {
+		e.writeThroughUnknown(e.toUnknown(oldUnknownEntries), modification{operation: name, value: from[unknownEntriesKey], deep: true})
 	}
-	e.update(into, restKey, rest)
+	e.updateKnownMap(into, unknownEntriesKey, rest)
 	return into, nil
 }
 
-// mergedRest stands for the further entries of a merged map.
-func (e *Evaluator) mergedRest(name string, own, given any) *unknown {
-	rest := e.newRest(name, own, given)
-	rest.verbatim = isVerbatim(own) && isVerbatim(given)
-	if source, ok := given.(*unknown); ok && isMissing(own) {
-		rest.contents = source.contents
+func (e *Evaluator) mergedUnknownEntries(name string, old, incoming any) *unknown {
+	rest := e.newUnknownEntries(name, old, incoming)
+	rest.rawInput = isRawInput(old) && isRawInput(incoming)
+	if source, ok := incoming.(*unknown); ok && isMissing(old) {
+		rest.aliases = source.aliases
 	}
 	return rest
 }
 
-func isVerbatim(v any) bool {
+func isRawInput(v any) bool {
 	u, ok := v.(*unknown)
-	return isMissing(v) || ok && u.verbatim
+	return isMissing(v) || ok && u.rawInput
 }
 
-// mergeIntoUnknown returns the target, or a new map if that is nil.
+// mergeIntoUnknown writes the entries of from through an unknown target, and returns the result.
 func (e *Evaluator) mergeIntoUnknown(name string, target *unknown, from map[string]any) *unknown {
 	out := derive(target, "merged")
-	out.contents = target.contents
-	if out.contents == nil {
+	out.aliases = target.aliases
+	if out.aliases == nil {
 		return out // it is no map, so the real call fails
 	}
 	given := e.summarize(from)
@@ -88,64 +90,64 @@ func (e *Evaluator) mergeIntoUnknown(name string, target *unknown, from map[stri
 }
 
 func (e *Evaluator) writeEntries(name string, target *unknown, from map[string]any) {
-	for _, key := range keysOfAll(from) {
-		e.modify(target, modification{operation: name, key: key, value: from[key], deep: e.mayBeMap(from[key])})
+	for _, key := range sortedKeys(from) {
+		e.writeThroughUnknown(target, modification{operation: name, key: key, value: from[key], deep: e.mayBeMap(from[key])})
 	}
-	if rest := from[restKey]; rest != nil {
-		e.modify(target, modification{operation: name, value: rest, deep: true})
+	if rest := from[unknownEntriesKey]; rest != nil {
+		e.writeThroughUnknown(target, modification{operation: name, value: rest, deep: true})
 	}
 }
 
-// mergeStandIns modifies the stand-in of the target only on the way that the stand-ins take.
+// mergeStandIns merges two stand-ins. In a branch that the stand-ins do not take, it works on a copy.
 func (e *Evaluator) mergeStandIns(name string, standIns []any) (any, error) {
 	target := standIns[0]
-	if m, _ := asMap(target); m == nil || e.unlikely(anySource) {
+	if m, _ := asMap(target); m == nil || e.inUnlikelyBranch(anySource) {
 		target = e.clone(target, false, 0)
 	}
 	return e.call(name, []any{target, e.clone(standIns[1], false, 0)})
 }
 
-func (e *Evaluator) mergeEntry(name string, old, given any, depth int) (any, error) {
-	old, given = e.resolve(old), e.resolve(given)
+// mergeEntry returns the merged value of one key. `merge` keeps a non-empty old value.
+func (e *Evaluator) mergeEntry(name string, old, incoming any, depth int) (any, error) {
+	old, incoming = e.narrow(old), e.narrow(incoming)
 	overwrites := name == "mergeOverwrite"
 	switch {
-	case isMissing(given):
+	case isMissing(incoming):
 		return old, nil
-	case isMissing(old) && (overwrites || !e.mayBeNil(given)):
-		return given, nil
-	case e.mayBeMap(old) && e.mayBeMap(given):
-		return e.mergeMaps(name, old, given, depth)
-	case overwrites && (!uncertain(given) || isFilledText(given)):
-		return given, nil
-	case !overwrites && isFilledText(old):
+	case isMissing(old) && (overwrites || !e.mayBeNil(incoming)):
+		return incoming, nil
+	case e.mayBeMap(old) && e.mayBeMap(incoming):
+		return e.mergeMaps(name, old, incoming, depth)
+	case overwrites && (!isSymbolic(incoming) || isNonEmptyText(incoming)):
+		return incoming, nil
+	case !overwrites && isNonEmptyText(old):
 		return old, nil
-	case !overwrites && !uncertain(old) && e.truth(old).is(true):
+	case !overwrites && !isSymbolic(old) && e.truthOf(old).isConstant(true):
 		return old, nil
 	}
-	return e.oneOfEntries(name, old, given)
+	return e.pickEntry(name, old, incoming)
 }
 
-// mayBeNil reports whether `merge` may skip an entry, as it does one that is nil. A visible
-// value that a hidden source sets to null is not there at all, so that is no such case.
+// mayBeNil reports whether an entry may be nil, which `merge` skips. A chart value that hidden values
+// set to null does not count, since Helm removes it.
 func (e *Evaluator) mayBeNil(v any) bool {
-	switch v := e.resolve(v).(type) {
+	switch v := e.narrow(v).(type) {
 	case *choice:
 		return e.mayBeNil(v.then) || e.mayBeNil(v.otherwise)
 	case *unknown:
-		isValue := v.verbatim && v.optional
+		isValue := v.rawInput && v.optional
 		return v.shape == anyShape && !isValue
 	default:
 		return v == nil
 	}
 }
 
-// mayBeMap reports whether any alternative of a value may be a map.
 func (e *Evaluator) mayBeMap(v any) bool {
-	switch v := e.resolve(v).(type) {
+	switch v := e.narrow(v).(type) {
 	case *choice:
 		return e.mayBeMap(v.then) || e.mayBeMap(v.otherwise)
 	case *unknown:
-		return v.contents != nil && v.shape == anyShape
+		return v.aliases != nil && v.shape == anyShape
 	default:
 		_, isMap := asMap(v)
 		return isMap
@@ -153,50 +155,50 @@ func (e *Evaluator) mayBeMap(v any) bool {
 }
 
 // mergeMaps merges two entries that may both be maps. Sprig then modifies the old one.
-func (e *Evaluator) mergeMaps(name string, old, given any, depth int) (any, error) {
+func (e *Evaluator) mergeMaps(name string, old, incoming any, depth int) (any, error) {
 	if c, ok := old.(*choice); ok {
-		return e.each(c, func(side any) (any, error) { return e.mergeEntry(name, side, given, depth+1) })
+		return e.forkOnChoice(c, func(side any) (any, error) { return e.mergeEntry(name, side, incoming, depth+1) })
 	}
-	if c, ok := given.(*choice); ok {
-		return e.each(c, func(side any) (any, error) { return e.mergeEntry(name, old, side, depth+1) })
+	if c, ok := incoming.(*choice); ok {
+		return e.forkOnChoice(c, func(side any) (any, error) { return e.mergeEntry(name, old, side, depth+1) })
 	}
 	if target, ok := old.(*unknown); ok {
-		merged, err := e.oneOfEntries(name, old, given)
-		from, _ := e.entries(given) // it is a map or unknown
+		merged, err := e.pickEntry(name, old, incoming)
+		from, _ := e.asReadableMap(incoming) // it is a map or unknown
 		e.writeEntries(name, target, from)
 		return merged, err
 	}
 	inPlace := func() (any, error) {
-		_, err := e.merge(name, old, e.orElse(given, nil), depth)
-		if e.truth(old).is(false) {
-			return given, err // Sprig replaces a map that is still empty
+		_, err := e.merge(name, old, e.entryOrDefault(incoming, nil), depth)
+		if e.truthOf(old).isConstant(false) {
+			return incoming, err // Sprig replaces a map that is still empty
 		}
 		return old, err
 	}
-	source, ok := given.(*unknown)
+	source, ok := incoming.(*unknown)
 	if !ok {
 		return inPlace()
 	}
 	_, likelyMap := asMap(source.standIn)
 	likelyMap = likelyMap || isMissing(source.standIn)
-	// A wholly hidden source is taken to have a map where the visible values have one.
-	if source.verbatim && likelyMap {
+	// Hidden values are assumed to have a map where the visible values have one.
+	if source.rawInput && likelyMap {
 		return inPlace()
 	}
-	replaced := func() (any, error) { return e.oneOfEntries(name, old, given) }
-	return e.fork(ask(e.edited(source), "is a map", likelyMap), inPlace, replaced)
+	replaced := func() (any, error) { return e.pickEntry(name, old, incoming) }
+	return e.fork(newCondition(e.withCurrentEdits(source), "is a map", likelyMap), inPlace, replaced)
 }
 
-// oneOfEntries lets Sprig decide between two entries. It modifies neither.
-func (e *Evaluator) oneOfEntries(name string, old, given any) (any, error) {
+// pickEntry lets Sprig decide between two entries. It modifies neither.
+func (e *Evaluator) pickEntry(name string, old, incoming any) (any, error) {
 	const key = "entry"
 	pair := []any{map[string]any{}, map[string]any{}}
-	for i, v := range []any{old, given} {
+	for i, v := range []any{old, incoming} {
 		if !isMissing(v) {
 			pair[i].(map[string]any)[key] = v
 		}
 	}
-	if e.known(pair) { // at most one of them is a map
+	if e.isFullyKnown(pair) { // at most one of them is a map
 		merged, err := e.call(name, pair)
 		return e.entryOf(merged, key), err
 	}
@@ -205,15 +207,16 @@ func (e *Evaluator) oneOfEntries(name string, old, given any) (any, error) {
 		return nil, err
 	}
 	entry := e.entryOf(merged, key).(*unknown)
-	entry.contents, entry.verbatim = e.contentsOf(old, given), isVerbatim(old) && isVerbatim(given)
-	if !e.mayBeMap(old) && !e.mayBeMap(given) {
+	entry.aliases = e.aliasNodeFor(old, incoming)
+	entry.rawInput = isRawInput(old) && isRawInput(incoming)
+	if !e.mayBeMap(old) && !e.mayBeMap(incoming) {
 		entry.shape = noMapShape
 	}
 	return entry, nil
 }
 
-// isFilledText reports whether a value is an unknown text that is certainly there and not empty.
-func isFilledText(v any) bool {
+// isNonEmptyText reports whether a value is an unknown text that is certainly there and not empty.
+func isNonEmptyText(v any) bool {
 	u, ok := v.(*unknown)
-	return ok && u.filled && !u.optional && u.shape == scalarShape
+	return ok && u.nonEmpty && !u.optional && u.shape == scalarShape
 }

@@ -10,34 +10,35 @@ import (
 	"unicode"
 )
 
-// Text is a text with unknown parts.
+// Text is template output with unknown parts. Each unknown value has a stand-in, a concrete value used
+// in its place. The Text includes both sides of every branch on such a value.
 type Text []piece
 
 type pieceKind uint8
 
 const (
-	literal pieceKind = iota
-	// hole is an unknown value. Its text is the stand-in.
-	hole
-	// opening and closing enclose the output of a branch.
-	opening
-	closing
+	literalPiece pieceKind = iota
+	// unknownPiece is an unknown value. Its text is the stand-in.
+	unknownPiece
+	// branchStart and branchEnd enclose the output of a branch.
+	branchStart
+	branchEnd
 )
 
 type piece struct {
-	kind     pieceKind
-	text, id string
-	causes   Causes
-	invented bool
-	// layout records how `indent` and `trim` change the real text of a hole or a branch.
+	kind             pieceKind
+	text, id         string
+	causes           Causes
+	arbitraryStandIn bool
+	// layout records how `indent` and `trim` change the real text of an unknown value or a branch.
 	layout string
-	// absent is true for a branch that the stand-ins do not take.
-	absent bool
-	// encoded, if set, is the map or list of which the hole is the YAML or JSON.
-	encoded *encoded
+	// notTaken is true for a branch that the stand-ins do not take.
+	notTaken bool
+	// encoded, if set, is the map or list whose YAML or JSON the piece is.
+	encoded *encodedValue
 }
 
-type encoded struct {
+type encodedValue struct {
 	value any
 	// format is the function that wrote it.
 	format string
@@ -53,19 +54,20 @@ type leaf struct {
 // noValue is how text/template prints nil. Helm removes it from the output.
 const noValue = "<no value>"
 
-// present reports for each piece whether it is in the text that the stand-ins give.
-func (t Text) present() []bool {
-	out, depth, absentFrom := make([]bool, len(t)), 0, 0
+// takenPieces reports for each piece whether it lies only in branches that the stand-ins take.
+func (t Text) takenPieces() []bool {
+	out, depth, untakenDepth := make([]bool, len(t)), 0, 0
 	for i, p := range t {
-		if p.kind == opening {
-			if depth++; p.absent && absentFrom == 0 {
-				absentFrom = depth
+		if p.kind == branchStart {
+			depth++
+			if p.notTaken && untakenDepth == 0 {
+				untakenDepth = depth
 			}
 		}
-		out[i] = absentFrom == 0
-		if p.kind == closing {
-			if depth == absentFrom {
-				absentFrom = 0
+		out[i] = untakenDepth == 0
+		if p.kind == branchEnd {
+			if depth == untakenDepth {
+				untakenDepth = 0
 			}
 			depth--
 		}
@@ -73,33 +75,36 @@ func (t Text) present() []bool {
 	return out
 }
 
+// summary describes the whole text as one unknown value.
 func (t Text) summary() *unknown {
-	var id, standIn, run strings.Builder
-	u, present, depth := &unknown{typed: true, shape: scalarShape}, t.present(), 0
+	var id, standIn, literalRun strings.Builder
+	u := &unknown{typeKnown: true, shape: scalarShape}
+	isTaken := t.takenPieces()
+	depth := 0
 	for i, p := range t {
 		switch p.kind {
-		case literal:
+		case literalPiece:
 			id.WriteString(p.text)
-			run.WriteString(p.text)
-			u.filled = u.filled || depth == 0 && strings.TrimSpace(p.text) != ""
-		case opening:
+			literalRun.WriteString(p.text)
+			u.nonEmpty = u.nonEmpty || depth == 0 && strings.TrimSpace(p.text) != ""
+		case branchStart:
 			depth++
-		case closing:
+		case branchEnd:
 			depth--
 		}
-		if p.kind != literal {
+		if p.kind != literalPiece {
 			id.WriteString("\x00" + string(rune('0'+p.kind)) + p.id + p.layout)
 		}
 		causes := p.causes
-		if p.kind == literal && (i == len(t)-1 || t[i+1].kind != literal) {
-			causes.code = codeOfText(run.String())
-			run.Reset()
+		if p.kind == literalPiece && (i == len(t)-1 || t[i+1].kind != literalPiece) {
+			causes.actions = actionsInText(literalRun.String())
+			literalRun.Reset()
 		}
-		if present[i] {
+		if isTaken[i] {
 			standIn.WriteString(p.text)
-			u.invented = u.invented || p.invented
+			u.arbitraryStandIn = u.arbitraryStandIn || p.arbitraryStandIn
 		} else {
-			causes.code = causes.code.unseen()
+			causes.actions = causes.actions.derived()
 		}
 		u.causes = u.causes.With(causes)
 	}
@@ -111,7 +116,7 @@ func (t Text) summary() *unknown {
 func (t Text) value() any {
 	var out strings.Builder
 	for _, p := range t {
-		if p.kind != literal {
+		if p.kind != literalPiece {
 			return t
 		}
 		out.WriteString(p.text)
@@ -129,7 +134,7 @@ func (e *Evaluator) emit(v any) {
 
 // print is what an action writes for a value.
 func (e *Evaluator) print(v any) Text {
-	switch v := e.resolve(v).(type) {
+	switch v := e.narrow(v).(type) {
 	case string:
 		if v == "" {
 			return nil
@@ -140,7 +145,7 @@ func (e *Evaluator) print(v any) Text {
 	case *choice:
 		output := e.output
 		e.output = nil
-		_, _ = e.each(v, func(side any) (any, error) { // printing does not fail
+		_, _ = e.forkOnChoice(v, func(side any) (any, error) { // printing does not fail
 			e.emit(side)
 			return nil, nil
 		})
@@ -151,26 +156,27 @@ func (e *Evaluator) print(v any) Text {
 	text := noValue
 	if u.standIn != nil {
 		text = fmt.Sprint(e.budget.Encode(u.standIn))
-	} else if u.invented {
+	} else if u.arbitraryStandIn {
 		text = ""
 	}
-	if e.known(e.resolve(v)) {
+	if e.isFullyKnown(e.narrow(v)) {
 		return Text{{text: text}}
 	}
-	return Text{{kind: hole, text: text, id: u.id, causes: u.causes, invented: u.invented}}
+	return Text{{kind: unknownPiece, text: text, id: u.id, causes: u.causes, arbitraryStandIn: u.arbitraryStandIn}}
 }
 
+// textFunction models `include`, `tpl`, and the functions that keep the known parts of a Text known.
 func (e *Evaluator) textFunction(name string, args []any) (result any, handled bool, err error) {
 	switch n := len(args); {
 	case name == "include" && n == 2:
 		result, err = e.includeAny(args[0], args[1])
 	case name == "tpl" && n == 2:
 		result, err = e.tpl(args[0], args[1])
-	case n == 0 || e.known(args[n-1]):
+	case n == 0 || e.isFullyKnown(args[n-1]):
 		return nil, false, nil
 	case (name == "toYaml" || name == "toJson") && n == 1:
 		result, err = e.encode(name, args[0])
-	case !uncertain(args[n-1]):
+	case !isSymbolic(args[n-1]):
 		return nil, false, nil
 	case slices.Contains([]string{"fromYaml", "fromYamlArray", "fromJson", "fromJsonArray"}, name) && n == 1:
 		result, err = e.decode(name, args[0])
@@ -200,7 +206,7 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	for _, p := range t {
 		e.budget.Allocate(len(p.text) + width*strings.Count(p.text, "\n"))
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+pad)
-		if p.kind == hole {
+		if p.kind == unknownPiece {
 			p.layout += "indent " + strconv.Itoa(width) + ";"
 		}
 		out = append(out, p)
@@ -208,11 +214,11 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	return out.value()
 }
 
-// trim removes the white space around the text that the stand-ins give. What it removes from
-// the real text depends on the holes and branches at the ends, so their layout records it.
+// trim removes the white space around the text that the stand-ins give. What it removes from the real
+// text depends on the unknown values and branches at the ends, so their layout records it.
 func trim(t Text) Text {
 	t = slices.Clone(t)
-	if len(t) == 1 && t[0].kind == hole && t[0].layout == "" {
+	if len(t) == 1 && t[0].kind == unknownPiece && t[0].layout == "" {
 		t[0].text, t[0].id = strings.TrimSpace(t[0].text), hash("trim", t[0].id)
 		return t
 	}
@@ -225,7 +231,7 @@ func trim(t Text) Text {
 	trimEnd(t, forward, "left", strings.TrimLeftFunc)
 	trimEnd(t, backward, "right", strings.TrimRightFunc)
 	for i := range t {
-		if t[i].kind == hole {
+		if t[i].kind == unknownPiece {
 			t[i].id = hash("trim", t[i].id)
 			t[i].layout += "within trim;"
 		}
@@ -233,41 +239,43 @@ func trim(t Text) Text {
 	return t
 }
 
-// trimEnd trims the pieces in an order, up to the first one that has text for certain.
+// trimEnd trims the pieces in the given order, up to the first one that certainly has text.
 func trimEnd(t Text, order []int, side string, cut func(string, func(rune) bool) string) {
-	present, trimming, depth := t.present(), true, 0
-	var open []int
+	isTaken, trimming, depth := t.takenPieces(), true, 0
+	var uncertainPieces []int
 	removed := ""
 	for _, i := range order {
 		p := &t[i]
 		switch p.kind {
-		case opening:
+		case branchStart:
 			depth++
-		case closing:
+		case branchEnd:
 			depth--
 		}
-		if p.kind == hole || p.kind == opening {
-			open = append(open, i)
+		if p.kind == unknownPiece || p.kind == branchStart {
+			uncertainPieces = append(uncertainPieces, i)
 		}
-		if trimming && present[i] {
+		if trimming && isTaken[i] {
 			kept := cut(p.text, unicode.IsSpace)
-			if p.kind == literal && (len(open) > 0 || depth != 0) {
-				removed += strconv.Itoa(len(open)) + strconv.Quote(strings.Replace(p.text, kept, "", 1))
+			if p.kind == literalPiece && (len(uncertainPieces) > 0 || depth != 0) {
+				removed += strconv.Itoa(len(uncertainPieces)) + strconv.Quote(strings.Replace(p.text, kept, "", 1))
 			}
-			p.text, trimming = kept, kept == ""
+			p.text = kept
+			trimming = kept == ""
 		}
-		if p.kind == literal && depth == 0 && strings.TrimSpace(p.text) != "" {
+		if p.kind == literalPiece && depth == 0 && strings.TrimSpace(p.text) != "" {
 			break
 		}
 	}
-	for _, i := range open {
+	for _, i := range uncertainPieces {
 		t[i].layout += "trim " + side + removed + ";"
 	}
 }
 
-// encode keeps the value beside its text, since charts pass maps between templates that way.
+// encode evaluates toYaml or toJson. It keeps the value beside its text for decode, since charts pass
+// maps between templates that way.
 func (e *Evaluator) encode(name string, v any) (any, error) {
-	result, err := e.opaqueFunction(name, []any{v})
+	result, err := e.applyByClass(name, []any{v})
 	if err != nil {
 		return nil, err
 	}
@@ -275,51 +283,50 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 	if len(text) != 1 {
 		return result, nil
 	}
-	text[0].encoded = &encoded{value: e.clone(v, true, 0), format: name}
-	if u, ok := v.(*unknown); ok && u.invented && u.standIn == nil {
+	text[0].encoded = &encodedValue{value: e.clone(v, true, 0), format: name}
+	if u, ok := v.(*unknown); ok && u.arbitraryStandIn && u.standIn == nil {
 		text[0].text = ""
 	}
 	m, isMap := asMap(v)
 	if _, isChoice := v.(*choice); isChoice {
 		_, isMap = asMap(e.summarize(v).standIn)
-		m, _ = e.entries(v)
+		m, _ = e.asReadableMap(v)
 	}
 	if isMap && m != nil && name == "toYaml" {
-		text[0].encoded.leaves = e.leaves(m, nil)
+		text[0].encoded.leaves = e.unknownLeaves(m, nil)
 	}
 	return text, nil
 }
 
-// leaves lists the unknown parts of a value.
-func (e *Evaluator) leaves(v any, path []string) (out []leaf) {
-	e.visit(len(path))
-	v, path = e.resolve(v), slices.Clip(path)
+func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
+	e.chargeVisit(len(path))
+	v, path = e.narrow(v), slices.Clip(path)
 	m, _ := asMap(v)
 	for _, key := range slices.Sorted(maps.Keys(m)) {
-		if key == restKey {
+		if key == unknownEntriesKey {
 			out = append(out, leaf{path, e.summarize(m[key])})
 		} else if !isMissing(m[key]) {
-			out = append(out, e.leaves(m[key], append(path, key))...)
-		} else if rest := m[restKey]; rest != nil { // the further entries lack this one
+			out = append(out, e.unknownLeaves(m[key], append(path, key))...)
+		} else if rest := m[unknownEntriesKey]; rest != nil { // the key is removed from the unknown entries
 			out = append(out, leaf{path, derive(e.summarize(rest), "without", key)})
 		}
 	}
 	list, _ := v.([]any)
 	for i, item := range list {
-		out = append(out, e.leaves(item, append(path, fmt.Sprint(i)))...)
+		out = append(out, e.unknownLeaves(item, append(path, fmt.Sprint(i)))...)
 	}
-	if uncertain(v) {
+	if isSymbolic(v) {
 		out = append(out, leaf{path, e.summarize(v)})
 	}
 	return out
 }
 
-// decode returns the value that a text encodes. With the stand-ins, that must be what the real
-// function gives: the way through YAML changes some values.
+// decode evaluates fromYaml and its relatives. For a text from encode it returns the original value,
+// unless the round trip changes its stand-in.
 func (e *Evaluator) decode(name string, v any) (any, error) {
-	decoded, err := e.opaqueFunction(name, []any{v})
+	decoded, err := e.applyByClass(name, []any{v})
 	text, _ := v.(Text)
-	text = slices.DeleteFunc(slices.Clone(text), func(p piece) bool { return p.kind == literal && strings.TrimSpace(p.text) == "" })
+	text = slices.DeleteFunc(slices.Clone(text), func(p piece) bool { return p.kind == literalPiece && strings.TrimSpace(p.text) == "" })
 	if err != nil || len(text) != 1 || text[0].encoded == nil {
 		return decoded, err
 	}

@@ -1,8 +1,8 @@
 // Package partial evaluates the templates of a Helm chart whose inputs are partly unknown.
 //
-// An unknown value has a stand-in, which gives the output, and an id, which is a digest of
-// how the value is computed. Both sides of a branch on such a value are evaluated. So if a
-// field has the same ids in two revisions, its real value is the same in both, whatever the
+// An unknown value has a stand-in, a concrete value that is used in the output, and an id, which is
+// a digest of how the value is computed. Both sides of a branch on such a value are evaluated. So if
+// a field has the same ids in two revisions, its real value is the same in both, whatever the
 // unknown inputs are.
 //
 // # Lookups
@@ -39,13 +39,12 @@ import (
 // Source is a set of the reasons why a value is not known.
 type Source uint8
 
-// The reasons.
 const (
 	// Assumed values are probably right, but values that cannot be read may override them.
 	Assumed Source = 1 << iota
 	// Encrypted values have a stand-in of their type.
 	Encrypted
-	// EncryptedBranch is the choice that a template makes by an encrypted value.
+	// EncryptedBranch marks what depends on a branch on an encrypted value.
 	EncryptedBranch
 	// Capability is a version or an API of the cluster.
 	Capability
@@ -58,11 +57,11 @@ const (
 // Causes say what an unknown value depends on.
 type Causes struct {
 	Sources Source
-	// Calls has a bit for each entry of Evaluator.Unanswered. The last bit serves the rest.
+	// Calls has a bit for each entry of Evaluator.Unanswered. All further entries share the last bit.
 	Calls uint64
 	// carried has a bit for each placeholder of a loop that the value depends on.
 	carried uint64
-	code    code
+	actions actionSet
 }
 
 // Has reports whether one of the sources is among the causes.
@@ -70,12 +69,13 @@ func (c Causes) Has(sources Source) bool { return c.Sources&sources != 0 }
 
 // With joins causes.
 func (c Causes) With(other Causes) Causes {
-	return Causes{c.Sources | other.Sources, c.Calls | other.Calls, c.carried | other.carried, c.code | other.code}
+	return Causes{c.Sources | other.Sources, c.Calls | other.Calls, c.carried | other.carried, c.actions | other.actions}
 }
 
-// withoutCode gives the causes of what depends on a value, but holds none of its text.
-func (c Causes) withoutCode() Causes {
-	c.code = 0
+// withoutActions returns the causes for something that depends on a value, but contains none of its
+// text.
+func (c Causes) withoutActions() Causes {
+	c.actions = 0
 	return c
 }
 
@@ -105,24 +105,24 @@ type unknown struct {
 	id      string
 	causes  Causes
 	standIn any
-	// invented is true if computing the stand-in failed.
-	invented bool
-	// typed is true if the value has the type of its stand-in, and filled if it is not empty.
-	typed, filled bool
+	// arbitraryStandIn is true if no probable value could be computed.
+	arbitraryStandIn bool
+	// typeKnown is true if the real value has the type of its stand-in.
+	typeKnown, nonEmpty bool
 	// optional is true for the entry of a map that may lack the key.
 	optional bool
-	// verbatim is true for a value, or a part of one, as a wholly hidden source may give it.
-	verbatim bool
-	// among, if set, are the visible texts that a part of such a value, or of a known one, may be or hold.
-	among []string
-	shape shape
-	// contents are nil if the value holds no map or list.
-	contents *contents
-	// edits is the digest of the writes to the contents that the id covers.
+	// rawInput is true for a hidden chart value, or a part of one, that no template has transformed.
+	rawInput bool
+	// possibleTexts, if set, are the visible texts that the value may be or contain; see selection.go.
+	possibleTexts []string
+	shape         shape
+	// aliases tracks the maps that the value may refer to. It is nil if it holds no map or list.
+	aliases *aliasNode
+	// edits is the digest of the writes to those maps that id already includes.
 	edits string
 }
 
-// choice is one of two values. It keeps maps apart, so that their entries stay known.
+// choice is one of two values, depending on an unknown condition. size counts the nested alternatives.
 type choice struct {
 	when            condition
 	then, otherwise any
@@ -132,28 +132,29 @@ type choice struct {
 // missing is the entry of a map that lacks the key.
 type missing struct{}
 
-// restKey is the entry that stands for the further entries that a map may have.
-const restKey = "\x00rest"
+// unknownEntriesKey is the key under which a map holds the unknown value for all its other entries.
+const unknownEntriesKey = "\x00rest"
 
-// filler is the stand-in of a text.
-const filler = "hidden"
+// fillerText is the stand-in of a text that has no probable value.
+const fillerText = "hidden"
 
-// Assume returns a value that is probably the given one. The id says what may override it.
+// Assume returns an unknown value that is probably the given one. id names what may override it.
 func Assume(id string, value any, source Source) any {
-	given := new(Evaluator).summarize(value)
+	summary := new(Evaluator).summarize(value)
 	if source == Capability { // it is the same cluster, whatever its stand-in is
-		given = &unknown{standIn: value}
+		summary = &unknown{standIn: value}
 	}
 	return &unknown{
-		id: hash("assumed", id, given.id), causes: given.causes.With(Causes{Sources: source}), standIn: given.standIn,
-		verbatim: source == Assumed && given.causes.Sources == 0, contents: newContents(0),
+		id: hash("assumed", id, summary.id), causes: summary.causes.With(Causes{Sources: source}), standIn: summary.standIn,
+		rawInput: source == Assumed && summary.causes.Sources == 0, aliases: newAliasNode(0),
 	}
 }
 
-// Ciphertext returns the value that SOPS encrypted. SOPS leaves empty texts as they are.
-func Ciphertext(text string, standIn any, typed bool) any {
+// Ciphertext returns the unknown value for a text that SOPS encrypted. It is not empty, since SOPS
+// leaves empty texts as they are.
+func Ciphertext(text string, standIn any, typeKnown bool) any {
 	_, isText := standIn.(string)
-	return &unknown{id: hash("encrypted", text), causes: Causes{Sources: Encrypted}, standIn: standIn, typed: typed, filled: typed && isText, shape: scalarShape}
+	return &unknown{id: hash("encrypted", text), causes: Causes{Sources: Encrypted}, standIn: standIn, typeKnown: typeKnown, nonEmpty: typeKnown && isText, shape: scalarShape}
 }
 
 func hash(parts ...string) string {
@@ -197,8 +198,8 @@ func plainList[T any](items []T) []any {
 	return list
 }
 
-// uncertain reports whether a value itself, as opposed to what it holds, is unknown.
-func uncertain(v any) bool {
+// isSymbolic reports whether a value itself is not concrete. A map with unknown entries is concrete.
+func isSymbolic(v any) bool {
 	switch v.(type) {
 	case *unknown, *choice, Text, missing:
 		return true
@@ -209,8 +210,8 @@ func uncertain(v any) bool {
 // maxDepth ends the walk of a value that contains itself.
 const maxDepth = 200
 
-// visit charges one value of a walk.
-func (e *Evaluator) visit(depth int) {
+// chargeVisit charges the budget for one value of a recursive walk.
+func (e *Evaluator) chargeVisit(depth int) {
 	if e.budget == nil {
 		return
 	}
@@ -220,42 +221,41 @@ func (e *Evaluator) visit(depth int) {
 	e.budget.Allocate(8)
 }
 
-// known reports whether a value holds nothing unknown.
-func (e *Evaluator) known(v any) bool { return e.knownAt(v, 0) }
+func (e *Evaluator) isFullyKnown(v any) bool { return e.isFullyKnownAt(v, 0) }
 
-func (e *Evaluator) knownAt(v any, depth int) bool {
-	e.visit(depth)
+func (e *Evaluator) isFullyKnownAt(v any, depth int) bool {
+	e.chargeVisit(depth)
 	if m, ok := asMap(v); ok {
-		if m[restKey] != nil {
+		if m[unknownEntriesKey] != nil {
 			return false
 		}
 		for _, entry := range m {
-			if !e.knownAt(entry, depth+1) {
+			if !e.isFullyKnownAt(entry, depth+1) {
 				return false
 			}
 		}
 	}
 	list, _ := v.([]any)
 	for _, item := range list {
-		if !e.knownAt(item, depth+1) {
+		if !e.isFullyKnownAt(item, depth+1) {
 			return false
 		}
 	}
-	return !uncertain(v)
+	return !isSymbolic(v)
 }
 
 // summarize describes any value as one unknown value. The result must not be modified.
 func (e *Evaluator) summarize(v any) *unknown { return e.summarizeAt(v, 0) }
 
 func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
-	e.visit(depth)
-	v = e.resolve(v)
+	e.chargeVisit(depth)
+	v = e.narrow(v)
 	if m, ok := asMap(v); ok {
 		return e.summarizeMap(m, depth)
 	}
 	switch v := v.(type) {
 	case *unknown:
-		return e.edited(v)
+		return e.withCurrentEdits(v)
 	case Text:
 		return v.summary()
 	case missing:
@@ -263,37 +263,45 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	case *choice:
 		then, otherwise := bothSides(e, v, func(side any) *unknown { return e.summarizeAt(side, depth+1) })
 		chosen, other := otherwise, then
-		if v.when.likely() {
+		if v.when.holdsForStandIns() {
 			chosen, other = then, otherwise
 		}
 		causes := v.when.causes.With(then.causes).With(otherwise.causes)
-		causes.code |= other.causes.code.unseen()
+		causes.actions |= other.causes.actions.derived()
 		return &unknown{
 			id: hash("choice", v.when.key(), then.id, otherwise.id), causes: causes,
-			standIn: chosen.standIn, invented: chosen.invented, optional: then.optional || otherwise.optional,
+			standIn: chosen.standIn, arbitraryStandIn: chosen.arbitraryStandIn, optional: then.optional || otherwise.optional,
 			shape: min(then.shape, otherwise.shape),
 		}
 	case []any:
-		u, ids, items := &unknown{typed: true, shape: noMapShape}, []string{"list"}, make([]any, len(v))
+		u := &unknown{typeKnown: true, shape: noMapShape}
+		ids := []string{"list"}
+		items := make([]any, len(v))
 		for i, item := range v {
 			part := e.summarizeAt(item, depth+1)
-			ids, items[i] = append(ids, part.id), part.standIn
-			u.causes, u.invented = u.causes.With(part.causes), u.invented || part.invented
+			ids = append(ids, part.id)
+			items[i] = part.standIn
+			u.causes = u.causes.With(part.causes)
+			u.arbitraryStandIn = u.arbitraryStandIn || part.arbitraryStandIn
 		}
 		u.id, u.standIn = hash(ids...), items
 		return u
 	}
-	return &unknown{id: hash(plainID(v)), causes: Causes{code: codeOf(reflect.ValueOf(v))}, standIn: v, typed: true, shape: shapeOf(v)}
+	return &unknown{id: hash(plainID(v)), causes: Causes{actions: actionsIn(reflect.ValueOf(v))}, standIn: v, typeKnown: true, shape: shapeOf(v)}
 }
 
 func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
-	u, ids, entries := &unknown{typed: true}, []string{"map"}, make(map[string]any, len(m))
+	u := &unknown{typeKnown: true}
+	ids := []string{"map"}
+	entries := make(map[string]any, len(m))
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		part := e.summarizeAt(m[key], depth+1)
-		ids, u.causes = append(ids, key, part.id), u.causes.With(part.causes)
-		u.causes.code |= codeOfText(key)
-		if key != restKey && !isMissing(part.standIn) {
-			entries[key], u.invented = part.standIn, u.invented || part.invented
+		ids = append(ids, key, part.id)
+		u.causes = u.causes.With(part.causes)
+		u.causes.actions |= actionsInText(key)
+		if key != unknownEntriesKey && !isMissing(part.standIn) {
+			entries[key] = part.standIn
+			u.arbitraryStandIn = u.arbitraryStandIn || part.arbitraryStandIn
 		}
 	}
 	u.id, u.standIn = hash(ids...), entries
@@ -307,21 +315,21 @@ func isMissing(v any) bool {
 
 // derive makes the result of an operation on a value. The caller sets its stand-in.
 func derive(from *unknown, operation ...string) *unknown {
-	return &unknown{id: hash(append(operation, from.id)...), causes: from.causes, invented: from.invented}
+	return &unknown{id: hash(append(operation, from.id)...), causes: from.causes, arbitraryStandIn: from.arbitraryStandIn}
 }
 
-// part is derive for what a value holds, which a template can modify through it.
-func part(of *unknown, within *contents, operation ...string) *unknown {
-	u := derive(of, operation...)
-	u.contents, u.verbatim, u.among = within, of.verbatim, of.among
-	return taken(u)
+// derivePart is derive for an entry or element, through which a template can modify the container.
+func derivePart(container *unknown, aliases *aliasNode, operation ...string) *unknown {
+	u := derive(container, operation...)
+	u.aliases, u.rawInput, u.possibleTexts = aliases, container.rawInput, container.possibleTexts
+	return withEditsAtRead(u)
 }
 
 // same reports whether two values are certainly the same. Maps must be the same map.
 func same(a, b any) bool {
 	if x, ok := a.(*unknown); ok {
 		y, ok := b.(*unknown)
-		return ok && x.id == y.id && x.optional == y.optional && x.contents == y.contents
+		return ok && x.id == y.id && x.optional == y.optional && x.aliases == y.aliases
 	}
 	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 	switch {
@@ -338,13 +346,13 @@ func same(a, b any) bool {
 // clone copies the maps and lists of a value. With asJSON, numbers get the type that
 // encoding and decoding them gives.
 func (e *Evaluator) clone(v any, asJSON bool, depth int) any {
-	e.visit(depth)
+	e.chargeVisit(depth)
 	if m, ok := asMap(v); ok {
 		out := make(map[string]any, len(m))
 		for key, entry := range m {
 			out[key] = e.clone(entry, asJSON, depth+1)
 		}
-		return e.created(out)
+		return e.trackNewMap(out)
 	}
 	switch v := v.(type) {
 	case []any:
@@ -356,17 +364,17 @@ func (e *Evaluator) clone(v any, asJSON bool, depth int) any {
 	case *choice:
 		return &choice{v.when, e.clone(v.then, asJSON, depth+1), e.clone(v.otherwise, asJSON, depth+1), v.size}
 	case *unknown:
-		out := *e.edited(v)
+		out := *e.withCurrentEdits(v)
 		out.standIn = e.clone(v.standIn, asJSON, depth+1)
-		if v.contents != nil {
-			out.contents, out.edits = newContents(e.tick()), ""
+		if v.aliases != nil {
+			out.aliases, out.edits = newAliasNode(e.tick()), ""
 		}
 		return &out
 	case []string:
 		if asJSON && v != nil {
 			return plainList(v)
 		}
-		return e.createdWithin(slices.Clone(v))
+		return e.trackNewValue(slices.Clone(v))
 	case int, int64:
 		if asJSON {
 			return float64(reflect.ValueOf(v).Int())

@@ -10,11 +10,11 @@ func TestOpenLeavesOverridesKnown(t *testing.T) {
 	section := func() map[string]any { return map[string]any{"set": 1, "other": 1} }
 	own, global, subchartGlobal := section(), section(), section()
 	values := map[string]any{"own": own, "global": global, "subchart": map[string]any{"global": subchartGlobal}}
-	Open(values, map[string]any{"own": map[string]any{"set": 1}, "global": map[string]any{"set": 1}})
+	MarkOverridable(values, map[string]any{"own": map[string]any{"set": 1}, "global": map[string]any{"set": 1}})
 	for name, m := range map[string]map[string]any{"own": own, "global": global, "global of a subchart": subchartGlobal} {
-		assert.False(t, uncertain(m["set"]), name)
-		assert.True(t, uncertain(m["other"]), name)
-		assert.Contains(t, m, restKey, name)
+		assert.False(t, isSymbolic(m["set"]), name)
+		assert.True(t, isSymbolic(m["other"]), name)
+		assert.Contains(t, m, unknownEntriesKey, name)
 	}
 }
 
@@ -30,8 +30,8 @@ func TestSwitch(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			values := map[string]any{"first": test.first, "second": test.second}
-			enabled := new(Evaluator).Switch(true, values, [][]string{{"first"}, {"second"}}, true)
-			assert.Equal(t, test.known, !uncertain(enabled))
+			enabled := new(Evaluator).SubchartEnabled(true, values, [][]string{{"first"}, {"second"}}, true)
+			assert.Equal(t, test.known, !isSymbolic(enabled))
 		})
 	}
 }

@@ -16,19 +16,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// unrenderedBundle plans a Rancher Fleet bundle with a chart.
-func unrenderedBundle(r *render.Recipe, file string) {
+// planChartBundle plans a Rancher Fleet bundle with a chart. It is not rendered, and becomes a gap,
+// which is narrowed to what the chart can produce if the chart is local.
+func planChartBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
-	r.Immediate = true // the gap names inputs that may change while the bundle does not
-	files := filesAround(g, file)
+	r.Immediate = true // the gap must exist even if the bundle is unchanged, since gap.Uses may change
+	files := nearbyFiles(g, file)
 	r.Consult(g.WorkTree(), files...)
 	r.Own(dir, lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) }), nil)
 	gap := render.Gap{
 		Reason: "Rancher Fleet bundles with charts are not supported", How: render.RenderIt, MayBeUnrelated: true,
 		Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config),
 	}
-	gap.Uses = append(gap.Uses, clusterInputs(configuringTexts(g, files))...)
+	gap.Uses = append(gap.Uses, clusterInputs(valuesAndOverlays(g, files))...)
 	local := localChart(r, file, files)
 	if local == nil {
 		r.AddGap(gap)
@@ -40,19 +41,19 @@ func unrenderedBundle(r *render.Recipe, file string) {
 			out.Gaps = append(out.Gaps, gap)
 			return
 		}
-		texts := configuringTexts(g, files)
-		out.Gaps = append(out.Gaps, chart.Bound(r, gap, loaded, hidesValues(config, texts), texts...))
+		texts := valuesAndOverlays(g, files)
+		out.Gaps = append(out.Gaps, chart.NarrowGap(r, gap, loaded, hasHiddenValues(config, texts), texts...))
 	})
 }
 
-// filesAround lists the files in the folder of a tool's configuration, and those that it names above it.
-func filesAround(g *render.Graph, file string) []string {
+// nearbyFiles lists the files in the folder of a tool's configuration, and those that it names above it.
+func nearbyFiles(g *render.Graph, file string) []string {
 	dir := path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
-	files := lists.Filter(g.Tree.Files(dir), render.Configures)
+	files := lists.Filter(g.Tree.Files(dir), render.MayAffectOutput)
 	manifest.Leaves(config, func(v model.Value) {
 		if strings.HasPrefix(v.Text(), "../") {
-			files = append(files, lists.Filter(g.Tree.Files(path.Join(dir, v.Text())), render.Configures)...)
+			files = append(files, lists.Filter(g.Tree.Files(path.Join(dir, v.Text())), render.MayAffectOutput)...)
 		}
 	})
 	return files
@@ -70,21 +71,21 @@ func namedByBundle(g *render.Graph, file string) []string {
 func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	g := r.Graph
 	config := g.Store().File(g.Tree, file).Document()
-	options := []model.Value{config.Find("helm", "repo")}
+	chartOverrides := []model.Value{config.Find("helm", "repo")}
 	for _, customization := range config.Find("targetCustomizations").Items() {
-		options = append(options, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
+		chartOverrides = append(chartOverrides, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
 	}
 	dir := path.Join(path.Dir(file), config.Find("helm", "chart").Text())
-	if slices.ContainsFunc(options, func(v model.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
+	if slices.ContainsFunc(chartOverrides, func(v model.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
 		return nil
 	}
 	if slices.ContainsFunc(files, kustomize.IsFile) {
 		return nil // Fleet builds it on top of the chart's output
 	}
-	// A trial keeps the chart out of the digest, under which users have stored approvals.
+	// A scratch recipe keeps the chart out of the digest, which stored approvals hold.
 	trial := r.Trial(nil)
 	c := chart.Local(trial, g.WorkTree(), dir)
-	for _, name := range lists.Filter(trial.Inputs(), render.Configures) {
+	for _, name := range lists.Filter(trial.Inputs(), render.MayAffectOutput) {
 		if !slices.Contains(files, name) {
 			return nil
 		}
@@ -95,8 +96,8 @@ func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	return c
 }
 
-// configuringTexts are the files of a bundle that may hold values or overlays.
-func configuringTexts(g *render.Graph, files []string) []string {
+// valuesAndOverlays are the files of a bundle that may hold values or overlays.
+func valuesAndOverlays(g *render.Graph, files []string) []string {
 	var texts []string
 	for _, name := range files {
 		if discover.IsManifest(name) && !revision.IsArchive(name) && !strings.Contains(name, "/templates/") {
@@ -107,8 +108,8 @@ func configuringTexts(g *render.Graph, files []string) []string {
 	return texts
 }
 
-// hidesValues reports whether values come from the cluster, from Fleet's templates or from ciphertext.
-func hidesValues(config model.Value, texts []string) bool {
+// hasHiddenValues reports whether values come from the cluster, from Fleet's templates or from ciphertext.
+func hasHiddenValues(config model.Value, texts []string) bool {
 	if strings.Contains(manifest.Canonical(config), `"valuesFrom":`) {
 		return true
 	}

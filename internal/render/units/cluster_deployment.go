@@ -32,25 +32,27 @@ var shippedTemplate = regexp.MustCompile(`^([a-z][a-z0-9-]*)-(\d+)-(\d+)-(\d+)$`
 // addedValues are the keys that the controller sets if a field of the spec names an object.
 var addedValues = []struct{ field, key string }{{"clusterAuth", "auth"}, {"auditPolicy", "audit"}, {"dataSource", "dataSource"}}
 
-func clusterDeployment(r *render.Recipe) {
-	unrendered := recordForeign(r)
+// planClusterDeployment renders that chart if it is known. Otherwise the unit is a gap (it is not
+// rendered).
+func planClusterDeployment(r *render.Recipe) {
+	unrenderedGap := recordUnsupported(r)
 
 	rel := new(chart.Release)
 	var origin chartOrigin
-	if isComparable(r) {
+	if isWorthRendering(r) {
 		// Without the chart, only the definition counts.
-		unrendered.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApproval), r.Recorded(render.InDigest), []string{r.Definition().Tokens()})...)
+		unrenderedGap.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApproval), r.Recorded(render.InDigest), []string{r.Definition().Tokens()})...)
 		render.OutsideApproval(r, func() { origin = findTemplateChart(r, rel) })
-		unrendered.How += origin.remedy
+		unrenderedGap.How += origin.remedy
 	}
 	if rel.Chart == nil {
 		r.Immediate = true
-		r.AddGap(unrendered)
+		r.AddGap(unrenderedGap)
 		return
 	}
 
 	planConfig(r, rel)
-	r.AddGap(otherFields(r, unrendered))
+	r.AddGap(otherFieldsGap(r, unrenderedGap))
 	chart.Plan(r, rel)
 	if origin.assumption != "" {
 		r.AddGap(render.Gap{
@@ -62,14 +64,14 @@ func clusterDeployment(r *render.Recipe) {
 	r.AddStep(func(out *render.Output) {
 		_, err := rel.Chart.Load()
 		if remote, missing := errors.AsType[*render.RemoteError](err); missing {
-			unrendered.Err = remote.Err
-			out.Gaps = []render.Gap{unrendered}
+			unrenderedGap.Err = remote.Err
+			out.Gaps = []render.Gap{unrenderedGap}
 		}
 	})
 }
 
-// isComparable reports whether a render says what the change does.
-func isComparable(r *render.Recipe) bool {
+// isWorthRendering reports whether a render says what the change does.
+func isWorthRendering(r *render.Recipe) bool {
 	spec := r.Definition().Find("spec")
 	switch {
 	case r.Graph.Live != nil:
@@ -80,7 +82,8 @@ func isComparable(r *render.Recipe) bool {
 	return spec.Find("ipamClaim").Blank() // its provider may set any value
 }
 
-// chartOrigin has the remedy for a chart that is not at hand, and what was assumed to choose it.
+// chartOrigin has the advice for a chart that is not available, and what was assumed to choose the
+// chart.
 type chartOrigin struct{ remedy, assumption string }
 
 // findTemplateChart sets the chart of a release if it is known.
@@ -99,7 +102,7 @@ func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin
 		*rel = flux.ReleaseOfTemplate(r, templates[0], templates[0].Find("spec", "helm"))
 		origin.remedy = ", or supply the source of its ClusterTemplate and the chart, with --fetch or --source"
 	case len(templates) == 0 && shipped != nil:
-		rel.Chart = chart.Implied(r, kcmCharts, shipped[1], strings.Join(shipped[2:], "."))
+		rel.Chart = chart.PublishedUntrusted(r, kcmCharts, shipped[1], strings.Join(shipped[2:], "."))
 		origin.assumption = "ClusterTemplate " + name + " is the one that k0rdent ships"
 		origin.remedy = ", or supply its chart with --source " + kcmCharts + "=PATH or --fetch --fetch-allow " + fetch.Host(kcmCharts)
 	default:
@@ -156,8 +159,9 @@ func configOf(def *render.Object) (chart.Values, error) {
 	return values, nil
 }
 
-// otherFields is the gap for what the chart does not show. Services are add-ons of the workload cluster.
-func otherFields(r *render.Recipe, unrendered render.Gap) render.Gap {
+// otherFieldsGap covers the fields that do not enter the chart. Services are only add-ons of the
+// workload cluster.
+func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 	spec := r.Definition().Find("spec")
 	parts := []string{manifest.Canonical(spec, "template", "config", "dryRun", "serviceSpec", "propagateCredentials", "cleanupOnDeletion")}
 	for key, field := range spec.Find("serviceSpec").Fields() {

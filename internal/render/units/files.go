@@ -10,12 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// looseFile plans a file of plain manifests.
-func looseFile(r *render.Recipe, file string) {
+// planManifestFile plans a file of plain manifests. A gap stands for what cannot be rendered.
+func planManifestFile(r *render.Recipe, file string) {
 	g := r.Graph
 	f := g.Store().File(g.Tree, file)
 	r.Read(g.WorkTree(), file)
-	r.Content, r.Immediate = f.Content, true
+	r.Content = f.Content
+	r.Immediate = true
 	if f.Relevant || f.Unsafe {
 		gap := render.BrokenGap(f.Err)
 		mayBeNoManifest := f.Template || revision.IsArchive(file)
@@ -31,21 +32,21 @@ func looseFile(r *render.Recipe, file string) {
 	r.FillVariables()
 }
 
-func kustomizeFolder(r *render.Recipe, file string) {
+func planKustomizeFolder(r *render.Recipe, file string) {
 	kustomization.Plan(r, r.Graph.WorkTree(), path.Dir(file), kustomization.Options{})
 	r.FillVariables()
 }
 
-func symlink(r *render.Recipe, file string) {
+func planSymlink(r *render.Recipe, file string) {
 	r.AddGap(render.Gap{Position: model.Position{File: file}, Reason: "a symlink that points outside the folder is not followed", How: "add its target with another -f"})
 }
 
-func templateFile(r *render.Recipe, file string) {
+func planTemplateFile(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
 	r.AddGap(render.Gap{Cause: render.Latent, Reason: "another tool generates pools from it", How: render.RenderIt, MayBeUnrelated: true})
 }
 
-func submodule(r *render.Recipe, file string) {
+func planSubmodule(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
 	r.AddGap(render.Gap{Reason: "the commit of this submodule is not available", How: "run `git submodule update --init` with enough history, or leave it out with --ignore"})
 }

@@ -17,45 +17,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// How Rancher Fleet delivers is not modeled. This file makes gaps of everything that decides it.
+// How Rancher Fleet delivers is not modeled. Everything that decides it becomes a gap (a part that is
+// not rendered), which needs a review if it changes and may affect machines.
 
 func isFleetFile(name string) bool {
 	return path.Base(name) == "fleet.yaml" || path.Base(name) == "fleet.yml"
 }
 
-// fleetBundle plans a Rancher Fleet bundle. Without a chart, its manifests are units of their
+// planFleetBundle plans a Rancher Fleet bundle. Without a chart, its manifests are units of their
 // own, and only its options and overlays are unknown.
-func fleetBundle(r *render.Recipe, file string) {
+func planFleetBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
 	name := cmp.Or(config.Find("helm", "releaseName").Text(), config.Find("name").Text(), bundleName(g, dir))
 	r.Bundles = []render.Bundle{{Folder: dir, Name: name}}
 	if hasChart(g, file) {
 		r.Identify(name)
-		unrenderedBundle(r, file)
+		planChartBundle(r, file)
 		return
 	}
-	r.Immediate = true // the gap names inputs that may change while the bundle does not
+	r.Immediate = true // the gap must exist even if the bundle is unchanged, since gap.Uses may change
 	r.Read(g.WorkTree(), file)
-	named, unread := ignoreFiles(g, dir), []string{}
-	for _, name := range lists.Filter(g.Tree.Files(dir), render.Configures) {
+	named, otherYAML := ignoreFiles(g, dir), []string{}
+	for _, name := range lists.Filter(g.Tree.Files(dir), render.MayAffectOutput) {
 		switch {
 		case revision.Within(name, path.Join(dir, "overlays")):
 			named = append(named, name)
 		case discover.IsManifest(name) && g.Store().File(g.Tree, name).Stats.Documents == 0:
-			unread = append(unread, name)
+			otherYAML = append(otherYAML, name)
 		}
 	}
-	r.Own(dir, named, unread)
+	r.Own(dir, named, otherYAML)
 	gap := render.Gap{
 		Cause: render.Latent, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the options and overlays of Rancher Fleet are not applied", How: render.ReviewIt, MayBeUnrelated: true,
 		Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
 	}
-	if held := contentOf(g, dir); held.machines {
+	if content := contentOf(g, dir); content.machines {
 		gap.Uses = clusterInputs([]string{manifest.Canonical(config)})
 		r.AddGap(gap)
-	} else if len(held.links) > 0 {
-		gap.Extent, gap.Holds = render.OnlyListed, held.links
+	} else if len(content.links) > 0 {
+		gap.Extent, gap.Holds = render.OnlyListed, content.links
 		r.AddGap(gap)
 	}
 }
@@ -65,8 +66,8 @@ func hasChart(g *render.Graph, file string) bool {
 	return strings.Contains(manifest.Canonical(config), `"chart":`) || g.Tree.IsFile(path.Join(path.Dir(file), discover.ChartFile))
 }
 
-// bundleName is the path from which Fleet names a bundle. Two folders that are compared each
-// stand for the repository.
+// bundleName returns the path from which Fleet names a bundle. When two plain folders are compared,
+// each counts as the repository's root.
 func bundleName(g *render.Graph, dir string) string {
 	name := dir
 	for _, root := range g.Roots {
@@ -82,7 +83,8 @@ func ignoreFiles(g *render.Graph, dir string) []string {
 	return lists.Filter(g.Tree.Files(dir), func(name string) bool { return path.Base(name) == ".fleetignore" })
 }
 
-// ignoreFilesWithoutBundle lists those that no fleet.yaml owns. A path of a GitRepo is a bundle without one, too.
+// ignoreFilesWithoutBundle lists the .fleetignore files outside any folder with a fleet.yaml. Fleet
+// uses those too.
 func ignoreFilesWithoutBundle(g *render.Graph, dir string) []string {
 	bundles := lists.Map(lists.Filter(g.Tree.Files(dir), isFleetFile), path.Dir)
 	return lists.Filter(ignoreFiles(g, dir), func(name string) bool { return !revision.WithinAny(name, bundles) })
@@ -97,24 +99,24 @@ type bundleContent struct {
 }
 
 func contentOf(g *render.Graph, dir string) bundleContent {
-	var held bundleContent
-	for _, name := range lists.Filter(g.Tree.Files(dir), render.Configures) {
+	var content bundleContent
+	for _, name := range lists.Filter(g.Tree.Files(dir), render.MayAffectOutput) {
 		file := g.Manifests(name)
 		if file == nil {
 			continue
 		}
 		if file.Content.Has(manifest.Clusters | manifest.Machines) {
-			held.machines = true
+			content.machines = true
 		}
 		for _, o := range file.Objects {
 			if manifest.IsUnit(o) || kinds.MachineRelated(o) {
-				held.machines = true
+				content.machines = true
 			}
 			object := render.Object{Object: o}
-			held.links = append(held.links, object.Link())
+			content.links = append(content.links, object.Link())
 		}
 	}
-	return held
+	return content
 }
 
 // readsCluster matches what takes values from a Fleet Cluster, or selects one.
@@ -128,20 +130,20 @@ func clusterInputs(texts []string) []kinds.Link {
 	return []kinds.Link{{Group: manifest.GitRepo.Group, Kind: "Cluster"}, {Group: manifest.GitRepo.Group, Kind: "ClusterGroup"}}
 }
 
-// harmlessInGitRepo say when and with which rights Fleet reads and applies, and not what.
-var harmlessInGitRepo = []string{
+// gitRepoSchedulingFields say when and with which rights Fleet reads and applies, and not what.
+var gitRepoSchedulingFields = []string{
 	"pollingInterval", "disablePolling", "forceSyncGeneration", "webhookSecret", "clientSecretName", "helmSecretName", "helmSecretNameForPaths",
 	"helmRepoURLRegex", "caBundle", "insecureSkipTLSVerify", "serviceAccount", "imageScanInterval", "imageScanCommit", "ociRegistrySecret",
 }
 
-// gitRepo plans a GitRepo of Fleet. Each of its paths is a gap of its own, so that an add-on can
+// planGitRepo plans a GitRepo of Fleet. Each of its paths is a gap of its own, so that an add-on can
 // come and go beside a cluster.
-func gitRepo(r *render.Recipe) {
+func planGitRepo(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
 	r.Immediate = true
-	r.RecordField(spec, harmlessInGitRepo...)
-	settings := def.Public(spec, slices.Concat(harmlessInGitRepo, []string{"paths", "bundles"})...)
+	r.RecordField(spec, gitRepoSchedulingFields...)
+	settings := def.Public(spec, slices.Concat(gitRepoSchedulingFields, []string{"paths", "bundles"})...)
 	entries := slices.Concat(spec.Find("paths").Items(), spec.Find("bundles").Items())
 	if len(entries) == 0 {
 		entries = []model.Value{{}}
@@ -153,22 +155,22 @@ func gitRepo(r *render.Recipe) {
 			Name: name, Digest: manifest.Hash(settings, manifest.Canonical(entry)),
 		}
 		folders := g.FoldersOf(spec.Find("repo").Text(), name)
-		held := bundleContent{machines: len(folders) == 0} // another repository may hold anything
+		content := bundleContent{machines: len(folders) == 0} // another repository may hold anything
 		for _, dir := range folders {
 			r.Bundles = append(r.Bundles, render.Bundle{Folder: dir, Name: bundleName(g, dir)})
 			inside := contentOf(g, dir)
-			held.machines = held.machines || inside.machines || mayInstallMachines(g, dir)
-			held.links = append(held.links, inside.links...)
+			content.machines = content.machines || inside.machines || mayInstallMachines(g, dir)
+			content.links = append(content.links, inside.links...)
 			if options := entry.Find("options").Text(); options != "" {
 				gap.Named = append(gap.Named, path.Join(dir, options))
 			}
 			gap.Named = append(gap.Named, ignoreFilesWithoutBundle(g, dir)...)
 		}
 		gap.OwnsFiles = len(gap.Named) > 0
-		if held.machines {
+		if content.machines {
 			gap.Uses = clusterInputs([]string{settings})
 		} else {
-			gap.Extent, gap.Holds = render.OnlyListed, held.links
+			gap.Extent, gap.Holds = render.OnlyListed, content.links
 		}
 		r.OwnForPart(gap.Named)
 		r.Record(render.InCacheKey, fmt.Sprint(gap.Extent, gap.Holds))
@@ -183,10 +185,10 @@ func mayInstallMachines(g *render.Graph, dir string) bool {
 			continue
 		}
 		trial := g.NewRecipe(discover.Candidate{Kind: discover.Fleet, File: file})
-		unrenderedBundle(trial, file)
+		planChartBundle(trial, file)
 		for _, gap := range trial.RunSteps().Gaps {
-			excused := g.IsUnrelated(gap.Name, path.Dir(file)) && !render.FilesShowPools(trial)
-			if gap.Extent != render.OnlyListed && !excused {
+			isClaimedUnrelated := g.IsUnrelated(gap.Name, path.Dir(file)) && !render.FilesShowPools(trial)
+			if gap.Extent != render.OnlyListed && !isClaimedUnrelated {
 				return true
 			}
 		}

@@ -11,22 +11,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// harmlessInKappApp say when and with which rights kapp-controller applies, and not what.
-var harmlessInKappApp = []string{"syncPeriod", "paused", "canceled", "serviceAccountName", "noopDelete"}
+// kappSchedulingFields say when and with which rights kapp-controller applies, and not what.
+var kappSchedulingFields = []string{"syncPeriod", "paused", "canceled", "serviceAccountName", "noopDelete"}
 
-// kappApp plans an App of kapp-controller. The files that it fetches are judged by themselves, so only
-// the effect of its definition and of its values is unknown.
-func kappApp(r *render.Recipe) {
+// planKappApp plans an App of kapp-controller. The files that it fetches are checked by themselves, so
+// the gap (what is not rendered) covers only the effect of the App and of its values.
+func planKappApp(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
 	r.Immediate = true
-	r.RecordField(spec, harmlessInKappApp...)
+	r.RecordField(spec, kappSchedulingFields...)
 	if g.Live == nil {
 		lookUpAppInputs(r, spec)
 	}
 
 	content := carvel.Fetches(g, def.Object)
-	if content != carvel.Pools && takesMachines(r) {
+	if content != carvel.Pools && readsEmbeddedPools(r) {
 		content = carvel.Pools
 	}
 	gap := render.Gap{Cause: render.Latent, Reason: "it is unknown what kapp-controller then does with the pools that it fetches", How: render.ReviewIt, MayBeUnrelated: true}
@@ -40,7 +40,7 @@ func kappApp(r *render.Recipe) {
 	}
 
 	// The add-ons of a workload cluster need no assumption.
-	if content == carvel.Unseen && !spec.Find("cluster", "kubeconfigSecretRef").Exists() {
+	if content == carvel.Unavailable && !spec.Find("cluster", "kubeconfigSecretRef").Exists() {
 		gap.Assumption = "what it fetches from outside this repository holds no pool"
 		gap.ToolNotRun = true
 	}
@@ -48,7 +48,8 @@ func kappApp(r *render.Recipe) {
 	r.AddGap(gap)
 }
 
-// lookUpAppInputs leaves out the credentials of sources and clusters.
+// lookUpAppInputs records the ConfigMaps and Secrets with an App's values or files, but not with
+// credentials.
 func lookUpAppInputs(r *render.Recipe, spec model.Value) {
 	namespace := r.Definition().Namespace
 	for _, source := range spec.Find("fetch").Items() {
@@ -62,8 +63,8 @@ func lookUpAppInputs(r *render.Recipe, spec model.Value) {
 	}
 }
 
-// takesMachines reports whether a ConfigMap or Secret that a unit has looked up holds a pool.
-func takesMachines(r *render.Recipe) bool {
+// readsEmbeddedPools reports whether a ConfigMap or Secret that a unit has looked up holds a pool.
+func readsEmbeddedPools(r *render.Recipe) bool {
 	for _, objects := range r.Lookups() {
 		for _, o := range objects {
 			if kinds.Embeds(o.Object) {

@@ -10,12 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// declaredRelease plans an entry of the setting releases, as helm upgrade --install renders it.
-func declaredRelease(r *render.Recipe) {
+// planDeclaredRelease plans an entry of the setting `releases`, as `helm upgrade --install` renders it.
+func planDeclaredRelease(r *render.Recipe) {
 	entry, ok := r.Release()
 	switch {
 	case !ok:
-		foreign(r)
+		planUnsupported(r)
 		return
 	case entry.State == render.Removed:
 		r.Immediate = true
@@ -26,13 +26,13 @@ func declaredRelease(r *render.Recipe) {
 	rel := &chart.Release{CanLookUp: true}
 	rel.Name, rel.Namespace = entry.Name, entry.Namespace
 	rel.Upgrade, rel.IncludeCRDs = true, true
-	hidden := planValuesFiles(r, rel, entry)
+	hiddenToken := planValuesFiles(r, rel, entry)
 	if !findChart(r, rel, entry) {
 		return
 	}
 	chart.Plan(r, rel)
-	if hidden != "" {
-		r.HiddenInput("it takes values that are encrypted or not in the repository", hidden)
+	if hiddenToken != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", hiddenToken)
 	}
 	if entry.State == render.Adopted {
 		restrictAdopted(r, entry)
@@ -57,9 +57,9 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 	return ok
 }
 
-// restrictAdopted limits what the base takes from an entry of the change. Its chart defines no
-// units or sources there, since their hosts would be trusted. Nor can it excuse an edit of its
-// values by making no machines.
+// restrictAdopted limits what the base revision takes from an entry that the change adds. Its chart may
+// define no units or sources there, since their hosts would become trusted. If its values change too,
+// it must show its machines, or the change is unknown.
 func restrictAdopted(r *render.Recipe, entry render.Release) {
 	g := r.Graph
 	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return g.Tree.ID(name) != g.Other.ID(name) })
@@ -67,8 +67,8 @@ func restrictAdopted(r *render.Recipe, entry render.Release) {
 	r.AddStep(func(out *render.Output) {
 		content := out.Content()
 		out.Objects = slices.DeleteFunc(out.Objects, func(o *render.Object) bool { return manifest.ContentOf(o.GroupKind()) == manifest.Definitions })
-		showsAll := content.Has(manifest.Clusters|manifest.Machines) && !content.Has(manifest.Definitions)
-		if edited && !showsAll {
+		showsAllMachines := content.Has(manifest.Clusters|manifest.Machines) && !content.Has(manifest.Definitions)
+		if edited && !showsAllMachines {
 			out.Gaps = append(out.Gaps, render.Gap{
 				Reason: "its values change together with its new entry in the setting releases", How: "merge the entry first, or review the change and approve it",
 				Digest: manifest.Hash("adopted"),

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planValuesFiles returns a token for the files that cannot be read. One with credentials is
-// often kept out of git.
+// planValuesFiles plans the values of an entry of `releases`. It returns a token for the files that
+// cannot be read, such as credentials that are kept out of git.
 func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release) (token string) {
 	s := r.Graph.WorkTree()
 	chart.ReadValues(r, s, entry.Values)
@@ -36,7 +36,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 		rel.Incomplete = rel.Incomplete || render.WhyHidden(string(text)) != ""
 		files = append(files, render.File{Name: name, Text: text})
 	}
-	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(chart.AsRead(r, files...)) }
+	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(chart.AsHelmReads(r, files...)) }
 	if len(hidden) == 0 {
 		rel.ValuesRemedy = "if helm also gets a file that is not in git, add it to values in the entry of releases, and its keys to hiddenValues"
 		return ""
@@ -44,16 +44,16 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 
 	rel.Incomplete = true
 	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files[firstOverride:]) }
-	limitHiddenFiles(r, rel, entry, hidden)
+	limitHiddenKeys(r, rel, entry, hidden)
 	return token
 }
 
-// limitHiddenFiles confines the files that cannot be read to the keys that the entry gives them,
+// limitHiddenKeys confines the files that cannot be read to the keys that the entry gives them,
 // or says how to do that.
-func limitHiddenFiles(r *render.Recipe, rel *chart.Release, entry render.Release, hidden []string) {
+func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release, hidden []string) {
 	unlimited := lists.Filter(hidden, func(name string) bool { return entry.HiddenKeys[name] == nil })
 	if len(unlimited) > 0 {
-		examples := lists.Map(unlimited, func(name string) string { return fmt.Sprintf("%q: [KEY]", asInSettings(entry, name)) })
+		examples := lists.Map(unlimited, func(name string) string { return fmt.Sprintf("%q: [KEY]", pathFromSettings(entry, name)) })
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set any value: first merge an entry of releases that lists its keys, as in `hiddenValues: {%s}`",
 			strings.Join(unlimited, " and "), strings.Join(examples, ", "))
 	} else {
@@ -66,8 +66,8 @@ func limitHiddenFiles(r *render.Recipe, rel *chart.Release, entry render.Release
 	r.Record(render.InCacheKey, rel.ValuesRemedy)
 }
 
-// asInSettings is the path of a file from the folder of the settings.
-func asInSettings(entry render.Release, name string) string {
+// pathFromSettings is the path of a file from the folder of the settings.
+func pathFromSettings(entry render.Release, name string) string {
 	relative, err := filepath.Rel(path.Dir(entry.File), name)
 	if err != nil {
 		return name // the settings are outside the repository

@@ -1,5 +1,5 @@
-// Package units says how each kind of unit is planned. A new kind is one file with its
-// planner, and one entry in a table here.
+// Package units says how each kind of unit (something rendered and applied as a whole) is planned.
+// A new kind is one file with its planner, and one entry in a table here.
 package units
 
 import (
@@ -19,21 +19,21 @@ var definitions = map[model.GroupKind]render.Kind{
 	manifest.FluxInstance:      flux.Instance,
 	manifest.Application:       argocd.Application,
 	manifest.ApplicationSet:    argocd.ApplicationSet,
-	manifest.ClusterDeployment: {Plan: clusterDeployment},
-	manifest.GitRepo:           {Plan: gitRepo},
-	manifest.KappApp:           {Plan: kappApp},
-	manifest.Release:           {Plan: declaredRelease},
+	manifest.ClusterDeployment: {Plan: planClusterDeployment},
+	manifest.GitRepo:           {Plan: planGitRepo},
+	manifest.KappApp:           {Plan: planKappApp},
+	manifest.Release:           {Plan: planDeclaredRelease},
 }
 
 // layout has the planners of what discovery finds, except for charts.
 var layout = map[discover.Kind]func(r *render.Recipe, file string){
-	discover.Manifests: looseFile,
-	discover.Kustomize: kustomizeFolder,
-	discover.Link:      symlink,
-	discover.Template:  templateFile,
-	discover.Submodule: submodule,
-	discover.Fleet:     fleetBundle,
-	discover.Helmfile:  helmfile,
+	discover.Manifests: planManifestFile,
+	discover.Kustomize: planKustomizeFolder,
+	discover.Link:      planSymlink,
+	discover.Template:  planTemplateFile,
+	discover.Submodule: planSubmodule,
+	discover.Fleet:     planFleetBundle,
+	discover.Helmfile:  planHelmfile,
 }
 
 // Planner is the render.Planner of all supported tools.
@@ -45,9 +45,9 @@ func (Planner) Kind(gk model.GroupKind) render.Kind {
 		return kind
 	}
 	if manifest.IsWrapper(gk) {
-		return render.Kind{Plan: wrapper}
+		return render.Kind{Plan: planWrapper}
 	}
-	return render.Kind{Plan: foreign}
+	return render.Kind{Plan: planUnsupported}
 }
 
 // Layout implements render.Planner.

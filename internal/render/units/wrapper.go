@@ -9,20 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// wrapper plans an object such as a ManifestWork. Its output is the units that it carries, with
-// their sources and values, so that they are rendered like any others.
-func wrapper(r *render.Recipe) {
+// planWrapper plans an object such as a ManifestWork. Its output is the Flux or Argo CD objects that it
+// embeds, with their sources and values, so that they are rendered like any others.
+func planWrapper(r *render.Recipe) {
 	def := r.Definition()
-	carried, ok := manifest.Unwrap(def.Object)
+	embedded, ok := manifest.Unwrap(def.Object)
 	if !ok {
-		foreign(r)
+		planUnsupported(r)
 		return
 	}
 	r.Immediate, r.Unwrapped = true, true
 	if r.Graph.Live != nil {
-		return // a hook cannot read the sources and values of another cluster
+		return // a preflight cannot read the sources and values of another cluster
 	}
-	for _, v := range carried {
+	for _, v := range embedded {
 		r.Record(render.InDigest, manifest.Canonical(v))
 		r.Record(render.InCacheKey, fmt.Sprint(def.At(v)))
 		r.AddStep(func(out *render.Output) { unwrap(r, v, out) })

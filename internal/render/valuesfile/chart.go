@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// anyChartHas are keys that say nothing about which chart a file is for.
-var anyChartHas = []string{
+// commonChartKeys are keys that say nothing about which chart a file is for.
+var commonChartKeys = []string{
 	"affinity", "autoscaling", "commonAnnotations", "commonLabels", "config", "controller", "crds", "enabled", "extraArgs", "extraEnv",
 	"extraManifests", "extraObjects", "extraVolumeMounts", "extraVolumes", "fullnameOverride", "global", "image", "imagePullPolicy",
 	"imagePullSecrets", "images", "ingress", "installCRDs", "logLevel", "metrics", "monitoring", "nameOverride", "namespaceOverride",
@@ -15,37 +15,37 @@ var anyChartHas = []string{
 	"replicas", "resources", "securityContext", "service", "serviceAccount", "serviceMonitor", "tolerations",
 }
 
-// anyFileHas are keys that do not even say that a file holds values.
-var anyFileHas = []string{
+// commonFileKeys are keys that do not even say that a file holds values.
+var commonFileKeys = []string{
 	"annotations", "apiVersion", "data", "description", "env", "id", "labels", "metadata", "name", "namespace", "spec", "tags", "title",
 	"type", "url", "version",
 }
 
 func isCommon(key string) bool {
-	return slices.Contains(anyChartHas, key) || slices.Contains(anyFileHas, key)
+	return slices.Contains(commonChartKeys, key) || slices.Contains(commonFileKeys, key)
 }
 
 // Chart is what is known of the keys that a chart reads. The zero value knows none.
 type Chart struct {
-	// AnyKeyReachesPools is true if the templates of pools take the values as a whole, or are not known.
+	// AnyKeyReachesPools is true if the templates of machine pools use .Values as a whole, or are not
+	// known.
 	AnyKeyReachesPools bool
 
-	keys map[string]use
+	keys map[string]keyUsage
 }
 
-// use is what is known of one key.
-type use struct {
-	// reachesPools is true if a template that bears on pools names the key.
+type keyUsage struct {
+	// reachesPools is true if a template that affects machine pools names the key.
 	reachesPools bool
-	// whole is true if such a template takes it without naming a field.
-	whole bool
+	// isUsedWhole is true if such a template takes it without naming a field.
+	isUsedWhole bool
 	// scalars and fields are what values files set it to.
 	scalars, fields []string
 }
 
-func (c *Chart) set(key string, u use) {
+func (c *Chart) set(key string, u keyUsage) {
 	if c.keys == nil {
-		c.keys = map[string]use{}
+		c.keys = map[string]keyUsage{}
 	}
 	c.keys[key] = u
 }
@@ -75,7 +75,7 @@ func (c *Chart) AddSubchart(name string) { c.set(name, c.keys[name]) }
 // valuesReference matches .Values with up to two keys, which may be arguments of index or get.
 var valuesReference = regexp.MustCompile(`\.Values\b(?:(?:\.|\s+")([\w-]+)(?:(?:\.|"\s+")([\w-]+))?)?`)
 
-// AddTemplate adds the keys that a template reads which bears on pools.
+// AddTemplate adds the keys that a template reads. The template must be one that affects machine pools.
 func (c *Chart) AddTemplate(text string) {
 	for _, match := range valuesReference.FindAllStringSubmatch(text, -1) {
 		key, field := match[1], match[2]
@@ -87,7 +87,7 @@ func (c *Chart) AddTemplate(text string) {
 		u := c.keys[key]
 		u.reachesPools = true
 		if field == "" {
-			u.whole = true
+			u.isUsedWhole = true
 		} else if !slices.Contains(u.fields, field) {
 			u.fields = append(slices.Clip(u.fields), field)
 		}
@@ -95,7 +95,7 @@ func (c *Chart) AddTemplate(text string) {
 	}
 }
 
-// TellingKey returns a key that shows that a changed file may be for the chart, or "".
+// IdentifyingKey returns a key that shows that a changed file may be for the chart, or "".
 func (c *Chart) TellingKey(before, after Keys) string {
 	for _, side := range []Keys{after, before} {
 		if specific := c.specificKeys(side); len(specific) > 0 {
@@ -113,7 +113,7 @@ func (c *Chart) TellingKey(before, after Keys) string {
 	return ""
 }
 
-// Owns reports whether a file is evidently for the chart, and not only may be.
+// Owns reports whether a file is evidently for the chart, which is stricter than IdentifyingKey.
 func (c *Chart) Owns(keys Keys) bool {
 	if len(c.specificKeys(keys)) > 1 {
 		return true
@@ -155,8 +155,8 @@ func (c *Chart) knownKeys(keys Keys) int {
 	return known
 }
 
-// canChangePools is for a common key. The image of a machine is not that of a container: it must
-// reach a pool, and have the same shape.
+// canChangePools reports whether a common key, such as image, counts: it must reach a pool and have the
+// shape that the chart expects. The image of a machine is not that of a container.
 func (c *Chart) canChangePools(key string, keys Keys) bool {
 	u, known := c.keys[key]
 	if !known {
@@ -165,25 +165,25 @@ func (c *Chart) canChangePools(key string, keys Keys) bool {
 	if !u.reachesPools && !c.AnyKeyReachesPools {
 		return false
 	}
-	if slices.Contains(anyFileHas, key) && !c.knowsMostOf(keys) {
+	if slices.Contains(commonFileKeys, key) && !c.knowsMostOf(keys) {
 		return false
 	}
 	if containerImage.MatchString(keys[key].parsed.Text()) && u.takesNoContainerImage() && c.knownKeys(keys) < len(keys) {
 		return false
 	}
-	return u.fits(keys[key])
+	return u.hasSameShape(keys[key])
 }
 
 // containerImage matches a repository with a tag or digest.
 var containerImage = regexp.MustCompile(`^[a-z0-9][a-z0-9._/-]*(:[\w.-]+|@sha256:\w+)$`)
 
 // takesNoContainerImage reports whether the chart is known to get another sort of name, such as an AMI.
-func (u use) takesNoContainerImage() bool {
+func (u keyUsage) takesNoContainerImage() bool {
 	isNamed := slices.ContainsFunc(u.scalars, func(text string) bool { return text != "" })
 	return isNamed && !slices.ContainsFunc(u.scalars, containerImage.MatchString)
 }
 
-func (u use) fits(v value) bool {
+func (u keyUsage) hasSameShape(v value) bool {
 	switch {
 	case !v.parsed.Exists():
 		return true // a template, or a null that removes a default
@@ -198,5 +198,5 @@ func (u use) fits(v value) bool {
 			return true
 		}
 	}
-	return u.whole
+	return u.isUsedWhole
 }

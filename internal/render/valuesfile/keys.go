@@ -6,7 +6,7 @@
 //   - A key of any chart, such as image or resources, counts only if it is edited, a template of
 //     pools reads it, and its shape fits.
 //   - A key of any file, such as name or version, counts only if the chart has most of the file's keys.
-//   - For a chart that was not downloaded, the keys of its values files stand in. Common ones then
+//   - For a chart that was not downloaded, the keys of its values files are used. Common ones then
 //     count only for an entry of the setting releases.
 //
 // A chart that no unit installs is rendered with the files that it owns: those in its folder with
@@ -59,7 +59,7 @@ func HasName(name string) bool {
 // Read lists the keys of the mappings without a kind in a file. Parsed is nil if the file is a template.
 func Read(parsed *manifest.File, text []byte) Keys {
 	if parsed == nil || parsed.Err != nil {
-		return scan(string(text))
+		return scanKeys(string(text))
 	}
 
 	keys := Keys{}
@@ -81,17 +81,17 @@ var (
 	quotedKey = regexp.MustCompile(`[{,]\s*"([\w.-]+)"\s*:`)
 )
 
-// scan takes the keys with the least indentation in a text that does not parse.
-func scan(text string) Keys {
+// scanKeys takes the keys with the least indentation in a text that does not parse.
+func scanKeys(text string) Keys {
 	keys := Keys{}
-	least := len(text)
+	minIndent := len(text)
 	for line := range strings.Lines(text) {
 		match := keyLine.FindStringSubmatch(line)
-		if match == nil || len(match[1]) > least {
+		if match == nil || len(match[1]) > minIndent {
 			continue
 		}
-		if len(match[1]) < least {
-			least = len(match[1])
+		if len(match[1]) < minIndent {
+			minIndent = len(match[1])
 			clear(keys)
 		}
 		// Any line of a template may decide what a key gets.

@@ -33,7 +33,7 @@ var toolPaths = map[string][]string{
 	"devcontainer.json":             nil,
 }
 
-// toolFiles match the names, without a leading dot and the extension, that nobody gives a cluster.
+// toolFiles match file names, without a leading dot and the extension, that no values file has.
 var toolFiles = []string{
 	"*.schema", "appveyor", "artifacthub-*", "azure-pipelines*", "bitbucket-pipelines", "buf.*", "buildspec*", "cloudbuild*", "codecov", "commitlint*",
 	"crowdin", "cspell*", "dependabot", "devbox", "docker-compose*", "gitlab-ci*", "golangci", "goreleaser*", "hadolint", "lefthook*", "lintconf",
@@ -98,8 +98,8 @@ func OfOtherTool(name string, keys Keys) bool {
 		return true
 	}
 
-	for pattern, own := range toolKeys {
-		if matches(pattern) && keys.count(own) > 0 {
+	for pattern, requiredKeys := range toolKeys {
+		if matches(pattern) && keys.count(requiredKeys) > 0 {
 			return true
 		}
 	}
@@ -112,10 +112,10 @@ func isAtToolPath(name string, keys Keys) bool {
 		return true
 	}
 
-	for pattern, own := range toolPaths {
+	for pattern, requiredKeys := range toolPaths {
 		depth := min(strings.Count(pattern, "/")+1, len(parts))
 		matched, _ := path.Match(pattern, path.Join(parts[len(parts)-depth:]...)) // the patterns are valid
-		if matched && (own == nil || keys.count(own) > 0) {
+		if matched && (requiredKeys == nil || keys.count(requiredKeys) > 0) {
 			return true
 		}
 	}

@@ -26,7 +26,7 @@ type Scope struct {
 	Flux map[string]string
 	// Complete is true if all sources of Flux are known, so that defaults do apply.
 	Complete bool
-	// Assumed is true if the Kustomization may be about other objects.
+	// Assumed is true if it is not certain that the Kustomization delivers this object.
 	Assumed bool
 	// Secret, if set, reports whether the value of a variable came from a Secret.
 	Secret func(name, value string) bool
@@ -35,15 +35,15 @@ type Scope struct {
 // maxPlaceholders bounds the placeholders of one value, since their parser recurses.
 const maxPlaceholders = 1000
 
-const switchKey = "kustomize.toolkit.fluxcd.io/substitute"
+const substituteKey = "kustomize.toolkit.fluxcd.io/substitute"
 
 var (
-	// word matches names, versions and numbers. Other text may be a script with variables
+	// simpleValue matches names, versions and numbers. Other text may be a script with variables
 	// of its own, and is substituted only if some step is known to do that.
-	word = regexp.MustCompile(`^([\w.:/+@-]|\$\{[^}\n]*\})*$`)
-	// spaced is a form that clusterctl accepts.
-	spaced      = regexp.MustCompile(`\$\{\s+(\w+)\s*\}|\$\{(\w+)\s+\}`)
-	placeholder = regexp.MustCompile(`\$\{(\w+)[^}]*\}`)
+	simpleValue = regexp.MustCompile(`^([\w.:/+@-]|\$\{[^}\n]*\})*$`)
+	// spacedPlaceholder matches "${ NAME }", which clusterctl accepts.
+	spacedPlaceholder = regexp.MustCompile(`\$\{\s+(\w+)\s*\}|\$\{(\w+)\s+\}`)
+	placeholder       = regexp.MustCompile(`\$\{(\w+)[^}]*\}`)
 )
 
 // Fill returns the object with values in place of its placeholders. Those without a value
@@ -57,7 +57,8 @@ func (s Scope) Fill(o *model.Object) *model.Object {
 	}
 	root := o.Node()
 	f := filler{Scope: s, object: o}
-	if f.walk(root, "", ""); !f.edited {
+	f.walk(root, "", "")
+	if !f.edited {
 		return o
 	}
 	out := model.NewObject(root, o.Origin)
@@ -68,14 +69,14 @@ func (s Scope) Fill(o *model.Object) *model.Object {
 
 // Disabled reports whether an object opts out of substitution.
 func Disabled(o *model.Object) bool {
-	label, _ := o.Label(switchKey)
-	annotation, _ := o.Annotation(switchKey)
+	label, _ := o.Label(substituteKey)
+	annotation, _ := o.Annotation(substituteKey)
 	return label == "disabled" || annotation == "disabled"
 }
 
-// value prefers what Flux is known to substitute: a given value holds for both sides of a
-// comparison, and would hide a change.
-func (s Scope) value(name string) (value string, use model.Use, ok bool) {
+// lookUp prefers the value that Flux is known to substitute. A value from the user is the same in both
+// revisions, and would hide a change.
+func (s Scope) lookUp(name string) (value string, use model.Use, ok bool) {
 	given, isGiven := s.Given[name]
 	value, ok = s.Flux[name]
 	switch {
@@ -101,7 +102,7 @@ type filler struct {
 func (f *filler) walk(n *yaml.Node, field, key string) {
 	switch n.Kind {
 	case yaml.ScalarNode:
-		f.scalar(n, field, key)
+		f.fillScalar(n, field, key)
 	case yaml.SequenceNode:
 		for i, item := range n.Content {
 			f.walk(item, field+"["+strconv.Itoa(i)+"]", key)
@@ -110,9 +111,9 @@ func (f *filler) walk(n *yaml.Node, field, key string) {
 		kept := n.Content[:0]
 		for i := 0; i+1 < len(n.Content); i += 2 {
 			name, value := n.Content[i], n.Content[i+1]
-			f.scalar(name, field, key)
+			f.fillScalar(name, field, key)
 			f.walk(value, tree.Join(field, name.Value), name.Value)
-			if value.Kind != 0 {
+			if value.Kind != 0 { // fillScalar clears a replica count that has no value
 				kept = append(kept, name, value)
 			}
 		}
@@ -120,18 +121,18 @@ func (f *filler) walk(n *yaml.Node, field, key string) {
 	}
 }
 
-func (f *filler) applies(text string) bool {
+func (f *filler) shouldSubstitute(text string) bool {
 	if n := strings.Count(text, "$"); n == 0 || strings.Count(text, "${") > maxPlaceholders {
 		return false
 	}
-	return f.Flux != nil || model.HoldsPlaceholder(text) && (len(f.Given) > 0 || word.MatchString(text))
+	return f.Flux != nil || model.HoldsPlaceholder(text) && (len(f.Given) > 0 || simpleValue.MatchString(text))
 }
 
-func (f *filler) scalar(n *yaml.Node, field, key string) {
-	if !f.applies(n.Value) {
+func (f *filler) fillScalar(n *yaml.Node, field, key string) {
+	if !f.shouldSubstitute(n.Value) {
 		return
 	}
-	template := spaced.ReplaceAllString(n.Value, "$${$1$2}")
+	template := spacedPlaceholder.ReplaceAllString(n.Value, "$${$1$2}")
 	plain := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle|yaml.TaggedStyle) == 0
 	if f.Flux != nil {
 		// Flux substitutes in serialized YAML, which has quotes only where it needs them.
@@ -142,33 +143,34 @@ func (f *filler) scalar(n *yaml.Node, field, key string) {
 	if len(f.object.Sources) > 0 {
 		use.Position = f.object.At(f.object.Follow(field))
 	}
-	text, used, open, err := f.eval(template, use)
+	text, used, hasUnset, err := f.eval(template, use)
 	if err != nil {
 		return // no placeholder that anybody could fill in
 	}
 	switch {
-	case open && key == "replicas":
+	case hasUnset && key == "replicas":
 		*n = yaml.Node{}
-		mark(used, model.Dropped)
-	case open && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")):
+		markUnset(used, model.Dropped)
+	case hasUnset && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")):
 		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameOf(placeholder.FindStringSubmatch(s)[1]) }), plain)
-		mark(used, model.Named)
+		markUnset(used, model.Named)
 	default:
 		replace(n, text, plain)
 	}
 	for i := range used {
 		used[i].Default = n.Value
 	}
-	f.found, f.edited = append(f.found, used...), true
+	f.found = append(f.found, used...)
+	f.edited = true
 }
 
 // eval substitutes the variables that have a value or a default, and leaves the others:
 // one that is unknown must not hide the change of another in the same text.
-func (f *filler) eval(template string, use model.Placeholder) (text string, used []model.Placeholder, open bool, err error) {
+func (f *filler) eval(template string, use model.Placeholder) (text string, used []model.Placeholder, hasUnset bool, err error) {
 	for unset := map[string]bool{}; ; {
 		used = nil
 		text, err = envsubst.Eval(template, func(name string) (string, bool) {
-			value, how, ok := f.value(name)
+			value, how, ok := f.lookUp(name)
 			if unset[name] {
 				value, how, ok = "${"+name+"}", model.Open, true
 			}
@@ -183,7 +185,7 @@ func (f *filler) eval(template string, use model.Placeholder) (text string, used
 	}
 }
 
-func mark(used []model.Placeholder, use model.Use) {
+func markUnset(used []model.Placeholder, use model.Use) {
 	for i := range used {
 		if used[i].Use == model.Open {
 			used[i].Use = use
@@ -194,7 +196,8 @@ func mark(used []model.Placeholder, use model.Use) {
 // replace puts text into a scalar. If it is plain, it is read as YAML and may become a
 // number, a list or a map.
 func replace(n *yaml.Node, text string, plain bool) {
-	if n.Value = text; !plain {
+	n.Value = text
+	if !plain {
 		return
 	}
 	n.Tag = "!!str"
@@ -209,14 +212,14 @@ func replace(n *yaml.Node, text string, plain bool) {
 	parsed, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
 	if err == nil {
 		read := parsed.Node(0)
-		moveTo(read, n.Line, n.Column)
+		setPosition(read, n.Line, n.Column)
 		*n = *read
 	}
 }
 
-func moveTo(n *yaml.Node, line, column int) {
+func setPosition(n *yaml.Node, line, column int) {
 	n.Line, n.Column = line, column
 	for _, child := range n.Content {
-		moveTo(child, line, column)
+		setPosition(child, line, column)
 	}
 }

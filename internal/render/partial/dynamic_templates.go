@@ -11,15 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 )
 
-// This file runs templates whose name or text is a value. A hidden text is taken for data. But an
-// unknown value can also select visible text, or be a part of it, and that may have actions.
+// This file evaluates `include` and `tpl` when the template's name or text is unknown. An unknown
+// value has a stand-in, a concrete value that is used in its place. Text from a hidden input is
+// assumed to have no {{ actions }}, but an unknown value may also contain visible text that has some.
 
-// code says which visible actions an unknown text may hold.
-type code uint8
+// actionSet says which template actions an unknown text may contain.
+type actionSet uint8
 
 const (
-	// shownActions are all in the stand-in, so running that covers them.
-	shownActions code = 1 << iota
+	// standInActions are all in the stand-in, so evaluating the stand-in covers them.
+	standInActions actionSet = 1 << iota
 	// unseenActions may be missing from the stand-in. They can read anything.
 	unseenActions
 	// modifyingActions may modify a map.
@@ -28,8 +29,8 @@ const (
 	callingActions
 )
 
-// unseen is the code of a value that is selected or computed from one with this code.
-func (c code) unseen() code {
+// derived returns the actions of a value that is selected or computed from one with these actions.
+func (c actionSet) derived() actionSet {
 	if c == 0 {
 		return 0
 	}
@@ -37,13 +38,13 @@ func (c code) unseen() code {
 }
 
 var (
-	action        = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
+	actionPattern = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 	modifyingCall = regexp.MustCompile(`[\s({|](?:set|unset|(?:mustM|m)erge(?:Overwrite)?)[\s)}|]`)
 	// templateCall captures the name of the template, if that is a constant.
 	templateCall = regexp.MustCompile(`[\s({|](?:(?:include|template|block)\s+("[^"]*")|include\s|tpl\s)`)
 )
 
-func codeOfText(text string) code {
+func actionsInText(text string) actionSet {
 	start := strings.LastIndex(text, "{{")
 	switch {
 	case start < 0:
@@ -51,8 +52,8 @@ func codeOfText(text string) code {
 	case !strings.Contains(text[start:], "}}"): // an unknown value may complete the action
 		return unseenActions | modifyingActions
 	}
-	c := shownActions
-	for _, one := range action.FindAllString(text, -1) {
+	c := standInActions
+	for _, one := range actionPattern.FindAllString(text, -1) {
 		if modifyingCall.MatchString(one) {
 			c |= modifyingActions
 		}
@@ -63,53 +64,53 @@ func codeOfText(text string) code {
 	return c
 }
 
-// codeOf finds the actions in a known value, such as a text or the files of a chart.
-func codeOf(v reflect.Value) (c code) {
+// actionsIn finds the actions in a known value, such as a text or the files of a chart.
+func actionsIn(v reflect.Value) (c actionSet) {
 	switch {
 	case v.Kind() == reflect.String:
-		return codeOfText(v.String())
+		return actionsInText(v.String())
 	case v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
-		return codeOfText(string(v.Bytes()))
+		return actionsInText(string(v.Bytes()))
 	case v.Kind() == reflect.Slice, v.Kind() == reflect.Map:
 		for _, element := range v.Seq2() {
-			c |= codeOf(element)
+			c |= actionsIn(element)
 		}
 	}
 	return c
 }
 
-// codeOfResult is the code of what a function returns, given that of its arguments.
-func codeOfResult(name string, args []any, given code) code {
+// actionsInResult returns the actions in the result of a function, given those in its arguments.
+func actionsInResult(name string, args []any, inArgs actionSet) actionSet {
 	switch name {
 	case "toYaml", "toJson", "toString", "quote", "squote", "print", "cat": // these keep all of their arguments
-		return given
+		return inArgs
 	case "printf":
 		if format, known := args[0].(string); known && !strings.Contains(format, "{{") {
-			return given
+			return inArgs
 		}
 	case "b64dec", "b32dec", "decryptAES":
-		if u, ok := args[len(args)-1].(*unknown); ok && (u.verbatim || u.typed) {
-			return given | unseenActions // it is one value, which its stand-in shows if it is visible
+		if u, ok := args[len(args)-1].(*unknown); ok && (u.rawInput || u.typeKnown) {
+			return inArgs | unseenActions // a single input value, whose stand-in shows any visible text
 		}
-		return given | unseenActions | modifyingActions
+		return inArgs | unseenActions | modifyingActions
 	}
-	return given.unseen()
+	return inArgs.derived()
 }
 
-// modifies reports whether a template, or one that it calls, may modify a map.
-func (e *Evaluator) modifies(name string, visited map[string]bool) bool {
+// mayModifyMaps reports whether a template, or one that it calls, may modify a map.
+func (e *Evaluator) mayModifyMaps(name string, visited map[string]bool) bool {
 	d := e.templates[name]
 	if visited[name] || d.tree == nil {
 		return false
 	}
 	visited[name] = true
-	for _, one := range action.FindAllString(d.tree.Root.String(), -1) {
+	for _, one := range actionPattern.FindAllString(d.tree.Root.String(), -1) {
 		if modifyingCall.MatchString(one) {
 			return true
 		}
 		for _, call := range templateCall.FindAllStringSubmatch(one, -1) {
 			callee, err := strconv.Unquote(call[1])
-			if err != nil || e.modifies(callee, visited) {
+			if err != nil || e.mayModifyMaps(callee, visited) {
 				return true
 			}
 		}
@@ -117,8 +118,8 @@ func (e *Evaluator) modifies(name string, visited map[string]bool) bool {
 	return false
 }
 
-// anyModifies reports whether any named template has a function that modifies a map.
-func (e *Evaluator) anyModifies() bool {
+// anyTemplateModifiesMaps reports whether any named template has a function that modifies a map.
+func (e *Evaluator) anyTemplateModifiesMaps() bool {
 	for _, d := range e.templates {
 		if d.tree != nil && d.tree != d.file.main && d.file.definesModifier() {
 			return true
@@ -131,7 +132,7 @@ func (e *Evaluator) anyModifies() bool {
 func (e *Evaluator) capture(d definition, dot any) (Text, error) {
 	output := e.output
 	e.output = nil
-	err := e.run(d, dot)
+	err := e.runTemplate(d, dot)
 	output, e.output = e.output, output
 	return output, err
 }
@@ -144,28 +145,28 @@ func (e *Evaluator) include(name string, dot any) (any, error) {
 	if !ok {
 		return nil, e.errorf("no template %q is defined", name)
 	}
-	if e.calls[name] >= maxRecursion && e.unlikely(anySource) {
-		return e.skip(name, dot, e.modifies(name, map[string]bool{})), nil
+	if e.callDepth[name] >= maxRecursion && e.inUnlikelyBranch(anySource) {
+		return e.skipTemplate(name, dot, e.mayModifyMaps(name, map[string]bool{})), nil
 	}
-	e.calls[name]++
+	e.callDepth[name]++
 	text, err := e.capture(d, dot)
-	e.calls[name]--
+	e.callDepth[name]--
 	return text.value(), err
 }
 
-// skip stands for a template that is not evaluated. Its output depends on all that it can read,
-// and so does all that it can modify.
-func (e *Evaluator) skip(template, dot any, modifies bool) *unknown {
-	output := derive(e.summarize([]any{template, dot}), "any output", e.sources)
-	output.invented, output.shape = true, scalarShape
-	output.causes.code = output.causes.code.unseen()
+// skipTemplate returns the output of a template that is not evaluated: an unknown value that depends on
+// all that the template can read. If it may modify maps, those become unknown too.
+func (e *Evaluator) skipTemplate(template, dot any, modifies bool) *unknown {
+	output := derive(e.summarize([]any{template, dot}), "any output", e.sourcesDigest)
+	output.arbitraryStandIn, output.shape = true, scalarShape
+	output.causes.actions = output.causes.actions.derived()
 	for _, b := range e.branches {
 		output.causes.Sources |= b.when.causes.Sources
 	}
 	if modifies && !e.isLargeContext(dot) {
 		reachable := derive(output, "reachable")
-		reachable.contents = e.contentsOf(dot)
-		e.modify(reachable, modification{operation: "a template that depends on a hidden input", value: dot, deep: true})
+		reachable.aliases = e.aliasNodeFor(dot)
+		e.writeThroughUnknown(reachable, modification{operation: "a template that depends on a hidden input", value: dot, deep: true})
 	}
 	return output
 }
@@ -176,7 +177,7 @@ func (e *Evaluator) skip(template, dot any, modifies bool) *unknown {
 func (e *Evaluator) isLargeContext(dot any) bool {
 	found := map[uintptr]bool{}
 	for queue := []any{dot}; len(queue) > 0 && len(found) <= maxAliases; queue = queue[1:] {
-		e.visit(0)
+		e.chargeVisit(0)
 		if m, _ := asMap(queue[0]); m != nil && !found[address(m)] {
 			found[address(m)] = true
 			queue = slices.AppendSeq(queue, maps.Values(m))
@@ -193,11 +194,11 @@ func (e *Evaluator) isLargeContext(dot any) bool {
 
 // includeAny calls a template whose name may be unknown.
 func (e *Evaluator) includeAny(name, dot any) (any, error) {
-	switch name := e.resolve(name).(type) {
+	switch name := e.narrow(name).(type) {
 	case string:
 		return e.include(name, dot)
 	case *choice:
-		return e.each(name, func(side any) (any, error) { return e.includeAny(side, dot) })
+		return e.forkOnChoice(name, func(side any) (any, error) { return e.includeAny(side, dot) })
 	}
 	u := e.summarize(name)
 	standIn := func(name string) (any, error) { return e.include(name, dot) }
@@ -205,39 +206,39 @@ func (e *Evaluator) includeAny(name, dot any) (any, error) {
 		if texts := e.visibleTexts(u); texts != nil {
 			return e.includeOneOf(u, texts, dot)
 		}
-		return e.skip(u, dot, e.anyModifies()), nil
+		return e.skipTemplate(u, dot, e.anyTemplateModifiesMaps()), nil
 	}
-	return e.unknownCode(u, standIn, other)
+	return e.forkOnStandIn(u, standIn, other)
 }
 
-// unknownCode runs the stand-in of a template's name or text. Other gives the output if the
-// real one differs.
-func (e *Evaluator) unknownCode(u *unknown, run func(string) (any, error), other func() (any, error)) (any, error) {
+// forkOnStandIn runs the stand-in of a template's name or text. otherwise gives the output for the case
+// that the real value differs.
+func (e *Evaluator) forkOnStandIn(u *unknown, run func(string) (any, error), otherwise func() (any, error)) (any, error) {
 	standIn, isText := u.standIn.(string)
-	if !isText || u.invented {
-		return other()
+	if !isText || u.arbitraryStandIn {
+		return otherwise()
 	}
-	return e.fork(ask(u, "as assumed", true), func() (any, error) { return run(standIn) }, other)
+	return e.fork(newCondition(u, "as assumed", true), func() (any, error) { return run(standIn) }, otherwise)
 }
 
 func (e *Evaluator) tpl(source, dot any) (any, error) {
-	switch source := e.resolve(source).(type) {
+	switch source := e.narrow(source).(type) {
 	case string:
 		return e.tplString(source, dot)
 	case *choice:
-		return e.each(source, func(side any) (any, error) { return e.tpl(side, dot) })
+		return e.forkOnChoice(source, func(side any) (any, error) { return e.tpl(side, dot) })
 	case Text:
 		u := source.summary()
-		u.invented = false
+		u.arbitraryStandIn = false
 		return e.tplUnknown(source, u, dot)
 	case *unknown:
-		return e.tplUnknown(source, e.edited(source), dot)
+		return e.tplUnknown(source, e.withCurrentEdits(source), dot)
 	}
 	return nil, e.errorf("wrong type for value; expected string; got %T", source)
 }
 
 func (e *Evaluator) tplUnknown(source any, u *unknown, dot any) (any, error) {
-	actions := u.causes.code
+	actions := u.causes.actions
 	if text, _ := u.standIn.(string); actions&unseenActions == 0 && !strings.Contains(text, "{{") {
 		return source, nil
 	}
@@ -245,13 +246,13 @@ func (e *Evaluator) tplUnknown(source any, u *unknown, dot any) (any, error) {
 	other := func() (any, error) {
 		if actions&unseenActions == 0 {
 			output := derive(u, "tpl")
-			output.causes = output.causes.withoutCode()
+			output.causes = output.causes.withoutActions()
 			return output, nil
 		}
-		modifies := actions&modifyingActions != 0 || actions&callingActions != 0 && e.anyModifies()
-		return e.skip(u, dot, modifies), nil
+		modifies := actions&modifyingActions != 0 || actions&callingActions != 0 && e.anyTemplateModifiesMaps()
+		return e.skipTemplate(u, dot, modifies), nil
 	}
-	return e.unknownCode(u, standIn, other)
+	return e.forkOnStandIn(u, standIn, other)
 }
 
 func (e *Evaluator) tplString(source string, dot any) (any, error) {
@@ -279,7 +280,7 @@ func (e *Evaluator) tplString(source string, dot any) (any, error) {
 	return text.value(), err
 }
 
-// giveUp ends an evaluation that cannot tell what depends on the unknown values. It does not return.
+// giveUp ends an evaluation that cannot track the unknown values any further. It does not return.
 func (e *Evaluator) giveUp(format string, args ...any) {
 	e.budget.Exceed(format, args...)
 }

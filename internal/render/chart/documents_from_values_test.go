@@ -7,7 +7,7 @@ import (
 )
 
 func TestWhereAnActionCanStartADocument(t *testing.T) {
-	defined := definitions{}
+	defined := namedTemplates{}
 	defined.add(`{{ define "loop" }}{{ include "loop" . }}{{ end }}{{ define "outer" }}{{ include "inner" . }}{{ end }}{{ define "inner" }}{{ . }}{{ end }}`)
 	for name, tc := range map[string]struct {
 		template string
@@ -21,6 +21,6 @@ func TestWhereAnActionCanStartADocument(t *testing.T) {
 		"through two templates":             {`{{ include "outer" . }}`, true},
 		"not in one that only calls itself": {`{{ include "loop" . }}`, false},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, defined.passesDocuments(tc.template, map[string]bool{})) })
+		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, defined.emitsDocuments(tc.template, map[string]bool{})) })
 	}
 }

@@ -15,22 +15,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// limits say what the texts of a chart and its values can produce, whichever way they are rendered.
-type limits struct {
-	// unbounded is true if that may be machine-related, or a unit.
+// outputBounds say what a chart and its values can produce at most, judging by their text alone. They
+// narrow a gap (a part that is not rendered), so that an add-on without machines can pass the gate.
+type outputBounds struct {
+	// unbounded is true if the output may be machine-related, or a Flux or Argo CD object.
 	unbounded bool
-	// holds are the kinds that a pool may refer to.
-	holds []kinds.Link
-	// hasSSHKey is true if the text names the key from which HyperShift reads one.
+	// objects are the kinds, and names if known, that the output may contain.
+	objects []kinds.Link
+	// hasSSHKey is true if the text names the Secret key from which HyperShift reads an SSH key.
 	hasSSHKey bool
 	// hasWorkloads is true if a template gives pods.
-	hasWorkloads bool
-	// passesValues is true if a template writes whole documents that come from values.
-	passesValues bool
+	hasWorkloads           bool
+	emitsValuesAsDocuments bool
 	// computesAPI is true if a template computes an apiVersion, and computesType if it also
 	// computes the kind beside it.
 	computesAPI, computesType bool
-	// namesMachineTypes is true if the text has a part of a type that is machine-related or a unit.
+	// namesMachineTypes is true if the text names a group or kind of machines, or of Flux.
 	namesMachineTypes bool
 }
 
@@ -49,17 +49,17 @@ var (
 	literalName = newLineSearch(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`, "metadata:")
 )
 
-// limitsOf joins the limits of a chart with those of further texts.
-func limitsOf(g *render.Graph, c *helm.Chart, texts []string) limits {
-	l := chartLimits(g, c)
-	l.holds = slices.Clone(l.holds)
+// boundsOf returns the bounds of a chart together with further texts.
+func boundsOf(g *render.Graph, c *helm.Chart, texts []string) outputBounds {
+	l := chartBounds(g, c)
+	l.objects = slices.Clone(l.objects)
 	for _, text := range texts {
-		l.widen(text)
+		l.addText(text)
 	}
 	return l
 }
 
-// visibleTexts are the inputs of a release beside its chart.
+// visibleTexts returns the readable inputs of a release besides its chart.
 func visibleTexts(rel *Release, options helm.Release) []string {
 	values := []Values{options.Values, options.Defaults}
 	text, err := sigsyaml.Marshal(values)
@@ -69,16 +69,16 @@ func visibleTexts(rel *Release, options helm.Release) []string {
 	return append(slices.Clone(rel.PostRenderers), string(text))
 }
 
-func (l *limits) widen(text string) {
-	l.widenTypes(text)
+func (l *outputBounds) addText(text string) {
+	l.addTypes(text)
 	l.hasSSHKey = l.hasSSHKey || strings.Contains(text, "id_rsa.pub")
 	for _, document := range helm.SplitDocuments(text) {
 		l.addKinds(document)
 	}
 }
 
-// widenTypes finds out whether a text can give something machine-related, or a unit.
-func (l *limits) widenTypes(text string) {
+// addTypes finds out whether a text can make the output unbounded.
+func (l *outputBounds) addTypes(text string) {
 	if manifest.Mentioned(text).Has(manifest.Clusters | manifest.Definitions) {
 		l.unbounded = true
 	}
@@ -91,11 +91,11 @@ func (l *limits) widenTypes(text string) {
 	}
 }
 
-// addComputedAPIs judges each computed apiVersion by the kind beside it.
-func (l *limits) addComputedAPIs(document string) {
+// addComputedAPIs classifies each computed apiVersion by the kind in the same map.
+func (l *outputBounds) addComputedAPIs(document string) {
 	for _, at := range computedAPI.FindAllStringIndex(document, -1) {
 		l.computesAPI = true
-		beside := kindsBeside(document, at[0])
+		beside := siblingKinds(document, at[0])
 		l.computesType = l.computesType || len(beside) == 0
 		for _, kind := range beside {
 			switch {
@@ -108,9 +108,9 @@ func (l *limits) addComputedAPIs(document string) {
 	}
 }
 
-// kindsBeside lists the values of `kind` in the map whose apiVersion is at an offset, in all of
-// its branches. A computed one is empty.
-func kindsBeside(document string, offset int) (found []string) {
+// siblingKinds lists the values of `kind`, in all template branches, in the map whose apiVersion is at
+// offset. A computed value is "".
+func siblingKinds(document string, offset int) (found []string) {
 	start := strings.LastIndex(document[:offset], "\n") + 1
 	if strings.Trim(document[start:offset], " -") != "" {
 		return nil // it is in flow style, or in an action
@@ -141,48 +141,48 @@ func kindsBeside(document string, offset int) (found []string) {
 	return found
 }
 
-func (l *limits) addKinds(document string) {
+func (l *outputBounds) addKinds(document string) {
 	found := kindLine.FindAllStringSubmatch(document, -1)
 	for _, m := range found {
-		held, name := []string{m[1]}, ""
+		objectKinds, name := []string{m[1]}, ""
 		switch {
 		case m[1] == "{{":
-			held = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind}
+			objectKinds = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind}
 		case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets, of any name
-			held = []string{manifest.Secret.Kind}
+			objectKinds = []string{manifest.Secret.Kind}
 		}
-		if names := literalName.FindAllStringSubmatch(document, 2); len(found) == 1 && len(names) == 1 && held[0] == m[1] {
+		if names := literalName.FindAllStringSubmatch(document, 2); len(found) == 1 && len(names) == 1 && objectKinds[0] == m[1] {
 			name = names[0][1]
 		}
-		for _, kind := range held {
-			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(l.holds, link) {
-				l.holds = append(l.holds, link)
+		for _, kind := range objectKinds {
+			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(l.objects, link) {
+				l.objects = append(l.objects, link)
 			}
 		}
 	}
 }
 
-// mayMatter leaves out a computed name that would otherwise match every Secret, although the only
-// one that reaches nodes is an SSH key.
-func (l *limits) mayMatter(link kinds.Link) bool {
+// mayReachNodes is false for a Secret with a computed name, unless the chart has an SSH key. Such a
+// link would match every Secret, but only an SSH key reaches nodes.
+func (l *outputBounds) mayReachNodes(link kinds.Link) bool {
 	return link.Name != "" || link.Kind != manifest.Secret.Kind || l.hasSSHKey
 }
 
-// hiding says what a release takes that cannot be read.
-type hiding int
+// hiddenInputs says which inputs of a release cannot be read.
+type hiddenInputs int
 
 const (
-	hidesNothing hiding = iota
+	hidesNothing hiddenInputs = iota
 	// hidesSource is for a source of values that is wholly encrypted or not in the repository.
 	hidesSource
 	// hidesValues is for single values. Their keys may show that they are whole objects.
 	hidesValues
 )
 
-// noPoolInValues is the assumption on which an add-on with a hidden source of values passes.
+// noPoolInValues is assumed for an add-on (a chart with workloads) whose values cannot be read.
 const noPoolInValues = "its hidden values bring in no pool through a list such as `extraObjects`"
 
-func hidingOf(r *render.Recipe, rel *Release, options helm.Release) hiding {
+func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hiddenInputs {
 	switch {
 	case render.WhyHidden(fmt.Sprint(options.Values, options.Defaults)) != "", len(options.Assumed) > 0:
 		return hidesValues
@@ -194,34 +194,35 @@ func hidingOf(r *render.Recipe, rel *Release, options helm.Release) hiding {
 	return hidesNothing
 }
 
-// bound notes in the gap of a chart if it can produce nothing machine-related and no unit.
-func (l limits) bound(gap render.Gap, hides hiding) render.Gap {
-	takesObjects := hides != hidesNothing && (l.passesValues || l.computesType)
+// narrowGap limits a gap to the listed objects, if the chart can produce nothing machine-related.
+func (l outputBounds) narrowGap(gap render.Gap, hidden hiddenInputs) render.Gap {
+	mayInjectObjects := hidden != hidesNothing && (l.emitsValuesAsDocuments || l.computesType)
 	switch {
 	case l.unbounded:
 		return gap
-	case takesObjects && hides == hidesSource && l.hasWorkloads:
+	case mayInjectObjects && hidden == hidesSource && l.hasWorkloads:
 		gap.Assumption = noPoolInValues
-	case takesObjects:
+	case mayInjectObjects:
 		return gap
 	}
-	gap.Extent, gap.Holds = render.OnlyListed, lists.Filter(l.holds, l.mayMatter)
-	if slices.Contains(l.holds, kinds.Link{Kind: manifest.Secret.Kind}) {
+	gap.Extent = render.OnlyListed
+	gap.Holds = lists.Filter(l.objects, l.mayReachNodes)
+	if slices.Contains(l.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
 		gap.Holds = append(gap.Holds, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
 	}
 	if l.computesType {
-		gap.Holds = append(gap.Holds, render.AnyInHouseKind)
+		gap.Holds = append(gap.Holds, render.AnyCustomKind)
 	}
 	slices.SortFunc(gap.Holds, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
 	return gap
 }
 
-// Bound notes in the gap of a chart that is not rendered if its templates and the texts of its
-// values can produce nothing machine-related and no unit.
-func Bound(r *render.Recipe, gap render.Gap, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Gap {
-	hides := hidesNothing
+// NarrowGap limits the gap of an unrendered chart to the objects that its templates and texts can
+// produce, if none of them is machine-related or a Flux or Argo CD object.
+func NarrowGap(r *render.Recipe, gap render.Gap, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Gap {
+	hidden := hidesNothing
 	if hasHiddenValues {
-		hides = hidesValues
+		hidden = hidesValues
 	}
-	return limitsOf(r.Graph, c, texts).bound(gap, hides)
+	return boundsOf(r.Graph, c, texts).narrowGap(gap, hidden)
 }

@@ -10,15 +10,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// GenerateOpaque returns the Applications that a set may generate from data outside the
-// input. Each stands for any number of real ones, and has stand-ins where that data goes.
+// GenerateOpaque returns the Applications that a set may generate from data outside the input, such as
+// pull requests. Each stands for any number of real ones, and has placeholders where that data goes.
 // Generate returns the others. An error means that nothing can be said about them.
 func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 	e, err := newExpansion(set, env)
 	if err != nil {
 		return nil, err
 	}
-	e.partial = true
+	e.allowsExternal = true
 	var apps []Application
 	for _, entry := range e.set.Spec.Generators {
 		for _, kind := range generatorKinds(entry) {
@@ -28,10 +28,10 @@ func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 			}
 			template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
 			for _, r := range rows {
-				if !r.outside {
+				if !r.isExternal {
 					continue
 				}
-				_, data, err := e.application(template, r.params)
+				_, data, err := e.renderApplication(template, r.params)
 				if err != nil {
 					return nil, err
 				}
@@ -45,9 +45,9 @@ func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 	return apps, nil
 }
 
-// outsideParameters are the parameters of the generators that need outside data, besides
+// externalParameters are the parameters of the generators that need outside data, besides
 // their values. Those of a plugin can have any name.
-var outsideParameters = map[string][]string{
+var externalParameters = map[string][]string{
 	"clusters":                {"name", "nameNormalized", "server", "project", "metadata", "clusters"},
 	"clusterDecisionResource": {"name", "server", "clusterName", "reason"},
 	"scmProvider":             {"organization", "repository", "repository_id", "url", "branch", "branchNormalized", "sha", "short_sha", "short_sha_7", "labels"},
@@ -56,52 +56,56 @@ var outsideParameters = map[string][]string{
 	},
 }
 
-// outsideRow stands for all results of a generator that are not in the input.
-func (e *expansion) outsideRow(kind string, g generator) (row, error) {
-	own := object{}
+// externalRow returns the row (set of parameters) that stands for all of a generator's results outside
+// the input.
+func (e *expansion) externalRow(kind string, g generator) (row, error) {
+	knownParams := object{}
 	if kind == "clusters" && !g.FlatList {
-		own = object{"name": otherCluster, "nameNormalized": otherCluster}
+		knownParams = object{"name": otherCluster, "nameNormalized": otherCluster}
 	}
-	params, err := e.withValues(own, g.Values)
-	hides, known := outsideParameters[kind]
-	return row{params: params, outside: true, hides: hides, arbitrary: !known}, err
+	params, err := e.withValues(knownParams, g.Values)
+	names, isKnownKind := externalParameters[kind]
+	return row{params: params, isExternal: true, externalParams: names, mayHaveAnyParam: !isKnownKind}, err
 }
 
-// withoutHidden removes the parameters that outside data of another row may override.
-func withoutHidden(params object, over row) object {
+// withoutOverridden removes the parameters that outside data of another row may override.
+func withoutOverridden(params object, over row) object {
 	maps.DeleteFunc(params, func(key string, _ any) bool {
 		top, _, _ := strings.Cut(key, ".")
-		return slices.Contains(over.hides, top)
+		return slices.Contains(over.externalParams, top)
 	})
 	return params
 }
 
-// mergeOutside returns what a generator of a merge may make of the rows before it, where
-// one side's key is not known. Keys are unique, so those in taken can match nothing else.
-func (e *expansion) mergeOutside(bases, overrides []row, keys []string, taken map[string]bool) ([]row, error) {
+// mergeExternal returns the rows that a merge generator may produce where one of the two rows is
+// external, so that its merge key is unknown. Keys are unique, so those in matchedKeys can match
+// nothing else.
+func (e *expansion) mergeExternal(bases, overrides []row, keys []string, matchedKeys map[string]bool) ([]row, error) {
 	var out []row
 	for _, base := range bases {
 		for _, over := range overrides {
 			known := over
-			if over.outside {
+			if over.isExternal {
 				known = base
 			}
 			key, err := mergeKey(known.params, keys)
 			if err != nil {
 				return nil, err
 			}
-			if !base.outside && !over.outside || !known.outside && taken[key] {
+			bothKnown := !base.isExternal && !over.isExternal
+			if bothKnown || !known.isExternal && matchedKeys[key] {
 				continue
 			}
 			from := base
-			if over.arbitrary {
+			if over.mayHaveAnyParam {
 				from.params = nil
 			}
-			merged, err := e.override(from, over)
+			merged, err := e.mergeRows(from, over)
 			if err != nil {
 				return nil, err
 			}
-			if out = append(out, merged); len(out) > maxApplications {
+			out = append(out, merged)
+			if len(out) > maxApplications {
 				return nil, errTooMany
 			}
 		}
@@ -109,18 +113,18 @@ func (e *expansion) mergeOutside(bases, overrides []row, keys []string, taken ma
 	return out, nil
 }
 
-// mayMatch is matches for a selector or parameters that may have stand-ins.
+// mayMatch is matchesSelector, but true if the selector or the parameters have placeholders.
 func (e *expansion) mayMatch(selector metav1.LabelSelector, flat object) (bool, error) {
-	if e.partial && IsOpaque(fmt.Sprint(selector, flat)) {
+	if e.allowsExternal && IsOpaque(fmt.Sprint(selector, flat)) {
 		return true, nil
 	}
-	return matches(selector, flat)
+	return matchesSelector(selector, flat)
 }
 
 // patchesSource matches a templatePatch that may change the sources of an Application.
 var patchesSource = regexp.MustCompile(`source|to\w*(Yaml|Json)`)
 
-// maySelect reports whether a generator's pattern with stand-ins may select a path.
+// maySelect reports whether a generator's pattern with placeholders may select a path.
 func (e *expansion) maySelect(pattern, name string, match func(pattern, name string) bool) bool {
 	if MayName(pattern, name, nil) {
 		return MayName(pattern, name, e.env.Clusters)

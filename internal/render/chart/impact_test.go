@@ -29,32 +29,32 @@ func TestWhatADocumentCanReach(t *testing.T) {
 	pools := typed(clusterAPI, "MachinePool")
 	for name, tc := range map[string]struct {
 		types, items partial.Types
-		want         reach
+		want         impact
 	}{
-		"a pool":                             {types: pools, want: reachesMachines},
-		"a machine template":                 {types: typed("infrastructure."+clusterAPI, "AWSMachineTemplate"), want: reachesIfEdited},
-		"a unit":                             {types: typed("helm.toolkit.fluxcd.io/v2", "HelmRelease"), want: reachesIfEdited},
-		"an add-on of Cluster API":           {types: typed("addons."+clusterAPI, "ClusterResourceSet"), want: reachesNothing},
-		"a ConfigMap":                        {types: typed("v1", "ConfigMap"), want: reachesByName},
-		"a Namespace":                        {types: typed("v1", "Namespace"), want: reachesByName},
-		"a custom resource":                  {types: typed("example.com/v1", "Widget"), want: reachesByName},
-		"a workload":                         {types: typed("apps/v1", "Deployment"), want: reachesNothing},
-		"no kind":                            {types: typed("v1", ""), want: reachesByType},
-		"no API":                             {types: typed("", "Service"), want: reachesByType},
-		"any kind of an unrelated API":       {types: typed("apps/v1", "Deployment?"), want: reachesByName},
-		"any kind of Cluster API":            {types: typed("infrastructure."+clusterAPI, "AWSMachineTemplate?"), want: reachesMachines},
-		"any kind of Flux":                   {types: typed("helm.toolkit.fluxcd.io/v2", "?"), want: reachesMachines},
-		"any kind of any API":                {types: typed("?", "?"), want: reachesByType},
-		"a configuration of any API":         {types: typed("?", "TalosConfig"), want: reachesByType},
-		"a pool of any API":                  {types: typed("?", "MachinePool"), want: reachesMachines},
-		"a unit of any API":                  {types: typed("?", "HelmRelease"), want: reachesMachines},
-		"a built-in kind of any API":         {types: typed("?", "Ingress"), want: reachesNothing},
-		"a list of pools":                    {types: typed("v1", "List"), items: pools, want: reachesMachines},
-		"pools in what may be a list":        {types: typed("v1", "?"), items: pools, want: reachesMachines},
-		"items of an object that is no list": {types: typed("v1", "Service"), items: pools, want: reachesNothing},
+		"a pool":                             {types: pools, want: impactOnMachines},
+		"a machine template":                 {types: typed("infrastructure."+clusterAPI, "AWSMachineTemplate"), want: impactIfEdited},
+		"a unit":                             {types: typed("helm.toolkit.fluxcd.io/v2", "HelmRelease"), want: impactIfEdited},
+		"an add-on of Cluster API":           {types: typed("addons."+clusterAPI, "ClusterResourceSet"), want: noImpact},
+		"a ConfigMap":                        {types: typed("v1", "ConfigMap"), want: impactByName},
+		"a Namespace":                        {types: typed("v1", "Namespace"), want: impactByName},
+		"a custom resource":                  {types: typed("example.com/v1", "Widget"), want: impactByName},
+		"a workload":                         {types: typed("apps/v1", "Deployment"), want: noImpact},
+		"no kind":                            {types: typed("v1", ""), want: impactByType},
+		"no API":                             {types: typed("", "Service"), want: impactByType},
+		"any kind of an unrelated API":       {types: typed("apps/v1", "Deployment?"), want: impactByName},
+		"any kind of Cluster API":            {types: typed("infrastructure."+clusterAPI, "AWSMachineTemplate?"), want: impactOnMachines},
+		"any kind of Flux":                   {types: typed("helm.toolkit.fluxcd.io/v2", "?"), want: impactOnMachines},
+		"any kind of any API":                {types: typed("?", "?"), want: impactByType},
+		"a configuration of any API":         {types: typed("?", "TalosConfig"), want: impactByType},
+		"a pool of any API":                  {types: typed("?", "MachinePool"), want: impactOnMachines},
+		"a unit of any API":                  {types: typed("?", "HelmRelease"), want: impactOnMachines},
+		"a built-in kind of any API":         {types: typed("?", "Ingress"), want: noImpact},
+		"a list of pools":                    {types: typed("v1", "List"), items: pools, want: impactOnMachines},
+		"pools in what may be a list":        {types: typed("v1", "?"), items: pools, want: impactOnMachines},
+		"items of an object that is no list": {types: typed("v1", "Service"), items: pools, want: noImpact},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tc.want, reachOf(partial.Document{Types: tc.types, Items: tc.items}))
+			assert.Equal(t, tc.want, impactOf(partial.Document{Types: tc.types, Items: tc.items}))
 		})
 	}
 }

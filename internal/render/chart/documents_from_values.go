@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// This file finds the templates that can write whole documents that come from values.
+// This file finds the templates that can write whole documents from values, as for `extraObjects`.
 
 var (
 	anyAction  = regexp.MustCompile(`(?s)\{\{-?\s*/\*.*?\*/\s*-?\}\}|\{\{.*?\}\}`)
@@ -14,15 +14,15 @@ var (
 	silentAction = regexp.MustCompile(`^\{\{-?\s*(?:/\*|(?:if|else|end|range|with|define|block|break|continue|fail)\b|\$\w*\s*:?=)`)
 	// fixedCall matches the call of a named template whose output is at most trimmed.
 	fixedCall = regexp.MustCompile(`^\{\{-?\s*(?:include|template)\s+"([^"]*)"[^|]*(?:\|\s*trim\s*)?-?\}\}$`)
-	// keptInLine matches the actions whose output is indented or one line.
-	keptInLine = regexp.MustCompile(`indent\s+[^0\s]|\|\s*(?:quote|b64enc|sha256sum)\s*-?\}\}$`)
+	// indentedOrOneLine matches the actions whose output is indented or one line.
+	indentedOrOneLine = regexp.MustCompile(`indent\s+[^0\s]|\|\s*(?:quote|b64enc|sha256sum)\s*-?\}\}$`)
 )
 
-// definitions are the texts of named templates. Several charts may define a name.
-type definitions map[string][]string
+// namedTemplates holds the text of each `define` by name. Several charts may define a name.
+type namedTemplates map[string][]string
 
-// add takes the definitions of a file. Each is taken to reach up to the next.
-func (d definitions) add(text string) {
+// add collects the `define` blocks of a file. Each is assumed to end where the next starts.
+func (d namedTemplates) add(text string) {
 	starts := defineName.FindAllStringSubmatchIndex(text, -1)
 	for i, at := range starts {
 		end := len(text)
@@ -34,9 +34,9 @@ func (d definitions) add(text string) {
 	}
 }
 
-// passesDocuments reports whether a template prints a value at the start of a line without
+// emitsDocuments reports whether a template prints a value at the start of a line without
 // indenting it, itself or through the templates that it calls there.
-func (d definitions) passesDocuments(text string, visited map[string]bool) bool {
+func (d namedTemplates) emitsDocuments(text string, visited map[string]bool) bool {
 	atStart, end := true, 0
 	for _, at := range anyAction.FindAllStringIndex(text, -1) {
 		between, action := text[end:at[0]], text[at[0]:at[1]]
@@ -45,24 +45,24 @@ func (d definitions) passesDocuments(text string, visited map[string]bool) bool 
 		if strings.Contains(between, "\n") || strings.TrimSpace(between) != "" {
 			atStart = strings.TrimSpace(lastLine) == ""
 		}
-		if !atStart || silentAction.MatchString(action) || keptInLine.MatchString(action) {
+		if !atStart || silentAction.MatchString(action) || indentedOrOneLine.MatchString(action) {
 			continue
 		}
 		call := fixedCall.FindStringSubmatch(action)
-		if call == nil || d.calleePasses(call[1], visited) {
+		if call == nil || d.calleeEmitsDocuments(call[1], visited) {
 			return true
 		}
 	}
 	return false
 }
 
-func (d definitions) calleePasses(name string, visited map[string]bool) bool {
+func (d namedTemplates) calleeEmitsDocuments(name string, visited map[string]bool) bool {
 	if visited[name] {
 		return false
 	}
 	visited[name] = true
 	for _, text := range d[name] {
-		if d.passesDocuments(text, visited) {
+		if d.emitsDocuments(text, visited) {
 			return true
 		}
 	}

@@ -11,25 +11,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// foreign plans a definition of another delivery tool.
-func foreign(r *render.Recipe) {
-	r.Immediate = true // the gap names inputs that may change while the definition does not
-	r.AddGap(recordForeign(r))
+// planUnsupported plans an object of a delivery tool that is not supported. It becomes a gap: it is not
+// rendered.
+func planUnsupported(r *render.Recipe) {
+	r.Immediate = true // the gap must exist even if the object is unchanged, since gap.Uses may change
+	r.AddGap(recordUnsupported(r))
 }
 
-// recordForeign makes a unit depend on every ConfigMap and Secret that it may name, and returns its gap.
-func recordForeign(r *render.Recipe) render.Gap {
+// recordUnsupported makes a unit depend on every ConfigMap and Secret that it may name, and returns its gap.
+func recordUnsupported(r *render.Recipe) render.Gap {
 	def := r.Definition()
 	r.RecordField(def.Find("spec"), render.Scheduling...)
 	lookUp := r.LookUp
-	if slices.Contains(installCharts, def.Kind) {
+	if slices.Contains(chartInstallingKinds, def.Kind) {
 		lookUp = r.LookUpValues
 	}
 	if r.Graph.Live == nil {
 		lookUpNames(def.Namespace, def.Find("spec"), lookUp)
 	}
 	name := cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text())
-	gap := render.Gap{Reason: "objects of " + def.Group() + " are not supported", How: render.RenderIt, MayBeUnrelated: true, Name: name, Uses: foreignInputs(def)}
+	gap := render.Gap{Reason: "objects of " + def.Group() + " are not supported", How: render.RenderIt, MayBeUnrelated: true, Name: name, Uses: otherInputs(def)}
 	if kinds.RoleOf(def.GroupKind()) == kinds.Product {
 		gap.How = kinds.Manager(def.GroupKind()) + " makes machines from it: review the change and approve it"
 		gap.MayBeUnrelated = false
@@ -37,11 +38,11 @@ func recordForeign(r *render.Recipe) render.Gap {
 	return gap
 }
 
-// installCharts are the kinds that take the values of a Helm chart from ConfigMaps and Secrets.
-var installCharts = []string{"App", "HelmChart", "HelmOp"}
+// chartInstallingKinds are the kinds that take the values of a Helm chart from ConfigMaps and Secrets.
+var chartInstallingKinds = []string{"App", "HelmChart", "HelmOp"}
 
-// foreignInputs are the inputs of such a definition that its digest does not cover.
-func foreignInputs(def *render.Object) []kinds.Link {
+// otherInputs are the inputs of such a definition that its digest does not cover.
+func otherInputs(def *render.Object) []kinds.Link {
 	return lists.Filter(kinds.Links(def.Find("spec")), func(l kinds.Link) bool {
 		return l.Kind != manifest.ConfigMap.Kind && l.Kind != manifest.Secret.Kind
 	})

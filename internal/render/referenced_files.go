@@ -12,75 +12,74 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The files of a tool that is not run name further files. This file follows those names through
-// helmfiles, their templates, scripts, Jsonnet and the local dependencies of charts.
+// Helmfile, scripts and Jsonnet are not run, but their files name further files. This file follows
+// those names through helmfiles, their templates, scripts, Jsonnet and local chart dependencies.
 
-// reach is the state of one search.
-type reach struct {
+type referenceSearch struct {
 	*Graph
 	found map[string]bool
-	// visited has each file with the folder of the helmfile that leads to it.
+	// visited holds pairs of a file and the working directory from which it was reached.
 	visited map[[2]string]bool
-	// releases are those whose names fill in computed paths. Without any, such a path is a glob.
+	// releases supply the names for computed paths. Without any, such a path becomes a glob.
 	releases []helmfileRelease
 }
 
-// Reached lists some files with all that they lead to, through any number of others.
-func Reached(g *Graph, files []string) []string { return reachedWith(g, files, nil) }
+// ReferencedFiles returns the files and all that they name, directly or indirectly.
+func ReferencedFiles(g *Graph, files []string) []string { return followReferences(g, files, nil) }
 
-// ReachedByOwnReleases narrows what Reached gives for helmfiles: a path that is computed from the
-// name of a release leads only to the files of their releases.
-func ReachedByOwnReleases(g *Graph, helmfiles []string) []string {
-	r := reach{Graph: g}
-	// A release that no file is named after keeps the first search from finding unrelated helmfiles.
+// ReferencedByOwnReleases is ReferencedFiles for helmfiles, except that a path computed from a release
+// name matches only the releases that these helmfiles declare.
+func ReferencedByOwnReleases(g *Graph, helmfiles []string) []string {
+	r := referenceSearch{Graph: g}
+	// A first search finds the helmfiles' parts. Its dummy release keeps computed paths from matching.
 	var releases []helmfileRelease
-	for _, name := range lists.Filter(reachedWith(g, helmfiles, []helmfileRelease{{"-", "-"}}), r.isPartOfHelmfile) {
-		releases = append(releases, g.releasesIn(r.text(name))...)
+	for _, name := range lists.Filter(followReferences(g, helmfiles, []helmfileRelease{{"-", "-"}}), r.isPartOfHelmfile) {
+		releases = append(releases, g.releasesIn(r.readText(name))...)
 	}
-	return reachedWith(g, helmfiles, lists.Distinct(releases))
+	return followReferences(g, helmfiles, lists.Distinct(releases))
 }
 
-func reachedWith(g *Graph, files []string, releases []helmfileRelease) []string {
-	r := reach{Graph: g, found: map[string]bool{}, visited: map[[2]string]bool{}, releases: releases}
+func followReferences(g *Graph, files []string, releases []helmfileRelease) []string {
+	r := referenceSearch{Graph: g, found: map[string]bool{}, visited: map[[2]string]bool{}, releases: releases}
 	for _, name := range files {
 		r.visit(name, path.Dir(name))
 	}
 	return slices.Sorted(maps.Keys(r.found))
 }
 
-// visit follows a file. Its paths may start at its own folder, or at the one that the tool runs in.
-func (r reach) visit(name, runsIn string) {
-	if r.visited[[2]string{name, runsIn}] {
+// visit adds a file and those that it names. Its paths may be relative to its own folder or to workDir.
+func (r referenceSearch) visit(name, workDir string) {
+	if r.visited[[2]string{name, workDir}] {
 		return
 	}
-	r.visited[[2]string{name, runsIn}] = true
+	r.visited[[2]string{name, workDir}] = true
 	r.found[name] = true
 
 	dir := path.Dir(name)
-	folders := lists.Distinct([]string{dir, runsIn})
+	folders := lists.Distinct([]string{dir, workDir})
 	var next []string
 	switch extension := path.Ext(name); {
 	case path.Base(name) == discover.ChartFile:
 		next = r.localDependencies(name)
 	case discover.IsMarker(name) && discover.IsHelmfile(r.Tree, r.store, name):
-		runsIn = dir
+		workDir = dir
 		next = r.namedByHelmfile(name, []string{dir})
 	case r.isPartOfHelmfile(name):
 		next = r.namedByHelmfile(name, folders)
 	case extension == ".gotmpl":
-		for _, text := range forEachRelease(r.text(name), r.releases) {
+		for _, text := range expandForReleases(r.readText(name), r.releases) {
 			next = append(next, r.readByTemplate(text, folders)...)
 		}
 	case slices.Contains([]string{".sh", ".bash", ".jsonnet", ".libsonnet"}, extension):
-		next = r.filesNamedIn(r.text(name), folders)
+		next = r.filesNamedIn(r.readText(name), folders)
 	case valuesfile.HasName(name):
-		for _, reference := range fileReference.FindAllStringSubmatch(r.text(name), -1) {
+		for _, reference := range fileReference.FindAllStringSubmatch(r.readText(name), -1) {
 			next = append(next, r.filesNamedIn(reference[1], folders)...)
 		}
 	}
 
 	for _, file := range next {
-		r.visit(file, runsIn)
+		r.visit(file, workDir)
 	}
 
 	// A base is read in the folder of its parent, and a nested helmfile in its own.
@@ -92,23 +91,23 @@ func (r reach) visit(name, runsIn string) {
 // fileReference matches a value that helmfile takes from another file.
 var fileReference = regexp.MustCompile(`ref\+\w+://([^\s#?"']+)`)
 
-func (r reach) text(name string) string {
+func (r referenceSearch) readText(name string) string {
 	text, _ := r.Tree.ReadFile(name) // the tool could not read it either
 	return string(text)
 }
 
-// helmfileSection matches what a base may hold without being a helmfile by itself.
+// helmfileSection matches the top-level keys of a helmfile base (a file that a helmfile includes).
 var helmfileSection = regexp.MustCompile(`(?m)^(environments|templates|releases|helmfiles|bases|hooks):`)
 
-func (r reach) isPartOfHelmfile(name string) bool {
+func (r referenceSearch) isPartOfHelmfile(name string) bool {
 	if discover.IsHelmfile(r.Tree, r.store, name) {
 		return true
 	}
-	return slices.Contains([]string{".yaml", ".yml", ".gotmpl"}, path.Ext(name)) && helmfileSection.MatchString(r.text(name))
+	return slices.Contains([]string{".yaml", ".yml", ".gotmpl"}, path.Ext(name)) && helmfileSection.MatchString(r.readText(name))
 }
 
-func (r reach) namedByHelmfile(name string, folders []string) []string {
-	texts := forEachRelease(comment.ReplaceAllString(r.text(name), ""), r.releases)
+func (r referenceSearch) namedByHelmfile(name string, folders []string) []string {
+	texts := expandForReleases(lineComment.ReplaceAllString(r.readText(name), ""), r.releases)
 	var files []string
 	for _, text := range texts {
 		files = append(files, r.readByTemplate(text, folders)...)
@@ -119,7 +118,7 @@ func (r reach) namedByHelmfile(name string, folders []string) []string {
 
 	// The lock file pins the versions of charts.
 	stem := strings.TrimSuffix(name, ".gotmpl")
-	files = append(files, r.matching(strings.TrimSuffix(stem, path.Ext(stem))+".lock")...)
+	files = append(files, r.filesMatching(strings.TrimSuffix(stem, path.Ext(stem))+".lock")...)
 	if slices.ContainsFunc(texts, computesPath) {
 		files = append(files, r.filesBelow(folders)...)
 	}
@@ -132,12 +131,12 @@ var (
 	formatVerb     = regexp.MustCompile(`%\w`)
 	// computedRead matches a call that reads a file whose name is no literal.
 	computedRead = regexp.MustCompile(`\b(readFile|readDir|readDirEntries)\s+[($.]|[^"\s]\s*\|\s*readFile\b`)
-	// computedEntry matches a path that is an action as a whole, or that ends in one.
+	// computedEntry matches a path that consists of a template action, or ends in one.
 	computedEntry = regexp.MustCompile(`(?m)^\s*(-|(-\s+)?(path|chart|file):)\s+["']?(\.\.?/\S*)?\{\{[^\n]*\}\}["']?\s*$`)
 )
 
 // readByTemplate lists the files that the actions of a template name, as `readFile` and `exec` do.
-func (r reach) readByTemplate(text string, folders []string) []string {
+func (r referenceSearch) readByTemplate(text string, folders []string) []string {
 	var files []string
 	for _, action := range templateAction.FindAllString(text, -1) {
 		for _, literal := range stringLiteral.FindAllStringSubmatch(action, -1) {
@@ -175,26 +174,26 @@ func computesPath(text string) bool {
 	return false
 }
 
-func (r reach) filesBelow(folders []string) []string {
-	return lists.Filter(lists.Concat(folders, r.Tree.Files), Configures)
+func (r referenceSearch) filesBelow(folders []string) []string {
+	return lists.Filter(lists.Concat(folders, r.Tree.Files), MayAffectOutput)
 }
 
-// filesNamedIn leaves out folders: a script that changes into one does not read all of it.
-func (r reach) filesNamedIn(text string, folders []string) []string {
+// filesNamedIn lists the files that a script names. Folders are left out: `cd` does not read one.
+func (r referenceSearch) filesNamedIn(text string, folders []string) []string {
 	var files []string
-	for _, word := range pathWords(comment.ReplaceAllString(text, "")) {
+	for _, word := range pathWords(lineComment.ReplaceAllString(text, "")) {
 		word = strings.TrimPrefix(strings.TrimSuffix(word, ";"), "*/") // a variable for the script's folder
 		if path.Ext(word) == "" || strings.HasSuffix(word, "*") {
 			continue
 		}
 		for _, dir := range folders {
-			files = append(files, r.matching(path.Join(dir, word))...)
+			files = append(files, r.filesMatching(path.Join(dir, word))...)
 		}
 	}
 	return files
 }
 
-func (r reach) localDependencies(chartFile string) []string {
+func (r referenceSearch) localDependencies(chartFile string) []string {
 	var folders []string
 	for _, dependency := range r.store.File(r.Tree, chartFile).Document().Find("dependencies").Items() {
 		if local, ok := strings.CutPrefix(dependency.Find("repository").Text(), "file://"); ok {

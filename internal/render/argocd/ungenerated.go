@@ -20,21 +20,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// This file covers the Applications that an ApplicationSet may generate from data outside the
+// repository. They become a gap (an unrendered part), narrowed by trying each source they may have.
+
 // maxCandidates limits the sources that are tried for one ApplicationSet.
 const maxCandidates = 2000
 
-// candidate is a source that an Application with opaque parameters may have.
+// candidate is a source that such an Application may have.
 type candidate struct {
 	*sourceBuild
 	// settings identify the Application and its parameters.
-	settings string
-	// opaque is true if an option of the source is not known.
-	opaque bool
+	settings         string
+	hasUnknownOption bool
 }
 
-// recordRest records the Applications that were not generated: because of err, or because
+// recordUngenerated records the Applications that were not generated: because of err, or because
 // Argo CD may know more clusters than the input has.
-func (set *applicationSet) recordRest(generated []appset.Application, err error) {
+func (set *applicationSet) recordUngenerated(generated []appset.Application, err error) {
 	external, needsData := errors.AsType[*appset.ExternalError](err)
 	var gap render.Gap
 	switch {
@@ -47,33 +49,34 @@ func (set *applicationSet) recordRest(generated []appset.Application, err error)
 
 			MayBeUnrelated: true,
 		}
-		gap = render.WithOffer(gap, ", or name the set with --unrelated if the input has the Secrets of all its clusters")
-		if len(generated) > 0 { // those stand for the rest
+		gap = render.WithUnrelatedAdvice(gap, ", or name the set with --unrelated if the input has the Secrets of all its clusters")
+		if len(generated) > 0 { // the generated Applications are assumed to resemble the others
 			gap.Cause, gap.Extent = render.Latent, render.OnlyFields
 		}
 	case needsData && external.Generator == "clusters":
 		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials"}
-		gap = render.WithOffer(gap, render.OrNameSet)
+		gap = render.WithUnrelatedAdvice(gap, render.OrNameSet)
 		gap.MayBeUnrelated = true
 	default:
 		gap = render.UnavailableGap(err)
 	}
-	// Released approvals were recorded without the clusters of SealedSecrets and ExternalSecrets.
+	// Stored approvals were made without the clusters of SealedSecrets and ExternalSecrets.
 	approvesCandidates := err == nil && set.hasPlainSecrets
 	if needsData || err == nil && !approvesCandidates {
 		set.dependOnFixedSource()
 	}
 	if err == nil || needsData {
-		if candidates, ok := set.candidates(); ok {
-			if approvesCandidates { // released approvals of the other sets do not cover their files
+		if candidates, ok := set.planCandidates(); ok {
+			if approvesCandidates { // stored approvals of other sets do not cover the candidates' files
 				set.Record(render.InApproval, lists.Map(candidates, func(c candidate) string { return c.Approval() })...)
 			}
-			set.gapForMachines(gap, candidates, len(generated) == 0)
+			set.addMachinesGap(gap, candidates, len(generated) == 0)
 			return
 		}
 	}
-	_, elsewhere := errors.AsType[*render.RemoteError](err)
-	set.readGlobs(elsewhere)
+
+	_, isOtherRepository := errors.AsType[*render.RemoteError](err)
+	set.readGlobs(isOtherRepository)
 	set.AddGap(gap)
 }
 
@@ -87,20 +90,20 @@ func (set *applicationSet) dependOnFixedSource() {
 	case spec.Find("templatePatch").Exists(), strings.Contains(manifest.Canonical(spec.Find("generators")), "template"):
 	default:
 		fixed := &sourceBuild{Recipe: set.Trial(set.Definition())}
-		fixed.source(from[0])
+		fixed.planSource(from[0])
 		set.Record(render.InApproval, fixed.Recorded(render.InApproval)...)
 	}
 }
 
 // readGlobs makes the set depend on every file that its Applications may read.
-func (set *applicationSet) readGlobs(elsewhere bool) {
+func (set *applicationSet) readGlobs(isOtherRepository bool) {
 	s := set.Graph.WorkTree()
-	s.Root, _ = set.Graph.RootOf(probe(set.Graph, set.globs))
-	s.Own = false // those files are still checked as the layout has them
+	s.Root, _ = set.Graph.RootOf(probePath(set.Graph, set.globs))
+	s.Own = false // the set does not deliver these files, so they are still checked by themselves
 	for _, pattern := range set.globs {
 		pattern = s.Path(pattern)
 		base, _ := doublestar.SplitPattern(pattern)
-		if elsewhere && base == s.Root {
+		if isOtherRepository && base == s.Root {
 			continue
 		}
 		if !s.Tree.Confines(base) {
@@ -111,17 +114,17 @@ func (set *applicationSet) readGlobs(elsewhere bool) {
 			if base == s.Root && !discover.IsManifest(name) {
 				return false
 			}
-			return render.Configures(name) && doublestar.MatchUnvalidated(pattern, name)
+			return render.MayAffectOutput(name) && doublestar.MatchUnvalidated(pattern, name)
 		})...)
 	}
 }
 
-// candidates plans every source that the Applications with opaque parameters may have. It
-// is not ok if those cannot be listed.
-func (set *applicationSet) candidates() (found []candidate, ok bool) {
+// planCandidates plans every source that the ungenerated Applications may have. ok is false if those
+// cannot be listed.
+func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 	reader := set.Trial(set.Definition())
 	applications, err := appset.GenerateOpaque(set.json, set.env(reader, false))
-	if set.eitherGlobbing {
+	if set.globbingUnknown {
 		newer, _ := appset.GenerateOpaque(set.json, set.env(reader, true)) // a set that fails changes nothing
 		applications = append(applications, newer...)
 	}
@@ -142,62 +145,62 @@ func (set *applicationSet) candidates() (found []candidate, ok bool) {
 				return nil, false
 			}
 			for _, source := range sources {
-				found = append(found, set.candidate(app, source, string(a.JSON)+a.Parameters))
+				found = append(found, set.planCandidate(app, source, string(a.JSON)+a.Parameters))
 			}
 		}
 	}
 	return found, true
 }
 
-func (set *applicationSet) candidate(app *render.Object, from model.Value, settings string) candidate {
+func (set *applicationSet) planCandidate(app *render.Object, source model.Value, settings string) candidate {
 	build := &sourceBuild{Recipe: set.Trial(app), revision: someRevision, clusters: set.clusters}
 	build.Record(render.InApproval, app.Name, app.Find("spec", "destination", "namespace").Text())
-	build.RecordField(from)
-	build.source(from)
+	build.RecordField(source)
+	build.planSource(source)
 	set.Include(build.Recipe)
 	build.Seal()
-	text := manifest.Canonical(from)
-	return candidate{sourceBuild: build, settings: settings, opaque: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_")}
+	text := manifest.Canonical(source)
+	return candidate{sourceBuild: build, settings: settings, hasUnknownOption: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_")}
 }
 
 // possibleSources returns a source once for each folder that its path can match. It is not
 // ok if outside data decides in another way which files are read.
-func (set *applicationSet) possibleSources(app *render.Object, from model.Value) (sources []model.Value, ok bool) {
-	for _, selects := range []model.Value{
-		from.Find("repoURL"), from.Find("targetRevision"), from.Find("chart"), from.Find("plugin"), from.Find("directory"), from.Find("kustomize", "components"),
+func (set *applicationSet) possibleSources(app *render.Object, source model.Value) (sources []model.Value, ok bool) {
+	for _, field := range []model.Value{
+		source.Find("repoURL"), source.Find("targetRevision"), source.Find("chart"), source.Find("plugin"), source.Find("directory"), source.Find("kustomize", "components"),
 	} {
-		if appset.IsOpaque(manifest.Canonical(selects)) {
+		if appset.IsOpaque(manifest.Canonical(field)) {
 			return nil, false
 		}
 	}
-	name := from.Find("path").Text()
-	onlyValues := name == "" && from.Find("ref").Exists()
-	if onlyValues || from.Find("chart").Text() != "" {
-		return []model.Value{from}, true
+	name := source.Find("path").Text()
+	onlyValues := name == "" && source.Find("ref").Exists()
+	if onlyValues || source.Find("chart").Text() != "" {
+		return []model.Value{source}, true
 	}
-	probe := name
+	neededPath := name
 	if appset.IsOpaque(name) {
-		probe = appset.FixedFolder(name)
+		neededPath = appset.FixedFolder(name)
 	}
 	reader := set.Trial(app)
-	s, err := reader.Open(gitSourceOf(from), probe)
+	s, err := reader.Open(gitSourceOf(source), neededPath)
 	set.Include(reader)
 	if err != nil {
 		// Without a fixed folder, nothing shows whether the source is this repository.
-		return []model.Value{from}, probe != "."
+		return []model.Value{source}, neededPath != "."
 	}
 	for _, dir := range set.possibleFolders(s, name) {
 		if slices.ContainsFunc(s.Tree.Files(dir), func(file string) bool { return strings.HasPrefix(path.Base(file), ".argocd-source-") }) {
 			return nil, false // the name of the Application selects such a file
 		}
-		root := from.Node()
+		root := source.Node()
 		manifest.Set(root, []string{"path"}, manifest.String(strings.TrimPrefix(dir+"/", s.Root+"/")))
 		sources = append(sources, model.NewValue(root))
 	}
 	return sources, true
 }
 
-// possibleFolders lists the folders of a source that a path with opaque parameters can match.
+// possibleFolders lists the folders of a source that a path with placeholders can match.
 func (set *applicationSet) possibleFolders(s *render.Source, name string) []string {
 	pattern := s.Path(name)
 	folders := lists.Filter([]string{pattern}, s.Tree.Exists)
@@ -222,27 +225,28 @@ func inTemplates(t *revision.Tree, dir string) bool {
 	return false
 }
 
-// gapForMachines records the gap if a candidate can deliver machines. Its digest changes
-// with the set's spec and with what those candidates may do to machines, and nothing else.
-func (set *applicationSet) gapForMachines(gap render.Gap, candidates []candidate, childless bool) {
+// addMachinesGap adds the gap if a candidate can deliver machines. Its digest changes only with the
+// set's spec and with what those candidates may do to machines.
+func (set *applicationSet) addMachinesGap(gap render.Gap, candidates []candidate, hasNoApplications bool) {
 	def := set.Definition()
 	spec := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy") + def.Tokens()
 	// A download can wait unless other units are found through this one.
-	set.Remote = childless && slices.ContainsFunc(candidates, func(c candidate) bool { return c.Remote })
+	set.Remote = hasNoApplications && slices.ContainsFunc(candidates, func(c candidate) bool { return c.Remote })
 	set.Record(render.InCacheKey, gap.Reason)
 	set.AddStep(func(out *render.Output) {
 		var unbounded []string
 		planned, gap := gap, gap
 		for _, c := range candidates {
-			part := c.reach(planned)
+			part := c.narrowGap(planned)
 			part.Digest = manifest.Hash(part.Digest, c.settings, spec)
 			switch {
 			case part.Extent != render.OnlyListed:
 				unbounded = append(unbounded, part.Digest)
 				if missing, found := c.missingDownload(); found && gap.Err == nil {
-					// Once it is read, it may turn out to make no machines for any cluster.
-					gap.Reason, gap.How, gap.Err = gap.Reason+", and "+missing.Reason, missing.How, missing.Err
-					gap = render.WithOffer(gap, render.OrNameIt)
+					// Advise the download: it may show that the source makes no machines.
+					gap.Reason += ", and " + missing.Reason
+					gap.How, gap.Err = missing.How, missing.Err
+					gap = render.WithUnrelatedAdvice(gap, render.OrNameIt)
 				}
 			case len(part.Holds) > 0:
 				part.Cause = render.Latent
@@ -256,13 +260,13 @@ func (set *applicationSet) gapForMachines(gap render.Gap, candidates []candidate
 	})
 }
 
-// reach completes a gap with what a candidate may hold, and a digest of that.
-func (c candidate) reach(gap render.Gap) render.Gap {
+// narrowGap limits a gap to what a candidate may contain, and gives it a digest of that.
+func (c candidate) narrowGap(gap render.Gap) render.Gap {
 	gap.Digest = c.Digest() + c.Recorded(render.Incidental)[0]
 	if c.lastChart != nil {
 		// The name of the release is never known, so a render proves little.
-		gap = c.boundChart(gap)
-		if gap.Extent == render.OnlyListed || c.opaque || c.Content&^manifest.Values != 0 {
+		gap = c.narrowByChart(gap)
+		if gap.Extent == render.OnlyListed || c.hasUnknownOption || c.Content&^manifest.Values != 0 {
 			return gap
 		}
 	}
@@ -272,17 +276,17 @@ func (c candidate) reach(gap render.Gap) render.Gap {
 	}
 	var related []string
 	var holds []kinds.Link
-	machines := false
+	hasMachines := false
 	for _, o := range c.Output().Objects {
 		switch gk := o.GroupKind(); {
 		case kinds.MachineRelated(o.Object), manifest.ContentOf(gk) == manifest.Definitions:
-			machines = true
+			hasMachines = true
 		case gk == manifest.CRD && kinds.InAPI(o.Find("spec", "group").Text()):
-			machines = true
+			hasMachines = true
 		case manifest.ContentOf(gk) == manifest.Values, kinds.IsHost(gk):
-			holds = append(holds, heldAs(o))
+			holds = append(holds, linkTo(o))
 		case manifest.IsNamespace(gk):
-			holds = append(holds, kinds.Link{Kind: manifest.Namespace.Kind, Name: heldAs(o).Name})
+			holds = append(holds, kinds.Link{Kind: manifest.Namespace.Kind, Name: linkTo(o).Name})
 		default:
 			continue
 		}
@@ -291,7 +295,7 @@ func (c candidate) reach(gap render.Gap) render.Gap {
 	if c.lastChart == nil {
 		gap.Digest = manifest.Hash(related...)
 	}
-	if !machines {
+	if !hasMachines {
 		gap.Extent, gap.Holds = render.OnlyListed, holds
 	}
 	return gap
@@ -316,8 +320,8 @@ func (c candidate) missingDownload() (render.Gap, bool) {
 	return render.Gap{}, false
 }
 
-// heldAs names the object that a pool would refer to.
-func heldAs(o *render.Object) kinds.Link {
+// linkTo names the object that a pool would refer to.
+func linkTo(o *render.Object) kinds.Link {
 	link := o.Link()
 	if appset.IsOpaque(link.Name) {
 		link.Name = ""
@@ -325,14 +329,14 @@ func heldAs(o *render.Object) kinds.Link {
 	return link
 }
 
-func (c candidate) boundChart(gap render.Gap) render.Gap {
+func (c candidate) narrowByChart(gap render.Gap) render.Gap {
 	loaded, err := c.lastChart.Load()
 	if err != nil {
 		return gap
 	}
-	gap = chart.Bound(c.sourceBuild.Recipe, gap, loaded, c.hidesValues, append([]string{c.helmOptions}, c.valuesFiles...)...)
-	if c.hidesValues {
+	gap = chart.NarrowGap(c.sourceBuild.Recipe, gap, loaded, c.hasHiddenValues, append([]string{c.helmOptions}, c.valuesFiles...)...)
+	if c.hasHiddenValues {
 		return gap
 	}
-	return chart.NameNamespaces(gap, loaded, c.helmOptions, c.valuesFiles)
+	return chart.NarrowNamespaces(gap, loaded, c.helmOptions, c.valuesFiles)
 }

@@ -11,16 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// pool holds the ConfigMaps, Secrets and Flux sources that units have rendered so far.
-type pool map[model.Reference][]provided
+// objectIndex holds the ConfigMaps, Secrets and Flux sources that units have rendered so far, so that
+// other units can look them up by name.
+type objectIndex map[model.Reference][]providedObject
 
-// provided is an object with the unit that rendered it.
-type provided struct {
+// providedObject is an object with the unit that rendered it.
+type providedObject struct {
 	*Object
-	by *node
+	provider *node
 }
 
-// ClusterSecrets is the key of all cluster Secrets of Argo CD.
+// ClusterSecrets is the index key under which all cluster Secrets of Argo CD are found.
 var ClusterSecrets = model.Reference{GroupKind: manifest.Secret}
 
 // IsClusterSecret reports whether an object is a cluster Secret of Argo CD, or makes one.
@@ -28,12 +29,12 @@ func IsClusterSecret(o *model.Object) bool {
 	return manifest.SecretMetadata(o).Find("labels", "argocd.argoproj.io/secret-type").Text() == "cluster"
 }
 
-func newPool(g *Graph) pool {
-	p := pool{}
-	for _, n := range slices.Concat(g.delivered, g.layout) {
+func newObjectIndex(g *Graph) objectIndex {
+	index := objectIndex{}
+	for _, n := range slices.Concat(g.defined, g.layout) {
 		for _, o := range n.unbuiltSources() {
 			key := UnbuiltKey(o.Reference())
-			p[key] = append(p[key], provided{o, n})
+			index[key] = append(index[key], providedObject{o, n})
 			g.NoteURL(o.Find("spec", "url").Text())
 		}
 		for _, o := range n.objects() {
@@ -42,29 +43,29 @@ func newPool(g *Graph) pool {
 				if manifest.MakesSecret(ref.GroupKind) {
 					ref.GroupKind, ref.Name = manifest.Secret, cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)
 				}
-				p[ref] = append(p[ref], provided{o, n})
+				index[ref] = append(index[ref], providedObject{o, n})
 			}
 			if o.GroupKind() == manifest.ClusterTemplate {
-				p[o.Reference()] = append(p[o.Reference()], provided{o, n})
+				index[o.Reference()] = append(index[o.Reference()], providedObject{o, n})
 			}
 			if o.GroupKind() == manifest.ArtifactGenerator {
 				for _, key := range generatorKeys(o) {
-					p[key] = append(p[key], provided{o, n})
+					index[key] = append(index[key], providedObject{o, n})
 				}
 			}
 			if o.Group() == manifest.FluxSource {
 				g.NoteURL(o.Find("spec", "url").Text())
 			}
 			if IsClusterSecret(o.Object) {
-				p[ClusterSecrets] = append(p[ClusterSecrets], provided{o, n})
+				index[ClusterSecrets] = append(index[ClusterSecrets], providedObject{o, n})
 			}
 		}
 	}
-	return p
+	return index
 }
 
-// UnbuiltKey is the key in the pool for a Flux source in the files of a unit that does not build.
-// Its namespace is not known, since the build may set it.
+// UnbuiltKey is the index key for a Flux source in the files of a unit that does not build. It has no
+// namespace, since the build may set one.
 func UnbuiltKey(source model.Reference) model.Reference {
 	return model.Reference{GroupKind: model.GroupKind{Group: "unbuilt." + source.Group, Kind: source.Kind}, Name: source.Name}
 }
@@ -86,40 +87,43 @@ func (n *node) unbuiltSources() (sources []*Object) {
 	return sources
 }
 
-// lookup is what a unit found under a name.
+// lookup is a name that a unit looked up, with the objects found.
 type lookup struct {
 	ref   model.Reference
-	found []provided
+	found []providedObject
 }
 
+// looksUpValues reports whether the unit looks up a ConfigMap or Secret.
 func (n *node) looksUpValues() bool {
 	return slices.ContainsFunc(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
 }
 
-// stale reports whether a unit has to be planned: it is new, or it would find other objects.
-func (g *Graph) stale(n *node) bool {
+// needsPlanning reports whether a unit has to be planned: it is new, or it would find other objects.
+func (g *Graph) needsPlanning(n *node) bool {
 	return n.Recipe == nil || slices.ContainsFunc(n.lookups, func(l lookup) bool {
-		return !slices.EqualFunc(l.found, g.find(n, l.ref), func(a, b provided) bool { return manifest.Equal(a.Object.Object, b.Object.Object) })
+		return !slices.EqualFunc(l.found, g.findNearest(n, l.ref), func(a, b providedObject) bool { return manifest.Equal(a.Object.Object, b.Object.Object) })
 	})
 }
 
-// find returns the objects that a unit may mean by a name. There are several if they
-// differ and none is nearer to the unit than the others.
-func (g *Graph) find(n *node, ref model.Reference) []provided {
-	var best []provided
-	most := 0
-	for _, p := range g.pool[ref] {
-		score := g.nearness(n, p)
+// findNearest returns the objects that a unit may mean by a name. There are several if they differ and
+// their providers rank equally.
+func (g *Graph) findNearest(n *node, ref model.Reference) []providedObject {
+	var best []providedObject
+	bestScore := 0
+	for _, p := range g.index[ref] {
+		score := g.rankProvider(n, p)
 		if ref == ClusterSecrets {
-			score = min(score, 1)
+			score = min(score, 1) // all cluster Secrets count, not only the nearest
 		}
-		if score > most {
-			best, most = nil, score
+		if score > bestScore {
+			best, bestScore = nil, score
 		}
-		if score == 0 || score < most {
+		if score == 0 || score < bestScore {
 			continue
 		}
-		same := func(b provided) bool { return b.Name == p.Name && manifest.Equal(b.Object.Object, p.Object.Object) }
+		same := func(b providedObject) bool {
+			return b.Name == p.Name && manifest.Equal(b.Object.Object, p.Object.Object)
+		}
 		if !slices.ContainsFunc(best, same) {
 			best = append(best, p)
 		}
@@ -127,41 +131,43 @@ func (g *Graph) find(n *node, ref model.Reference) []provided {
 	return best
 }
 
-// nearness ranks the provider of an object for a unit; 0 rules it out.
-func (g *Graph) nearness(n *node, p provided) int {
+// rankProvider scores how likely it is that the unit n means the object p; 0 rules p out. The constants
+// are in rising order of weight, and each shared parent folder adds 1. A top unit is a Flux or Argo CD
+// object that no other one delivers.
+func (g *Graph) rankProvider(n *node, p providedObject) int {
 	const (
 		delivered = 1 << (iota + 10)
-		sameSeed
+		sameTopUnit
 		sameCluster
 		sameFile
 	)
 	score := 1
 	switch {
-	case p.by == n.parent && n.seed == n:
+	case p.provider == n.parent && n.top == n:
 		return sameFile // a bootstrap source exists before anything is delivered
-	case p.by.def == nil && len(g.claims.readers[p.by.candidate.File]) > 0:
-		return 0 // it counts as it is delivered
-	case p.by.seed == n.seed:
-		score += sameSeed
-	case g.claims.bootstrap(p.by.seed) && g.claims.bootstrap(n.seed) && p.by.seed.id == n.seed.id:
+	case p.provider.definition == nil && len(g.claims.byFile[p.provider.candidate.File]) > 0:
+		return 0 // a defined unit delivers this file, and that version of the object counts
+	case p.provider.top == n.top:
+		score += sameTopUnit
+	case g.claims.isBootstrap(p.provider.top) && g.claims.isBootstrap(n.top) && p.provider.top.id == n.top.id:
 		return 0 // it is in another management cluster
 	}
-	if p.by.destination == n.parent.destination {
+	if p.provider.destination == n.parent.destination {
 		score += sameCluster
 	}
-	if p.by.def != nil {
+	if p.provider.definition != nil {
 		score += delivered
 	}
-	for dir := range revision.Ancestors(n.root.candidate.File) {
-		if revision.Within(p.by.root.candidate.File, dir) {
+	for dir := range revision.Ancestors(n.layoutRoot.candidate.File) {
+		if revision.Within(p.provider.layoutRoot.candidate.File, dir) {
 			score++
 		}
 	}
 	return score
 }
 
-// GeneratorKey is the key in the pool for the generator of an artifact. Generators whose
-// artifacts have templates as names are found under "".
+// GeneratorKey is the index key for the Flux ArtifactGenerator that makes an artifact. Generators whose
+// artifact names are templates are found under "".
 func GeneratorKey(namespace, artifact string) model.Reference {
 	return model.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: namespace, Name: artifact}
 }
@@ -176,8 +182,8 @@ func generatorKeys(generator *Object) []model.Reference {
 }
 
 // Provided lists all objects of a name that have been rendered so far, by whichever unit.
-func (g *Graph) Provided(ref model.Reference) []*Object { return objectsIn(g.pool[ref]) }
+func (g *Graph) Provided(ref model.Reference) []*Object { return objectsIn(g.index[ref]) }
 
-func objectsIn(found []provided) []*Object {
-	return lists.Map(found, func(p provided) *Object { return p.Object })
+func objectsIn(found []providedObject) []*Object {
+	return lists.Map(found, func(p providedObject) *Object { return p.Object })
 }

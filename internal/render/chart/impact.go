@@ -12,20 +12,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file says what a document can be that depends on unknown inputs.
+// This file says how a template's document can affect machines if it depends on unknown inputs.
 
-// reach says how a document can affect machines.
-type reach int
+// impact is in rising order.
+type impact int
 
 const (
-	reachesNothing reach = iota
-	// reachesByName is for what matters only if a pool refers to it, or machineKinds names it.
-	reachesByName
-	// reachesByType is for a document whose unknown inputs decide what it is.
-	reachesByType
-	// reachesIfEdited is for what replaces no machines by merely existing.
-	reachesIfEdited
-	reachesMachines
+	noImpact impact = iota
+	// impactByName is for an object that matters only if a pool refers to it, or the setting
+	// machineKinds names it.
+	impactByName
+	// impactByType is for a document whose apiVersion or kind is unknown.
+	impactByType
+	// impactIfEdited is for what replaces no machines by merely existing.
+	impactIfEdited
+	impactOnMachines
 )
 
 // typesOf gives the types of the objects in a document: its own, and those of a list's items.
@@ -43,65 +44,65 @@ func typesOf(d partial.Document) []partial.Types {
 
 func isComputed(s partial.Scalar) bool { return s.Computed }
 
-func reachOf(d partial.Document) reach {
-	most := reachesNothing
+func impactOf(d partial.Document) impact {
+	highest := noImpact
 	for _, types := range typesOf(d) {
 		if len(types.Kinds) == 0 || len(types.APIVersions) == 0 {
-			most = max(most, reachesByType)
+			highest = max(highest, impactByType)
 		}
 		for _, apiVersion := range types.APIVersions {
 			for _, kind := range types.Kinds {
-				most = max(most, reachOfType(apiVersion, kind))
+				highest = max(highest, impactOfType(apiVersion, kind))
 			}
 		}
 	}
-	return most
+	return highest
 }
 
-func reachOfType(apiVersion, kind partial.Scalar) reach {
+func impactOfType(apiVersion, kind partial.Scalar) impact {
 	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
-	probable := reachOfKind(gk)
+	probable := impactOfKind(gk)
 	switch {
 	case !apiVersion.Computed && !kind.Computed:
 		return probable
 	case !apiVersion.Computed && isUnrelatedAPI(apiVersion.Text):
-		return max(probable, reachesByName)
+		return max(probable, impactByName)
 	case !apiVersion.Computed:
-		return reachesMachines
+		return impactOnMachines
 	case kind.Computed, isConfigKind(kind.Text):
-		return max(probable, reachesByType)
+		return max(probable, impactByType)
 	case mayBeRelatedKind(kind.Text):
-		return reachesMachines
+		return impactOnMachines
 	}
 	return probable
 }
 
-// isUnrelatedAPI reports whether no kind of an API is machine-related or a unit.
+// isUnrelatedAPI reports whether an API has no kind of machines, Flux or Argo CD.
 func isUnrelatedAPI(apiVersion string) bool {
 	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
 }
 
-// isConfigKind reports whether a name leaves open what a kind is: bootstrap providers and many
-// operators have such kinds.
+// isConfigKind reports whether a kind ends in "Config", as those of bootstrap providers and many
+// operators do.
 func isConfigKind(kind string) bool { return strings.HasSuffix(kind, "Config") }
 
-// mayBeRelatedKind reports whether some API has a kind of that name that is machine-related or a unit.
+// mayBeRelatedKind reports whether machines, Flux or Argo CD may have a kind of that name.
 func mayBeRelatedKind(kind string) bool {
 	return !render.BuiltInKind(kind) && (kinds.MayBeMachineKind(kind) || manifest.MayBeUnitKind(kind))
 }
 
-func reachOfKind(gk model.GroupKind) reach {
+func impactOfKind(gk model.GroupKind) impact {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
-		return reachesIfEdited
+		return impactIfEdited
 	case role == kinds.Auxiliary:
-		return reachesNothing
+		return noImpact
 	case kinds.InAPI(gk.Group), role == kinds.Product:
-		return reachesMachines
-	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.MayBeInHouse(gk):
-		return reachesByName
+		return impactOnMachines
+	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.IsUnknownCustomKind(gk):
+		return impactByName
 	}
-	return reachesNothing
+	return noImpact
 }
 
 // typeCauses are the unknown inputs that decide what a document is.

@@ -7,12 +7,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
 
-// markUnstable finds the fields that depend on random functions or the clock. Their token is
-// the unit's digest, so they count as changed whenever its inputs do.
-func markUnstable(r *render.Recipe, rel *Release, rendered *helm.Output, out *render.Output) {
+// markRandomFields marks the fields that depend on random functions or the clock as unknown. Their
+// token is the unit's digest, so they count as changed whenever its inputs do.
+func markRandomFields(r *render.Recipe, rel *Release, rendered *helm.Output, out *render.Output) {
 	mark := render.Opaque{Token: r.Digest(), Reason: "depends on a random value or the clock", Random: true}
 	if slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return m.RandomVariant != nil }) {
-		// If the variant does not parse, every object lacks its counterpart.
+		// If the variant does not parse, others is empty, and every object is marked.
 		others, _ := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte {
 			if m.RandomVariant != nil {
 				return m.RandomVariant

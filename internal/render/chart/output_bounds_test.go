@@ -14,7 +14,7 @@ func TestComputedAPIVersion(t *testing.T) {
 	const computed = "apiVersion: {{ .Values.api }}\n"
 	for name, test := range map[string]struct {
 		template, values string
-		hides            hiding
+		hides            hiddenInputs
 		want             render.Extent
 	}{
 		"a built-in kind":           {template: computed + "kind: Ingress\n", hides: hidesValues, want: render.OnlyListed},
@@ -27,25 +27,25 @@ func TestComputedAPIVersion(t *testing.T) {
 		"values that name a group":  {template: computed + "kind: {{ .Values.kind }}\n", values: "group: cluster.x-k8s.io"},
 		"hidden values decide both": {template: computed + "kind: {{ .Values.kind }}\n", hides: hidesValues},
 	} {
-		var l limits
-		l.widen(test.template)
-		l.widen(test.values)
-		assert.Equal(t, test.want, l.bound(render.Gap{}, test.hides).Extent, name)
+		var l outputBounds
+		l.addText(test.template)
+		l.addText(test.values)
+		assert.Equal(t, test.want, l.narrowGap(render.Gap{}, test.hides).Extent, name)
 	}
 }
 
 func TestOnlyAnAddOnWithAHiddenSourcePassesOnTheAssumption(t *testing.T) {
-	addOn := limits{passesValues: true, hasWorkloads: true}
-	gap := addOn.bound(render.Gap{}, hidesSource)
+	addOn := outputBounds{emitsValuesAsDocuments: true, hasWorkloads: true}
+	gap := addOn.narrowGap(render.Gap{}, hidesSource)
 	assert.Equal(t, render.OnlyListed, gap.Extent)
 	assert.Equal(t, noPoolInValues, gap.Assumption)
 
-	assert.Equal(t, render.AnyObjects, addOn.bound(render.Gap{}, hidesValues).Extent, "single encrypted values")
-	assert.Equal(t, render.AnyObjects, limits{passesValues: true}.bound(render.Gap{}, hidesSource).Extent, "no workloads")
+	assert.Equal(t, render.AnyObjects, addOn.narrowGap(render.Gap{}, hidesValues).Extent, "single encrypted values")
+	assert.Equal(t, render.AnyObjects, outputBounds{emitsValuesAsDocuments: true}.narrowGap(render.Gap{}, hidesSource).Extent, "no workloads")
 }
 
 func TestTemplatesThatPassDocuments(t *testing.T) {
-	defined := definitions{}
+	defined := namedTemplates{}
 	defined.add(`{{ define "fixed" }}kind: Service` + "\nname: {{ .Values.name }}{{ end }}" + `{{ define "render" }}{{ toYaml . }}{{ end }}`)
 	for text, want := range map[string]bool{
 		`{{ include "fixed" . }}`:                         false,
@@ -57,7 +57,7 @@ func TestTemplatesThatPassDocuments(t *testing.T) {
 		`{{ range .Values.more }}{{ toYaml . }}{{ end }}`: true,
 		`{{ toYaml .Values.a | nindent 0 }}`:              true,
 	} {
-		assert.Equal(t, want, defined.passesDocuments(text, map[string]bool{}), text)
+		assert.Equal(t, want, defined.emitsDocuments(text, map[string]bool{}), text)
 	}
 }
 
@@ -76,7 +76,7 @@ func TestWhichKindsStandBesideAnAPIVersion(t *testing.T) {
 		"none in flow style":            {"ref: {" + api + "      kind: A}\n", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Equal(t, tc.want, kindsBeside(tc.document, strings.Index(tc.document, api)))
+			assert.Equal(t, tc.want, siblingKinds(tc.document, strings.Index(tc.document, api)))
 		})
 	}
 }
@@ -91,12 +91,12 @@ func TestWhatABoundedGapHolds(t *testing.T) {
 		"any name, if it has two":            {"kind: ConfigMap" + metadata + metadata, []kinds.Link{{Kind: "ConfigMap"}}},
 		"any name, if it has two kinds":      {"kind: Service\nkind: ConfigMap" + metadata, []kinds.Link{{Kind: "ConfigMap"}, {Kind: "Service"}}},
 		"values for a computed kind":         {"kind: {{ .Values.kind }}" + metadata, []kinds.Link{{Kind: "ConfigMap"}, {Kind: "Secret", Name: render.ComputedName}}},
-		"in-house kinds for a computed type": {"apiVersion: {{ .Values.api }}\n", []kinds.Link{render.AnyInHouseKind}},
+		"in-house kinds for a computed type": {"apiVersion: {{ .Values.api }}\n", []kinds.Link{render.AnyCustomKind}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var l limits
-			l.widen(tc.template)
-			assert.Equal(t, tc.want, l.bound(render.Gap{}, hidesNothing).Holds)
+			var l outputBounds
+			l.addText(tc.template)
+			assert.Equal(t, tc.want, l.narrowGap(render.Gap{}, hidesNothing).Holds)
 		})
 	}
 }
