@@ -22,7 +22,8 @@ const rootDescription = `Four checks for Cluster API and HyperShift, before any 
 
 Run them with kubectl (as a Krew plugin), in CI, or in kustomize (fn). To check each sync of Argo CD or Flux, use preflight.`
 
-// reportFlags are told by `options`, too: every command that reports has them.
+// reportFlags are shared by all commands that write a report, so `options` lists them instead of each
+// command's help.
 var reportFlags = []string{"baseline", "color", "compact", "field-selector", "limit", "no-suppressions", "report", "require-complete", "write-baseline"}
 
 // helpGroup is a heading with the commands or flags below it.
@@ -39,7 +40,8 @@ var commandGroups = []helpGroup{
 	{"Other commands", []string{"rules", "report", "config", "options", "completion", "version"}},
 }
 
-// commonFlags are those that most users of a command need. Its help has them first, in this order.
+// commonFlags maps a command to the flags that most users need. Its help shows them first, in this
+// order.
 var commonFlags = map[string][]string{
 	"explain":               {"namespace", "all-namespaces", "filename", "health", "watch", "output", "demo"},
 	"wait":                  {"namespace", "all-namespaces", "filename", "base-ref", "timeout", "output"},
@@ -57,8 +59,8 @@ var commonFlags = map[string][]string{
 	"render-version diff":   {"base-version", "head-version", "output"},
 }
 
-// flagGroups sort the other flags of the commands that render a change, which have many.
-var flagGroups = []helpGroup{
+// changeFlagGroups are the headings for the many other flags of the commands that render a change.
+var changeFlagGroups = []helpGroup{
 	{"Input", []string{"kustomize", "recursive", "ignore", "set", "set-from", "values"}},
 	{"Base", []string{"base", "prune", "changed-only"}},
 	{"Gate", []string{"no-rollout", "max-machines", "fail-on"}},
@@ -67,7 +69,7 @@ var flagGroups = []helpGroup{
 	{"Selection", []string{"all-namespaces", "selector", "cluster", "hosted-cluster", "affected"}},
 }
 
-// writeHelp follows kubectl's order: description, examples, commands, options, usage.
+// writeHelp prints the help of cmd in kubectl's order: description, examples, commands, options, usage.
 func writeHelp(w io.Writer, cmd *cobra.Command) {
 	section := func(title, text string) {
 		if text = strings.TrimRight(text, "\n "); text != "" {
@@ -116,22 +118,26 @@ type flagGroup struct {
 	flags []*pflag.Flag
 }
 
-// subcommandPath is the path of a command without the name of the program.
+// subcommandPath returns the path of a command without the program name.
 func subcommandPath(cmd *cobra.Command) string {
 	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().CommandPath()+" ")
 }
 
-// groupFlags puts each flag under the first heading that names it. It leaves out those that `options` lists.
+// groupFlags puts each flag under the first heading that names it. It leaves out the flags that
+// `options` lists.
 func groupFlags(cmd *cobra.Command) []flagGroup {
 	local := cmd.LocalFlags()
-	common, rest := commonFlags[subcommandPath(cmd)], "Options"
+	common := commonFlags[subcommandPath(cmd)]
+	otherTitle := "Options"
 	if len(common) > 0 {
-		rest = "Other options"
+		otherTitle = "Other options"
 	}
+
 	out := []flagGroup{{"Common options", lists.Map(common, cmd.Flag)}}
 	listed := slices.Concat([]string{"help"}, reportFlags, common)
-	if local.Lookup("changed-only") != nil {
-		for _, g := range flagGroups {
+	rendersChange := local.Lookup("changed-only") != nil
+	if rendersChange {
+		for _, g := range changeFlagGroups {
 			group := flagGroup{title: g.title + " options"}
 			for _, name := range g.names {
 				if f := local.Lookup(name); f != nil && !slices.Contains(listed, name) {
@@ -142,12 +148,11 @@ func groupFlags(cmd *cobra.Command) []flagGroup {
 			listed = append(listed, g.names...)
 		}
 	}
-	others := lists.Filter(flagsOf(local), func(f *pflag.Flag) bool { return !slices.Contains(listed, f.Name) })
-	return append(out, flagGroup{rest, others})
+	others := lists.Filter(visibleFlags(local), func(f *pflag.Flag) bool { return !slices.Contains(listed, f.Name) })
+	return append(out, flagGroup{otherTitle, others})
 }
 
-// flagsOf lists the flags that are not hidden, by name.
-func flagsOf(set *pflag.FlagSet) []*pflag.Flag {
+func visibleFlags(set *pflag.FlagSet) []*pflag.Flag {
 	var out []*pflag.Flag
 	set.VisitAll(func(f *pflag.Flag) {
 		if !f.Hidden {
@@ -157,31 +162,31 @@ func flagsOf(set *pflag.FlagSet) []*pflag.Flag {
 	return out
 }
 
-// answerTopics lets `help TOPIC` answer a word that is no command.
-func answerTopics(root *cobra.Command) {
+// addHelpTopics makes `help TOPIC` print advice for words that are not commands, such as "exit codes".
+func addHelpTopics(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	help := commandsNamed(root, "help")[0]
-	aboutCommand := help.Run
+	defaultRun := help.Run
 	help.Run = func(cmd *cobra.Command, args []string) {
 		if advice, known := cli.Advice(root, strings.Join(args, "-")); known {
 			fmt.Fprint(cmd.OutOrStdout(), descriptionText(advice))
 			return
 		}
-		aboutCommand(cmd, args)
+		defaultRun(cmd, args)
 	}
-	root.RemoveCommand(help) // Cobra adds it again, unless another tool is the root
+	root.RemoveCommand(help) // Cobra adds it again, unless the command tree is embedded in another tool.
 }
 
 // addHelp replaces cobra's help, and adds `options` for the flags that many commands have.
 func addHelp(root *cobra.Command) {
 	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { writeHelp(cmd.OutOrStdout(), cmd) })
-	answerTopics(root)
+	addHelpTopics(root)
 	root.AddCommand(&cobra.Command{
 		Use:   "options",
 		Short: "List the flags that commands share",
-		Args:  cli.TakesNone(""),
+		Args:  cli.NoArgs(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			everywhere := flagsText(flagsOf(cmd.InheritedFlags()))
+			everywhere := flagsText(visibleFlags(cmd.InheritedFlags()))
 			reporting := flagsText(lists.Map(reportFlags, commandsNamed(root, "check")[0].Flag))
 			_, err := fmt.Fprintf(cmd.OutOrStdout(), "Every command:\n%s\nCommands that report:\n%s", everywhere, reporting)
 			return err

@@ -86,7 +86,7 @@ func TestHelpListsEveryCommandAndFlagOnce(t *testing.T) {
 		if !cmd.HasParent() {
 			documented = append(documented, "version") // the help lists the command of that name
 		}
-		assert.Subset(t, documented, lists.Map(flagsOf(cmd.LocalFlags()), func(f *pflag.Flag) string { return f.Name }), cmd.CommandPath())
+		assert.Subset(t, documented, lists.Map(visibleFlags(cmd.LocalFlags()), func(f *pflag.Flag) string { return f.Name }), cmd.CommandPath())
 
 		common := commonFlags[subcommandPath(cmd)]
 		if len(common) == 0 {

@@ -11,18 +11,18 @@ import (
 )
 
 const (
-	// helpWidth is the same on every terminal, so that help reads the same in a pager.
+	// helpWidth is fixed, so that help looks the same on every terminal and in a pager.
 	helpWidth = 80
 	// flagColumn is where the description of a flag begins.
 	flagColumn = 30
 )
 
 var (
-	// listEntry is an indented name with its description.
+	// listEntry matches an indented name followed by its description.
 	listEntry = regexp.MustCompile(`^( +\S+ {2,})(.*)$`)
-	// commandPart is a word of a command, or a flag with its values.
+	// commandPart matches a word of a command, or a flag with its values.
 	commandPart = regexp.MustCompile(` +(\S+( +[^-|> ]\S*)*)`)
-	// usagePart is a word of a usage line, or what brackets hold.
+	// usagePart matches a word of a usage line, a flag with its value, or a group in brackets.
 	usagePart = regexp.MustCompile(`\[\S[^\]]* [^\]]*\]|\([^)]*\)|-\S+ [A-Z]\S*|\S+`)
 )
 
@@ -37,7 +37,7 @@ func entryText(label, text string) string {
 	return wrapHelp(text, label, strings.Repeat(" ", len(label)))
 }
 
-// descriptionText refills the paragraphs of a text. The entries of a list stay lines of their own.
+// descriptionText rewraps the paragraphs of a text. Each list entry keeps its own line.
 func descriptionText(text string) string {
 	var out []string
 	for _, paragraph := range strings.Split(strings.TrimSpace(text), "\n\n") {
@@ -54,7 +54,7 @@ func descriptionText(text string) string {
 	return strings.Join(out, "\n")
 }
 
-// examplesText wraps comments and commands so that a shell still takes them.
+// examplesText wraps comments and commands so that they remain valid shell input.
 func examplesText(text string) string {
 	var out strings.Builder
 	for _, line := range strings.Split(text, "\n") {
@@ -73,14 +73,15 @@ func examplesText(text string) string {
 
 func usageText(line string) string { return joinParts(usagePart.FindAllString(line, -1), "") }
 
-// joinParts puts as many parts of a command on a line as fit, and marks the lines that are continued.
-func joinParts(parts []string, mark string) string {
+// joinParts fills lines with the parts of a command, and appends continuation to all lines but the
+// last.
+func joinParts(parts []string, continuation string) string {
 	var out strings.Builder
 	line := " "
 	for i, part := range parts {
 		part = strings.TrimSpace(part)
-		if i > 0 && len(line)+1+len(part)+len(mark) > helpWidth {
-			out.WriteString(line + mark + "\n")
+		if i > 0 && len(line)+1+len(part)+len(continuation) > helpWidth {
+			out.WriteString(line + continuation + "\n")
 			line = "   "
 		}
 		line += " " + part
@@ -102,7 +103,8 @@ func flagsText(flags []*pflag.Flag) string {
 	return out.String()
 }
 
-// flagUsage splits the line that pflag prints, which knows the types and the defaults that are worth showing.
+// flagUsage returns the name and the description of a flag. It splits pflag's own usage line, which
+// includes the type and the default.
 func flagUsage(f *pflag.Flag) (name, text string) {
 	set := pflag.NewFlagSet("", pflag.ContinueOnError)
 	set.AddFlag(f)

@@ -1,8 +1,8 @@
-// Package plugin is the root command of `kubectl rollout-pin`, and the entry point for Go
-// programs: [Main] runs a command line, and [NewRootCommand] adds the commands to another tool.
+// Package plugin is the root command of `kubectl rollout-pin`, and the entry point for Go programs:
+// [Main] runs a command line, and [NewRootCommand] adds the commands to another tool.
 //
-// Each subcommand is a package below internal: an options struct with Complete, Validate and
-// Run, as in kubectl.
+// Each subcommand is a package below internal: an options struct with Complete, Validate and Run, as in
+// kubectl.
 package plugin
 
 import (
@@ -29,13 +29,16 @@ func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Write
 	streams := genericiooptions.IOStreams{In: in, Out: out, ErrOut: cli.Sanitized(errOut)}
 	root := NewRootCommand(displayName(argv[0]), streams)
 	args := argv[1:]
-	if completing(argv[0]) {
+	if isCompletionProgram(argv[0]) {
 		args = append([]string{cobra.ShellCompRequestCmd}, args...)
 	}
 	root.SetArgs(args)
+
+	// RequireContent cancels ctx with ErrNotCloned if git lacks content that must be read.
 	ctx, done := revision.RequireContent(ctx)
 	defer done()
 	err := root.ExecuteContext(ctx)
+
 	var exit cli.ExitError
 	switch {
 	case errors.Is(context.Cause(ctx), revision.ErrNotCloned):
@@ -47,16 +50,16 @@ func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Write
 	case ctx.Err() != nil:
 		err = errors.New("interrupted")
 	}
-	fmt.Fprint(errOut, feed.Lines(errOut, "error: "+cli.EscapeLines(once(err.Error()))))
+	fmt.Fprint(errOut, feed.WrapLines(errOut, "error: "+cli.EscapeControlChars(withoutDuplicateLines(err.Error()))))
 	return cli.ExitFailed
 }
 
-// displayName is what a user typed to get here: kubectl and flux start the
-// program under names of their own.
+// displayName returns the command as the user typed it. kubectl and flux run their plugins under names
+// such as kubectl-rollout_pin.
 func displayName(argv0 string) string {
 	name := programName(argv0)
 	switch {
-	case strings.HasPrefix(name, "kubectl-"), completing(argv0):
+	case strings.HasPrefix(name, "kubectl-"), isCompletionProgram(argv0):
 		return "kubectl rollout-pin"
 	case strings.HasPrefix(name, "flux-"):
 		return "flux rollout-pin"
@@ -66,17 +69,17 @@ func displayName(argv0 string) string {
 
 func programName(argv0 string) string {
 	name := argv0[strings.LastIndexAny(argv0, `/\`)+1:]
-	if end := path.Ext(name); strings.EqualFold(end, ".exe") {
-		return strings.TrimSuffix(name, end)
+	if extension := path.Ext(name); strings.EqualFold(extension, ".exe") {
+		return strings.TrimSuffix(name, extension)
 	}
 	return name
 }
 
-// once drops lines that stand there already: several steps may meet one problem.
-func once(text string) string {
+// withoutDuplicateLines drops repeated lines, because several steps may report the same problem.
+func withoutDuplicateLines(text string) string {
 	return strings.Join(lists.Distinct(strings.Split(strings.TrimSuffix(text, "\n"), "\n")), "\n")
 }
 
-// completing reports whether the program runs under the name by which kubectl
+// isCompletionProgram reports whether the program runs under the name by which kubectl
 // asks for completions.
-func completing(argv0 string) bool { return programName(argv0) == completion.ProgramName }
+func isCompletionProgram(argv0 string) bool { return programName(argv0) == completion.ProgramName }

@@ -44,7 +44,7 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
   # which machines would this branch replace or delete?
   kubectl rollout-pin check --base-ref origin/main`,
 	})
-	root.SetFlagErrorFunc(cli.UnknownFlag)
+	root.SetFlagErrorFunc(cli.ExplainFlagError)
 	root.SetIn(streams.In)
 	root.SetOut(streams.Out)
 	root.SetErr(streams.ErrOut)
@@ -59,7 +59,7 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 	registerCompletions := root.PersistentPreRun
 	root.PersistentPreRun = func(cmd *cobra.Command, args []string) {
 		registerCompletions(cmd, args)
-		cli.WarnOfMisreadFlags(cmd)
+		cli.WarnOfMisusedFlags(cmd)
 	}
 	return root
 }
@@ -85,8 +85,8 @@ func commands(sh *cli.Shared) []*cobra.Command {
 	}
 }
 
-// logWriter drops what libraries log unless somebody asked for it: what went wrong
-// is in the error.
+// logWriter discards the log output of libraries below -v=2. The returned errors already say what went
+// wrong.
 type logWriter struct{ io.Writer }
 
 func (w logWriter) Write(line []byte) (int, error) {
@@ -102,7 +102,7 @@ func addLogFlags(root *cobra.Command) {
 	fs := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(fs)
 	klog.SetOutput(logWriter{root.ErrOrStderr()})
-	_ = fs.Set("v", "0") // the level is global, and an earlier command of this process may have raised it
+	_ = fs.Set("v", "0") // The level is global, and an earlier command in this process may have raised it.
 	_ = fs.Set("logtostderr", "false")
 	_ = fs.Set("alsologtostderr", "false")
 	_ = fs.Set("stderrthreshold", "FATAL")

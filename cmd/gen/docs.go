@@ -8,15 +8,14 @@ import (
 	"strings"
 )
 
-// docs writes the pages of the rules below dir and removes those of rules that
-// are gone.
-func docs(dir string) error {
+// writeRulePages writes a page for each rule below dir, and deletes the pages of removed rules.
+func writeRulePages(dir string) error {
 	pages, err := rulePages()
 	if err != nil {
 		return err
 	}
 	for name, text := range pages {
-		if err := writeChanged(filepath.Join(dir, filepath.FromSlash(name)), text); err != nil {
+		if err := writeIfChanged(filepath.Join(dir, filepath.FromSlash(name)), text); err != nil {
 			return err
 		}
 	}
@@ -35,7 +34,7 @@ func docs(dir string) error {
 	})
 }
 
-func writeChanged(name string, text []byte) error {
+func writeIfChanged(name string, text []byte) error {
 	if old, err := os.ReadFile(name); err == nil && bytes.Equal(old, text) {
 		return nil
 	}

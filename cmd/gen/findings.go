@@ -28,7 +28,8 @@ type rule struct {
 	} `json:"fails"`
 }
 
-// rulePages are the pages of docs/rules, each with the finding of its failing example.
+// rulePages returns the pages of docs/rules. It runs each rule's failing example, and adds the
+// resulting finding to the page.
 func rulePages() (map[string][]byte, error) {
 	listed, err := runPlugin("rules", "list", "-o", "json")
 	if err != nil {
@@ -41,7 +42,7 @@ func rulePages() (map[string][]byte, error) {
 		return nil, fmt.Errorf("rules list: %w", err)
 	}
 
-	const next = "\n## Why\n"
+	const nextHeading = "\n## Why\n"
 	pages := plugin.RuleDocs()
 	for _, r := range rules.Items {
 		section, err := r.findingSection()
@@ -49,7 +50,7 @@ func rulePages() (map[string][]byte, error) {
 			return nil, fmt.Errorf("%s: %w", r.ID, err)
 		}
 		name := r.ID + ".md"
-		pages[name] = []byte(strings.Replace(string(pages[name]), next, section+next, 1))
+		pages[name] = []byte(strings.Replace(string(pages[name]), nextHeading, section+nextHeading, 1))
 	}
 
 	// Released binaries link to the rule's former id.
@@ -57,7 +58,8 @@ func rulePages() (map[string][]byte, error) {
 	return pages, nil
 }
 
-// findingSection runs the failing example in a temporary folder.
+// findingSection runs the failing example in a temporary folder, and returns the page's "Finding"
+// section.
 func (r rule) findingSection() (section string, err error) {
 	leave, err := enterFolderWith(r.Fails.Files)
 	if err != nil {
@@ -66,10 +68,10 @@ func (r rule) findingSection() (section string, err error) {
 	defer func() { err = errors.Join(err, leave()) }()
 
 	args := strings.Fields(r.Fails.Args)
-	lead := "The"
-	if args[0] == "explain" { // the page of a pool only names its findings
+	sentenceStart := "The"
+	if args[0] == "explain" { // By default, explain prints only the names of findings.
 		args = append(args, "-o", "wide")
-		lead = "With `-o wide`, the"
+		sentenceStart = "With `-o wide`, the"
 	}
 	output, err := runPlugin(args...)
 	if err != nil {
@@ -80,14 +82,15 @@ func (r rule) findingSection() (section string, err error) {
 	finding := regexp.MustCompile(`(?m)^(error|warning|info) +` + regexp.QuoteMeta(r.ID) + `( .*)?\n( .*\n)*`).FindString(output)
 	const layout = "\n## Finding\n\n%s [failing example](#an-example-that-fails) prints:\n\n```%s\n%s```\n"
 	if finding != "" {
-		return fmt.Sprintf(layout, lead, "text", folded(finding)), nil
+		return fmt.Sprintf(layout, sentenceStart, "text", wrapLongLines(finding)), nil
 	}
 
 	finding, err = r.findingInJSON()
 	return fmt.Sprintf(layout, "The text report says this in its own words. With `-o json`, the", "json", finding), err
 }
 
-// findingInJSON serves the rules whose findings a text report works into its answer.
+// findingInJSON returns the finding as JSON. It is for rules that the text report words as part of its
+// summary instead of listing a finding.
 func (r rule) findingInJSON() (string, error) {
 	output, err := runPlugin(strings.Fields(r.Fails.Args + " -o json")...)
 	if err != nil {
@@ -119,7 +122,8 @@ func (r rule) findingInJSON() (string, error) {
 	return "", errors.New("the failing example has no finding of the rule")
 }
 
-// enterFolderWith changes into a new folder with these files, until leave is called.
+// enterFolderWith creates a temporary folder with these files, and makes it the working directory until
+// leave is called.
 func enterFolderWith(files map[string]string) (leave func() error, err error) {
 	previous, err := os.Getwd()
 	if err != nil {
@@ -132,7 +136,7 @@ func enterFolderWith(files map[string]string) (leave func() error, err error) {
 
 	leave = func() error { return errors.Join(os.Chdir(previous), os.RemoveAll(dir)) }
 	for name, text := range files {
-		err = errors.Join(err, writeChanged(filepath.Join(dir, filepath.FromSlash(name)), []byte(text)))
+		err = errors.Join(err, writeIfChanged(filepath.Join(dir, filepath.FromSlash(name)), []byte(text)))
 	}
 	if err = errors.Join(err, os.Chdir(dir)); err != nil {
 		return nil, errors.Join(err, leave())
@@ -140,19 +144,19 @@ func enterFolderWith(files map[string]string) (leave func() error, err error) {
 	return leave, nil
 }
 
-// runPlugin returns the standard output of a command, which may have findings.
+// runPlugin returns the standard output of a command. An exit code for findings is not an error.
 func runPlugin(args ...string) (string, error) {
-	const failed = 2
+	const exitFailed = 2
 	var stdout, stderr strings.Builder
 	argv := append([]string{"kubectl-rollout_pin"}, args...)
-	if plugin.Main(context.Background(), argv, strings.NewReader(""), &stdout, &stderr) == failed {
+	if plugin.Main(context.Background(), argv, strings.NewReader(""), &stdout, &stderr) == exitFailed {
 		return "", fmt.Errorf("%s: %s", strings.Join(args, " "), stderr.String())
 	}
 	return stdout.String(), nil
 }
 
-// folded wraps the long lines of piped output, so that they fit a page.
-func folded(text string) string {
+// wrapLongLines wraps piped output to pageColumns.
+func wrapLongLines(text string) string {
 	var out strings.Builder
 	for line := range strings.Lines(text) {
 		if len(line) > pageColumns {

@@ -7,7 +7,7 @@
 //	go run ./cmd/gen preflight  # the hooks in gitops/flux and gitops/argocd
 //	go run ./cmd/gen alerts     # the PrometheusRule in gitops/monitoring, from the rule file
 //
-// Run it in the root of the repository. Tests tell when a file is out of date.
+// Run it in the root of the repository. Tests fail if a generated file is out of date.
 package main
 
 import (
@@ -30,13 +30,13 @@ func run(args []string) error {
 	}
 	switch args[0] {
 	case "docs":
-		if err := docs("docs/rules"); err != nil {
+		if err := writeRulePages("docs/rules"); err != nil {
 			return err
 		}
-		if err := writeChanged("docs/providers.md", provider.Markdown()); err != nil {
+		if err := writeIfChanged("docs/providers.md", provider.Markdown()); err != nil {
 			return err
 		}
-		if err := writeChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
+		if err := writeIfChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
 			return err
 		}
 		if err := writeTables(); err != nil {
@@ -46,21 +46,21 @@ func run(args []string) error {
 		if err != nil {
 			return err
 		}
-		return writeChanged("docs/reference.md", reference(outputs))
+		return writeIfChanged("docs/reference.md", referencePage(outputs))
 	case "rules":
-		return docs("docs/rules")
+		return writeRulePages("docs/rules")
 	case "tables":
 		return writeTables()
 	case "rbac":
-		return rbac("gitops/rbac")
+		return writeRoles("gitops/rbac")
 	case "preflight":
-		return preflight("gitops")
+		return writePreflightExamples("gitops")
 	case "alerts":
 		rule, err := prometheusRule("gitops/monitoring/alerts.yaml")
 		if err != nil {
 			return err
 		}
-		return writeChanged("gitops/monitoring/prometheus-operator/prometheusrule.yaml", rule)
+		return writeIfChanged("gitops/monitoring/prometheus-operator/prometheusrule.yaml", rule)
 	}
 	return fmt.Errorf("unknown target %q: use docs, rules, tables, rbac, preflight or alerts", args[0])
 }

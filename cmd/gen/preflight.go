@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-// preflight runs `preflight init` in the example folders below dir. It changes the
-// working directory.
-func preflight(dir string) error {
+// writePreflightExamples runs `preflight init` in the example folders below dir. It changes the working
+// directory.
+func writePreflightExamples(dir string) error {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return err

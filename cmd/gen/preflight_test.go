@@ -16,7 +16,7 @@ func TestPreflightExamplesAreCurrent(t *testing.T) {
 	t.Chdir(dir)
 	require.NoError(t, os.Mkdir("flux", 0o755))
 	require.NoError(t, os.Mkdir("argocd", 0o755))
-	require.NoError(t, preflight(dir))
+	require.NoError(t, writePreflightExamples(dir))
 	require.NoError(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err

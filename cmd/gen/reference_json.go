@@ -15,46 +15,48 @@ type jsonOutput struct {
 	shape       *shape
 }
 
-// jsonOutputs lists every command that has -o json; a test checks that.
+// jsonOutputs lists every command that has -o json. A test checks that none is missing.
 func jsonOutputs() ([]jsonOutput, error) {
-	s, err := loadProgram()
+	source, err := loadProgram()
 	if err != nil {
 		return nil, err
 	}
-	own := func(command, file string) jsonOutput {
-		return jsonOutput{title: command, commands: []string{command}, shape: s.ofFile("plugin/internal/cmd/" + file)}
+	encodedInFile := func(command, file string) jsonOutput {
+		return jsonOutput{title: command, commands: []string{command}, shape: source.shapeEncodedInFile("plugin/internal/cmd/" + file)}
 	}
 	outputs := []jsonOutput{
-		{"check", "`preflight flux` and `preflight argocd` print the same.", []string{"check", "preflight flux", "preflight argocd"}, s.ofReport("Check")},
-		{"explain", "`shard`, `contexts` and `rows` are only in the report of a shard, for `report merge`.", []string{"explain"}, s.ofReport("Explain")},
-		{"wait", "One object per line. `explain --watch` prints the same.", []string{"wait"}, s.ofFile("plugin/internal/cmd/feed/feed.go")},
-		{"lint", "", []string{"lint"}, s.ofReport("Lint")},
-		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, s.ofReport("Render")},
-		{"report merge", "Merging the shards of `explain` gives the report of `explain` instead.", []string{"report merge"}, s.ofReport("Merged")},
-		own("init", "onboard/command.go"),
-		own("admission test", "admission/try.go"),
-		own("config print", "config/config.go"),
-		own("preflight doctor", "preflight/doctor.go"),
-		own("rules explain", "rules/explain.go"),
-		own("rules list", "rules/list.go"),
-		own("snapshot", "snapshot/snapshot.go"),
-		own("version", "version/version.go"),
+		{"check", "`preflight flux` and `preflight argocd` print the same.", []string{"check", "preflight flux", "preflight argocd"}, source.shapeOfReport("Check")},
+		{"explain", "`shard`, `contexts` and `rows` are only in the report of a shard, for `report merge`.", []string{"explain"}, source.shapeOfReport("Explain")},
+		{"wait", "One object per line. `explain --watch` prints the same.", []string{"wait"}, source.shapeEncodedInFile("plugin/internal/cmd/feed/feed.go")},
+		{"lint", "", []string{"lint"}, source.shapeOfReport("Lint")},
+		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, source.shapeOfReport("Render")},
+		{"report merge", "Merging the shards of `explain` gives the report of `explain` instead.", []string{"report merge"}, source.shapeOfReport("Merged")},
+		encodedInFile("init", "onboard/command.go"),
+		encodedInFile("admission test", "admission/try.go"),
+		encodedInFile("config print", "config/config.go"),
+		encodedInFile("preflight doctor", "preflight/doctor.go"),
+		encodedInFile("rules explain", "rules/explain.go"),
+		encodedInFile("rules list", "rules/list.go"),
+		encodedInFile("snapshot", "snapshot/snapshot.go"),
+		encodedInFile("version", "version/version.go"),
 	}
-	return outputs, s.err
+	return outputs, source.err
 }
 
-// jsonTables writes the fields of each object once, and refers to that place afterwards.
+// jsonTables writes a table of fields for each JSON output. It lists the fields of each object type
+// once, and refers to that location elsewhere.
 type jsonTables struct {
 	*bytes.Buffer
-	title string
-	homes map[*shape]place
+	title       string
+	describedAt map[*shape]tableLocation
 }
 
-type place struct{ title, path string }
+// tableLocation is a section of the reference and a field path within it.
+type tableLocation struct{ title, path string }
 
 func writeJSONTables(b *bytes.Buffer, outputs []jsonOutput) {
 	b.WriteString("\n## JSON\n\nWhat `-o json` and `-o yaml` contain. `[]` stands for the elements of a list, `*` for any key.\nEmpty fields may be omitted or null.\n")
-	tables := jsonTables{Buffer: b, homes: map[*shape]place{}}
+	tables := jsonTables{Buffer: b, describedAt: map[*shape]tableLocation{}}
 	for _, output := range outputs {
 		tables.title = output.title
 		fmt.Fprintf(b, "\n### JSON of %s\n\n", output.title)
@@ -62,60 +64,60 @@ func writeJSONTables(b *bytes.Buffer, outputs []jsonOutput) {
 			b.WriteString(output.note + "\n\n")
 		}
 		b.WriteString("| Field | Type |\n|---|---|\n")
-		tables.placeObjects(output.shape)
-		tables.rows("", output.shape)
+		tables.assignLocations(output.shape)
+		tables.writeRows("", output.shape)
 	}
 }
 
-func (t jsonTables) rows(path string, s *shape) {
-	path, s = elements(path, s)
+func (t jsonTables) writeRows(path string, s *shape) {
+	path, s = innermostElement(path, s)
 	if s.kind != jsonObject {
 		fmt.Fprintf(t, "| `%s` | %s |\n", path, s.kind)
 		return
 	}
-	if home := t.homes[s]; home != (place{t.title, path}) {
-		fmt.Fprintf(t, "| `%s` | like %s |\n", path, home.from(t.title))
+	if location := t.describedAt[s]; location != (tableLocation{t.title, path}) {
+		fmt.Fprintf(t, "| `%s` | like %s |\n", path, location.referenceFrom(t.title))
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.fields)) {
-		t.rows(fieldPath(path, name), s.fields[name])
+		t.writeRows(fieldPath(path, name), s.fields[name])
 	}
 }
 
 func fieldPath(path, name string) string { return strings.TrimPrefix(path+"."+name, ".") }
 
-// placeObjects gives each new object of a section its least nested place as its home:
-// findings[], not items[].findings[].
-func (t jsonTables) placeObjects(root *shape) {
+// assignLocations chooses where each object type that is new in this section is described. It searches
+// breadth first, so that findings[] wins over items[].findings[].
+func (t jsonTables) assignLocations(root *shape) {
 	type entry struct {
 		path  string
 		shape *shape
 	}
 	for queue := []entry{{"", root}}; len(queue) > 0; queue = queue[1:] {
-		path, s := elements(queue[0].path, queue[0].shape)
-		if _, placed := t.homes[s]; placed || s.kind != jsonObject {
+		path, s := innermostElement(queue[0].path, queue[0].shape)
+		if _, placed := t.describedAt[s]; placed || s.kind != jsonObject {
 			continue
 		}
-		t.homes[s] = place{t.title, path}
+		t.describedAt[s] = tableLocation{t.title, path}
 		for _, name := range slices.Sorted(maps.Keys(s.fields)) {
 			queue = append(queue, entry{fieldPath(path, name), s.fields[name]})
 		}
 	}
 }
 
-// elements descends through lists and maps.
-func elements(path string, s *shape) (string, *shape) {
+// innermostElement descends through lists and maps, and extends path accordingly.
+func innermostElement(path string, s *shape) (string, *shape) {
 	switch s.kind {
 	case jsonList:
-		return elements(path+"[]", s.element)
+		return innermostElement(path+"[]", s.element)
 	case jsonMap:
-		return elements(path+".*", s.element)
+		return innermostElement(path+".*", s.element)
 	}
 	return path, s
 }
 
-// from names the place for a reader of the section with the given title.
-func (p place) from(title string) string {
+// referenceFrom describes the location for a reader of the section with the given title.
+func (p tableLocation) referenceFrom(title string) string {
 	link := "[" + p.title + "](#json-of-" + strings.ReplaceAll(p.title, " ", "-") + ")"
 	switch {
 	case p.path == "":

@@ -15,8 +15,8 @@ import (
 
 const settingsSource = "plugin/config/settings.go"
 
-// settingsPage has a row for each field of config.Settings, with its comment and the default
-// that config print shows.
+// settingsPage builds a table with a row for each field of config.Settings: its key, its default and
+// its comment.
 func settingsPage() (tablePage, error) {
 	comments, err := fieldComments(settingsSource, "Settings")
 	if err != nil {

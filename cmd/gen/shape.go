@@ -28,20 +28,21 @@ const (
 	jsonObject  jsonKind = "object"
 )
 
-// shape is what encoding/json makes of a Go type. A named struct has one shape wherever it is used.
+// shape describes the JSON that encoding/json produces for a Go type. All uses of a named type share
+// one *shape.
 type shape struct {
 	kind jsonKind
-	// element is that of a list or map.
+	// element is the element shape of a list or map.
 	element *shape
 	fields  map[string]*shape
 }
 
-// program derives shapes from the source. Reflection cannot, because the reports are
-// encoded through unexported types that their MarshalJSON methods build.
+// program derives shapes from the source code. Reflection would not work, because the reports'
+// MarshalJSON methods encode unexported types.
 type program struct {
 	packages map[string]*packages.Package
 	shapes   map[*types.Named]*shape
-	// err collects what cannot be derived.
+	// err collects the errors of all shapes that could not be derived.
 	err error
 }
 
@@ -63,34 +64,35 @@ func loadProgram() (*program, error) {
 	return p, nil
 }
 
-func (p *program) unknown(format string, args ...any) *shape {
+// failedShape records an error, and returns a placeholder shape.
+func (p *program) failedShape(format string, args ...any) *shape {
 	p.err = errors.Join(p.err, fmt.Errorf(format, args...))
 	return &shape{kind: jsonAny}
 }
 
-// ofReport is the shape of a type of the package report.
-func (p *program) ofReport(name string) *shape {
+// shapeOfReport returns the shape of a type of package report.
+func (p *program) shapeOfReport(name string) *shape {
 	object := p.packages[modulePath+"/plugin/report"].Types.Scope().Lookup(name)
 	if object == nil {
-		return p.unknown("there is no type report.%s", name)
+		return p.failedShape("there is no type report.%s", name)
 	}
-	return p.ofType(object.Type())
+	return p.shapeOfType(object.Type())
 }
 
-// ofFile is the shape of the first value that a file encodes.
-func (p *program) ofFile(name string) *shape {
+// shapeEncodedInFile returns the shape of the first value that a file encodes as JSON.
+func (p *program) shapeEncodedInFile(name string) *shape {
 	if pkg := p.packages[modulePath+"/"+filepath.ToSlash(filepath.Dir(name))]; pkg != nil {
 		for _, file := range pkg.Syntax {
 			if filepath.Base(pkg.Fset.File(file.Pos()).Name()) == filepath.Base(name) {
-				return p.ofEncoded(pkg, file)
+				return p.shapeEncodedIn(pkg, file)
 			}
 		}
 	}
-	return p.unknown("there is no file %s", name)
+	return p.failedShape("there is no file %s", name)
 }
 
-// ofEncoded is the shape of the first value that some code passes to an encoder.
-func (p *program) ofEncoded(pkg *packages.Package, code ast.Node) *shape {
+// shapeEncodedIn returns the shape of the first value that code passes to a JSON encoder.
+func (p *program) shapeEncodedIn(pkg *packages.Package, code ast.Node) *shape {
 	for node := range ast.Preorder(code) {
 		call, ok := node.(*ast.CallExpr)
 		if !ok || len(call.Args) != 1 {
@@ -102,53 +104,55 @@ func (p *program) ofEncoded(pkg *packages.Package, code ast.Node) *shape {
 		}
 		switch callee.FullName() {
 		case "encoding/json.Marshal", "(*encoding/json.Encoder).Encode", "(*" + modulePath + "/plugin/internal/cmd/cli.Shared).JSON":
-			return p.ofExpression(pkg, call.Args[0])
+			return p.shapeOfExpression(pkg, call.Args[0])
 		}
 	}
-	return p.unknown("%s encodes no JSON", pkg.Fset.Position(code.Pos()))
+	return p.failedShape("%s encodes no JSON", pkg.Fset.Position(code.Pos()))
 }
 
-// ofExpression sees through a map with fixed keys, and through a function that returns any.
-func (p *program) ofExpression(pkg *packages.Package, expr ast.Expr) *shape {
+// shapeOfExpression treats a map literal as an object with fixed keys, and follows a call that returns
+// an interface. Otherwise it uses the static type.
+func (p *program) shapeOfExpression(pkg *packages.Package, expr ast.Expr) *shape {
 	t := pkg.TypesInfo.TypeOf(expr)
 	switch expr := expr.(type) {
 	case *ast.CompositeLit:
 		if _, isMap := t.Underlying().(*types.Map); isMap {
-			return p.ofMapLiteral(pkg, expr)
+			return p.shapeOfMapLiteral(pkg, expr)
 		}
 	case *ast.CallExpr:
 		if types.IsInterface(t) {
-			return p.ofResult(typeutil.Callee(pkg.TypesInfo, expr))
+			return p.shapeOfResult(typeutil.Callee(pkg.TypesInfo, expr))
 		}
 	}
-	return p.ofType(t)
+	return p.shapeOfType(t)
 }
 
-func (p *program) ofMapLiteral(pkg *packages.Package, literal *ast.CompositeLit) *shape {
+func (p *program) shapeOfMapLiteral(pkg *packages.Package, literal *ast.CompositeLit) *shape {
 	out := &shape{kind: jsonObject, fields: map[string]*shape{}}
 	for _, element := range literal.Elts {
 		entry := element.(*ast.KeyValueExpr)
 		key := pkg.TypesInfo.Types[entry.Key].Value
 		if key == nil {
-			return p.unknown("%s: the key is not constant", pkg.Fset.Position(entry.Pos()))
+			return p.failedShape("%s: the key is not constant", pkg.Fset.Position(entry.Pos()))
 		}
-		out.fields[constant.StringVal(key)] = p.ofExpression(pkg, entry.Value)
+		out.fields[constant.StringVal(key)] = p.shapeOfExpression(pkg, entry.Value)
 	}
 	return out
 }
 
-func (p *program) ofResult(function types.Object) *shape {
-	pkg, body := p.body(function)
+// shapeOfResult returns the shape of the value in a function's final return statement.
+func (p *program) shapeOfResult(function types.Object) *shape {
+	pkg, body := p.functionBody(function)
 	if body != nil {
 		if last, ok := body.List[len(body.List)-1].(*ast.ReturnStmt); ok {
-			return p.ofExpression(pkg, last.Results[0])
+			return p.shapeOfExpression(pkg, last.Results[0])
 		}
 	}
-	return p.unknown("cannot tell what %v returns", function)
+	return p.failedShape("cannot tell what %v returns", function)
 }
 
-// body is nil for a function whose source is not loaded.
-func (p *program) body(function types.Object) (*packages.Package, *ast.BlockStmt) {
+// functionBody returns nil for a function whose source is not loaded.
+func (p *program) functionBody(function types.Object) (*packages.Package, *ast.BlockStmt) {
 	if function == nil {
 		return nil, nil
 	}
@@ -166,24 +170,24 @@ func (p *program) body(function types.Object) (*packages.Package, *ast.BlockStmt
 	return nil, nil
 }
 
-func (p *program) ofType(t types.Type) *shape {
+func (p *program) shapeOfType(t types.Type) *shape {
 	switch t := types.Unalias(t).(type) {
 	case *types.Named:
 		if p.shapes[t] == nil {
-			p.shapes[t] = &shape{} // a recursive type finds itself
-			*p.shapes[t] = *p.ofNamed(t)
+			p.shapes[t] = &shape{} // Register it first, so that a recursive type terminates.
+			*p.shapes[t] = *p.shapeOfNamed(t)
 		}
 		return p.shapes[t]
 	case *types.Pointer:
-		return p.ofType(t.Elem())
+		return p.shapeOfType(t.Elem())
 	case *types.Slice:
-		return &shape{kind: jsonList, element: p.ofType(t.Elem())}
+		return &shape{kind: jsonList, element: p.shapeOfType(t.Elem())}
 	case *types.Array:
-		return &shape{kind: jsonList, element: p.ofType(t.Elem())}
+		return &shape{kind: jsonList, element: p.shapeOfType(t.Elem())}
 	case *types.Map:
-		return &shape{kind: jsonMap, element: p.ofType(t.Elem())}
+		return &shape{kind: jsonMap, element: p.shapeOfType(t.Elem())}
 	case *types.Struct:
-		return &shape{kind: jsonObject, fields: p.fields(t)}
+		return &shape{kind: jsonObject, fields: p.structFields(t)}
 	case *types.Interface:
 		return &shape{kind: jsonAny}
 	case *types.Basic:
@@ -196,36 +200,36 @@ func (p *program) ofType(t types.Type) *shape {
 			return &shape{kind: jsonNumber}
 		}
 	}
-	return p.unknown("%s has no JSON form", t)
+	return p.failedShape("%s has no JSON form", t)
 }
 
-func (p *program) ofNamed(t *types.Named) *shape {
+func (p *program) shapeOfNamed(t *types.Named) *shape {
 	switch t.String() {
 	case "time.Time":
 		return &shape{kind: jsonString}
 	case "encoding/json.RawMessage":
 		return &shape{kind: jsonAny}
 	}
-	if marshal := method(t, "MarshalJSON"); marshal != nil {
-		pkg, body := p.body(marshal)
+	if marshal := lookupMethod(t, "MarshalJSON"); marshal != nil {
+		pkg, body := p.functionBody(marshal)
 		if body == nil {
-			return p.unknown("the source of %s is not loaded", marshal)
+			return p.failedShape("the source of %s is not loaded", marshal)
 		}
-		return p.ofEncoded(pkg, body)
+		return p.shapeEncodedIn(pkg, body)
 	}
-	if method(t, "MarshalText") != nil {
+	if lookupMethod(t, "MarshalText") != nil {
 		return &shape{kind: jsonString}
 	}
-	return p.ofType(t.Underlying())
+	return p.shapeOfType(t.Underlying())
 }
 
-func method(t *types.Named, name string) types.Object {
+func lookupMethod(t *types.Named, name string) types.Object {
 	object, _, _ := types.LookupFieldOrMethod(t, true, nil, name)
 	return object
 }
 
-// fields include those of embedded structs, which the struct's own hide.
-func (p *program) fields(t *types.Struct) map[string]*shape {
+// structFields returns the JSON fields of a struct. Its own fields hide those of embedded structs.
+func (p *program) structFields(t *types.Struct) map[string]*shape {
 	fields := map[string]*shape{}
 	for i := range t.NumFields() {
 		field := t.Field(i)
@@ -233,11 +237,11 @@ func (p *program) fields(t *types.Struct) map[string]*shape {
 		switch {
 		case name == "-":
 		case name == "" && field.Embedded():
-			for name, inner := range p.ofType(field.Type()).fields {
+			for name, inner := range p.shapeOfType(field.Type()).fields {
 				fields[name] = cmp.Or(fields[name], inner)
 			}
 		case field.Exported():
-			fields[cmp.Or(name, field.Name())] = p.ofType(field.Type())
+			fields[cmp.Or(name, field.Name())] = p.shapeOfType(field.Type())
 		}
 	}
 	return fields

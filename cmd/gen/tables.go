@@ -11,7 +11,7 @@ import (
 // tablePage is a page of the reference that consists of one table.
 type tablePage struct {
 	file, title string
-	// topic links to the written page that explains the table.
+	// topic is a link to the handwritten page that explains the table.
 	topic   string
 	columns []string
 	rows    [][]string
@@ -32,7 +32,7 @@ func writeTables() error {
 	}
 
 	for _, page := range pages {
-		if err := writeChanged(page.file, []byte(page.markdown())); err != nil {
+		if err := writeIfChanged(page.file, []byte(page.markdown())); err != nil {
 			return err
 		}
 	}

@@ -12,14 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-// grace is how long after a signal what was begun may be put in order.
-const grace = 2 * time.Second
+// shutdownGracePeriod is how long the program may clean up after a signal.
+const shutdownGracePeriod = 2 * time.Second
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() {
-		stop() // a second signal ends the program at once
-		time.Sleep(grace)
+		stop() // A second signal now ends the program at once.
+		time.Sleep(shutdownGracePeriod)
 		os.Exit(2)
 	})
 	code := plugin.Main(ctx, os.Args, os.Stdin, os.Stdout, os.Stderr)

@@ -181,15 +181,15 @@ func TestFind(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, FileName), []byte("failOn: info\n"), 0o644))
 	}
 	write(root)
-	assert.Empty(t, find(deep), "outside of a repository only the directory itself counts")
+	assert.Empty(t, findSettingsFile(deep), "outside of a repository only the directory itself counts")
 	require.NoError(t, os.Mkdir(filepath.Join(repo, ".git"), 0o755))
-	assert.Empty(t, find(deep), "nothing above the repository counts")
+	assert.Empty(t, findSettingsFile(deep), "nothing above the repository counts")
 	write(repo)
-	assert.Equal(t, filepath.Join("..", "..", FileName), find(deep))
+	assert.Equal(t, filepath.Join("..", "..", FileName), findSettingsFile(deep))
 	write(filepath.Join(repo, "a"))
-	assert.Equal(t, filepath.Join("..", FileName), find(deep), "the nearest wins")
+	assert.Equal(t, filepath.Join("..", FileName), findSettingsFile(deep), "the nearest wins")
 	write(deep)
-	assert.Equal(t, FileName, find(deep))
+	assert.Equal(t, FileName, findSettingsFile(deep))
 }
 
 func TestLoad(t *testing.T) {

@@ -13,34 +13,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Positions tells where the values of a decoded document stand, by their
-// path, for example "ignore[0].reason".
+// Positions maps the path of each decoded value, such as "ignore[0].reason", to its position in the
+// file.
 type Positions map[string]model.Position
 
-// Error is a fault at a place of a document.
+// Error is a problem at a position in a document.
 type Error struct {
 	model.Position
 	Problem string
 }
 
-// Error is "file:line:column: problem".
+// Error returns "file:line:column: problem".
 func (e *Error) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Problem)
 }
 
-// Decode fills the struct that into points at from a mapping, strictly: keys
-// are the json tags of the struct, every other key is an error that names the
-// likely one. A field of type *yaml.Node takes the node as it is. Errors are of
-// type *Error and hold no values.
+// Decode strictly decodes a mapping into the struct that into points to. The keys are the struct's json
+// tags, and an unknown key is an error that suggests a similar one. A field of type *yaml.Node receives
+// the node undecoded. Errors have type *Error and never quote values.
 func Decode(node *yaml.Node, file string, into any) (Positions, error) {
-	d := &decoder{file: file, at: Positions{}}
-	err := d.value(node, reflect.ValueOf(into).Elem(), "")
-	return d.at, err
+	d := &decoder{file: file, positions: Positions{}}
+	err := d.decodeValue(node, reflect.ValueOf(into).Elem(), "")
+	return d.positions, err
 }
 
 type decoder struct {
-	file string
-	at   Positions
+	file      string
+	positions Positions
 }
 
 func (d *decoder) position(n *yaml.Node) model.Position {
@@ -53,12 +52,12 @@ func (d *decoder) errorf(n *yaml.Node, format string, args ...any) error {
 
 var nodeType = reflect.TypeFor[*yaml.Node]()
 
-// value decodes n into v and remembers where it stands. Null leaves v as it is.
-func (d *decoder) value(n *yaml.Node, v reflect.Value, path string) error {
+// decodeValue decodes n into v and records its position. A null leaves v unchanged.
+func (d *decoder) decodeValue(n *yaml.Node, v reflect.Value, path string) error {
 	for n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}
-	d.at[path] = d.position(n)
+	d.positions[path] = d.position(n)
 	switch {
 	case n.ShortTag() == "!!null":
 		return nil
@@ -69,29 +68,29 @@ func (d *decoder) value(n *yaml.Node, v reflect.Value, path string) error {
 	switch v.Kind() {
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
-		return d.value(n, v.Elem(), path)
+		return d.decodeValue(n, v.Elem(), path)
 	case reflect.Struct:
-		return d.mapping(n, v, path)
+		return d.decodeStruct(n, v, path)
 	case reflect.Map:
-		return d.dictionary(n, v, path)
+		return d.decodeMap(n, v, path)
 	case reflect.Slice:
-		return d.list(n, v, path)
+		return d.decodeList(n, v, path)
 	}
-	return d.scalar(n, v, path)
+	return d.decodeScalar(n, v, path)
 }
 
-func (d *decoder) mapping(n *yaml.Node, v reflect.Value, path string) error {
+func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value, path string) error {
 	fields := fieldsOf(v.Type())
-	return d.entries(n, path, func(key, value *yaml.Node) error {
+	return d.forEachEntry(n, path, func(key, value *yaml.Node) error {
 		index, ok := fields[key.Value]
 		if !ok {
-			return d.unknownKey(key, fields, path)
+			return d.unknownKeyError(key, fields, path)
 		}
-		return d.value(value, v.Field(index), join(path, key.Value))
+		return d.decodeValue(value, v.Field(index), joinPath(path, key.Value))
 	})
 }
 
-func (d *decoder) unknownKey(key *yaml.Node, fields map[string]int, path string) error {
+func (d *decoder) unknownKeyError(key *yaml.Node, fields map[string]int, path string) error {
 	known := slices.Sorted(maps.Keys(fields))
 	where := ""
 	if path != "" {
@@ -103,57 +102,55 @@ func (d *decoder) unknownKey(key *yaml.Node, fields map[string]int, path string)
 	return d.errorf(key, "unknown key %q%s: use %s", key.Value, where, strings.Join(known, ", "))
 }
 
-func (d *decoder) dictionary(n *yaml.Node, v reflect.Value, path string) error {
+func (d *decoder) decodeMap(n *yaml.Node, v reflect.Value, path string) error {
 	v.Set(reflect.MakeMap(v.Type()))
-	return d.entries(n, path, func(key, value *yaml.Node) error {
+	return d.forEachEntry(n, path, func(key, value *yaml.Node) error {
 		item := reflect.New(v.Type().Elem()).Elem()
-		err := d.value(value, item, join(path, key.Value))
+		err := d.decodeValue(value, item, joinPath(path, key.Value))
 		v.SetMapIndex(reflect.ValueOf(key.Value), item)
 		return err
 	})
 }
 
-// entries calls do for each entry of a mapping and refuses keys that stand
-// twice.
-func (d *decoder) entries(n *yaml.Node, path string, do func(key, value *yaml.Node) error) error {
+// forEachEntry calls visit for each entry of a mapping. It fails on a duplicate key.
+func (d *decoder) forEachEntry(n *yaml.Node, path string, visit func(key, value *yaml.Node) error) error {
 	if n.Kind != yaml.MappingNode {
-		return d.errorf(n, "%s must be a mapping", orDocument(path))
+		return d.errorf(n, "%s must be a mapping", describePath(path))
 	}
 	lines := map[string]int{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key := n.Content[i]
 		if key.Kind != yaml.ScalarNode || key.ShortTag() == "!!merge" {
-			return d.errorf(key, "keys of %s must be plain words", orDocument(path))
+			return d.errorf(key, "keys of %s must be plain words", describePath(path))
 		}
 		if first, twice := lines[key.Value]; twice {
-			return d.errorf(key, "%s appears twice, first in line %d", join(path, key.Value), first)
+			return d.errorf(key, "%s appears twice, first in line %d", joinPath(path, key.Value), first)
 		}
 		lines[key.Value] = key.Line
-		if err := do(key, n.Content[i+1]); err != nil {
+		if err := visit(key, n.Content[i+1]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (d *decoder) list(n *yaml.Node, v reflect.Value, path string) error {
+func (d *decoder) decodeList(n *yaml.Node, v reflect.Value, path string) error {
 	if n.Kind != yaml.SequenceNode {
-		return d.errorf(n, "%s must be a list", orDocument(path))
+		return d.errorf(n, "%s must be a list", describePath(path))
 	}
 	v.Set(reflect.MakeSlice(v.Type(), len(n.Content), len(n.Content)))
 	for i, item := range n.Content {
-		if err := d.value(item, v.Index(i), path+"["+strconv.Itoa(i)+"]"); err != nil {
+		if err := d.decodeValue(item, v.Index(i), path+"["+strconv.Itoa(i)+"]"); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// scalar takes the text of any scalar where a string is meant, so that dates
-// and versions need no quotes.
-func (d *decoder) scalar(n *yaml.Node, v reflect.Value, path string) error {
+// decodeScalar accepts any scalar for a string, so that dates and versions need no quotes.
+func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value, path string) error {
 	if n.Kind != yaml.ScalarNode {
-		return d.errorf(n, "%s must be a single value", orDocument(path))
+		return d.errorf(n, "%s must be a single value", describePath(path))
 	}
 	switch v.Kind() {
 	case reflect.String:
@@ -189,14 +186,14 @@ func fieldsOf(t reflect.Type) map[string]int {
 	return out
 }
 
-func join(path, key string) string {
+func joinPath(path, key string) string {
 	if path == "" {
 		return key
 	}
 	return path + "." + key
 }
 
-func orDocument(path string) string {
+func describePath(path string) string {
 	if path == "" {
 		return "the document"
 	}

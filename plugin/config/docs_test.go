@@ -36,7 +36,7 @@ func TestManualNamesEveryAllowedValue(t *testing.T) {
 	page, err := os.ReadFile("../../docs/setting-keys.md")
 	require.NoError(t, err)
 
-	for key, values := range allowed {
+	for key, values := range allowedValues {
 		row := regexp.MustCompile("(?m)^\\| `" + key + "` .*").Find(page)
 		for _, value := range values {
 			assert.Contains(t, string(row), value, "name it in the comment of the field, and run make generate")

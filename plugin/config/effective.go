@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Row is one setting as it takes effect.
+// Row is the effective value of one setting.
 type Row struct {
 	Name  string `json:"name"`
 	Value any    `json:"value"`
@@ -19,12 +19,11 @@ type Row struct {
 	Origin string `json:"origin"`
 }
 
-// Effective lists every setting with its value and where that comes from, in
-// the order of the documentation.
+// Effective returns every setting with its value and origin, in the order of the documentation.
 func (l *Loaded) Effective() []Row {
 	return []Row{
 		l.row("checks", len(l.Checks) > 0, l.Checks, l.defaultChecks()),
-		l.row("base", l.Base != nil, l.baseText(), nil),
+		l.row("base", l.Base != nil, l.describeBase(), nil),
 		l.row("profile", l.Profile != "", l.Profile, "caep"),
 		l.row("featureGates", len(l.FeatureGates) > 0, l.FeatureGates, map[string]bool{}),
 		l.row("maxMinorSkew", l.MaxMinorSkew != nil, deref(l.MaxMinorSkew), nil),
@@ -48,24 +47,24 @@ func (l *Loaded) Effective() []Row {
 		l.row("stamp", l.Stamp != nil, deref(l.Stamp), false),
 		l.row("prune", l.Prune != nil, deref(l.Prune), false),
 		l.row("modules", len(l.Modules) > 0, l.Modules, []string{}),
-		l.row("renderPin", l.RenderPin != nil, renderPinText(l.RenderPin), nil),
+		l.row("renderPin", l.RenderPin != nil, describeRenderPin(l.RenderPin), nil),
 		l.row("baseline", l.Baseline != "", l.Path(l.Baseline), nil),
 		l.row("ignorePaths", len(l.IgnorePaths) > 0, l.IgnorePaths, []string{}),
 		l.row("ignore", len(l.Ignore) > 0, l.Ignore, []string{}),
 	}
 }
 
-func (l *Loaded) row(name string, set bool, value, byDefault any) Row {
-	if !set {
-		return Row{name, byDefault, "default"}
+func (l *Loaded) row(name string, isSet bool, value, defaultValue any) Row {
+	if !isSet {
+		return Row{name, defaultValue, "default"}
 	}
 	at := l.Positions[name]
 	return Row{name, value, fmt.Sprintf("%s:%d:%d", cmp.Or(at.File, l.File), at.Line, at.Column)}
 }
 
-// baseText names the files of the base, as seen from the working directory, and
-// its objects, whose content is not shown.
-func (l *Loaded) baseText() map[string][]string {
+// describeBase lists the files of the base, relative to the working directory, and the kind and name of
+// its inline objects.
+func (l *Loaded) describeBase() map[string][]string {
 	if l.Base == nil {
 		return nil
 	}
@@ -87,8 +86,8 @@ func deref[T any](p *T) (v T) {
 	return v
 }
 
-// renderPinText is the name of the file, or what stands in for an object.
-func renderPinText(n *yaml.Node) any {
+// describeRenderPin returns the file name, or "(object)" for an inline RenderPin.
+func describeRenderPin(n *yaml.Node) any {
 	switch {
 	case n == nil:
 		return nil

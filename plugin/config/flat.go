@@ -6,10 +6,9 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// FromConfigMap reads settings from the data of a ConfigMap, which is how some
-// orchestrators configure functions: flat keys, lists separated by commas, and
-// maps as A=true,B=false. Objects and ignore entries need the other
-// form.
+// FromConfigMap reads settings from the data of a ConfigMap, which is how some tools configure KRM
+// functions. All values are strings: a list is written as "a,b", and a map as "A=true,B=false". Inline
+// objects and ignore entries cannot be written in this form.
 func FromConfigMap(data *yaml.Node, file string) (*Loaded, error) {
 	tree := &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map", Line: data.Line, Column: data.Column}
 	for i := 0; i+1 < len(data.Content); i += 2 {
@@ -22,41 +21,43 @@ func FromConfigMap(data *yaml.Node, file string) (*Loaded, error) {
 	return FromNode(tree, file)
 }
 
-// unflatten gives a flat value the shape that its setting has.
+// unflatten converts the string value of a key into the list, map or typed scalar that its setting
+// expects.
 func unflatten(key, value *yaml.Node) (k, v *yaml.Node) {
 	switch key.Value {
 	case "checks", "modules", "ignorePaths", "setFrom", "unrelated", "fetchAllow", "machineKinds", "lookup", "crds":
-		return key, list(value)
+		return key, splitToSequence(value)
 	case "base":
-		return key, mapping(value, "files", list(value))
+		return key, singleEntryMapping(value, "files", splitToSequence(value))
 	case "featureGates", "set":
 		out := &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map", Line: value.Line, Column: value.Column}
-		for _, pair := range list(value).Content {
-			name, is, _ := strings.Cut(pair.Value, "=")
-			out.Content = append(out.Content, scalar(value, strings.TrimSpace(name)), scalar(value, strings.TrimSpace(is)))
+		for _, pair := range splitToSequence(value).Content {
+			name, text, _ := strings.Cut(pair.Value, "=")
+			out.Content = append(out.Content, untaggedScalar(value, strings.TrimSpace(name)), untaggedScalar(value, strings.TrimSpace(text)))
 		}
 		return key, out
 	case "requireComplete", "stamp", "prune", "maxMinorSkew", "noRollout", "maxMachines", "requireApproval", "fetch":
-		return key, scalar(value, value.Value)
+		return key, untaggedScalar(value, value.Value)
 	}
 	return key, value
 }
 
-func list(value *yaml.Node) *yaml.Node {
+func splitToSequence(value *yaml.Node) *yaml.Node {
 	out := &yaml.Node{Kind: yaml.SequenceNode, Tag: "!!seq", Line: value.Line, Column: value.Column}
 	for _, item := range strings.Split(value.Value, ",") {
 		if item = strings.TrimSpace(item); item != "" {
-			out.Content = append(out.Content, scalar(value, item))
+			out.Content = append(out.Content, untaggedScalar(value, item))
 		}
 	}
 	return out
 }
 
-func mapping(at *yaml.Node, key string, value *yaml.Node) *yaml.Node {
-	return &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map", Line: at.Line, Column: at.Column, Content: []*yaml.Node{scalar(at, key), value}}
+func singleEntryMapping(position *yaml.Node, key string, value *yaml.Node) *yaml.Node {
+	return &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map", Line: position.Line, Column: position.Column, Content: []*yaml.Node{untaggedScalar(position, key), value}}
 }
 
-// scalar is a plain scalar: YAML decides its type, as in the other form.
-func scalar(at *yaml.Node, text string) *yaml.Node {
-	return &yaml.Node{Kind: yaml.ScalarNode, Value: text, Line: at.Line, Column: at.Column}
+// untaggedScalar returns a scalar whose type YAML infers from the text, as in a settings file. It takes
+// its line and column from position.
+func untaggedScalar(position *yaml.Node, text string) *yaml.Node {
+	return &yaml.Node{Kind: yaml.ScalarNode, Value: text, Line: position.Line, Column: position.Column}
 }

@@ -15,20 +15,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxSize is more than any settings need.
-const maxSize = 1 << 20
+const maxFileBytes = 1 << 20
 
-// Loaded is settings with their origin.
+// Loaded holds settings and the file that they came from.
 type Loaded struct {
 	Settings
-	// File as the user named it, or as it was found; "" when there is none.
+	// File is the settings file as it was named or found, or "" if there is none.
 	File string
-	// Positions of the values in File.
+	// Positions are the positions of the values in File.
 	Positions Positions
 }
 
-// Path makes a file that the settings name relative to their own directory
-// relative to the working directory.
+// Path resolves a path from the settings, which is relative to the settings file, against the working
+// directory.
 func (l *Loaded) Path(file string) string {
 	if file == "" || filepath.IsAbs(file) || l.File == "" {
 		return file
@@ -36,48 +35,51 @@ func (l *Loaded) Path(file string) string {
 	return filepath.Join(filepath.Dir(l.File), file)
 }
 
-// Gates lists the feature gates as flags write them: A=true,B=false.
+// Gates formats the feature gates as for --feature-gates: A=true,B=false.
 func (s Settings) Gates() string {
 	return strings.Join(lists.Map(slices.Sorted(maps.Keys(s.FeatureGates)), func(name string) string {
 		return name + "=" + strconv.FormatBool(s.FeatureGates[name])
 	}), ",")
 }
 
-// Load reads the named settings. Without a name it looks for FileName in dir
-// and its parents up to the root of the git repository, outside of a repository
-// in dir alone; it is no error when there is none.
+// Load reads the named settings file. If name is empty, it searches for FileName in dir and its
+// parents, up to the root of the git repository. Outside a repository it searches only dir. If it finds
+// no file, it returns empty settings.
 func Load(name, dir string) (*Loaded, error) {
 	if name == "" {
-		name = find(dir)
+		name = findSettingsFile(dir)
 	}
 	if name == "" {
 		return &Loaded{}, nil
 	}
-	data, err := inputfile.Read(name, maxSize)
+	data, err := inputfile.Read(name, maxFileBytes)
 	if err != nil {
 		return nil, fmt.Errorf("read settings: %w", err)
 	}
 	return Parse(data, name)
 }
 
-// find returns the settings file that serves dir, relative to it, or "".
-func find(dir string) string {
-	names := []string{}
-	for at, up := dir, ""; ; at, up = filepath.Dir(at), filepath.Join("..", up) {
-		names = append(names, filepath.Join(up, FileName), filepath.Join(up, ".rollout-pin.yml"))
-		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
+// findSettingsFile returns the settings file nearest to dir, relative to dir, or "" if there is none.
+func findSettingsFile(dir string) string {
+	candidates := []string{}
+	for current, relative := dir, ""; ; current, relative = filepath.Dir(current), filepath.Join("..", relative) {
+		candidates = append(candidates, filepath.Join(relative, FileName), filepath.Join(relative, ".rollout-pin.yml"))
+		if _, err := os.Lstat(filepath.Join(current, ".git")); err == nil {
 			break
 		}
-		if at == filepath.Dir(at) {
-			names = names[:2]
+		if current == filepath.Dir(current) {
+			candidates = candidates[:2] // Outside a repository, keep only the two in dir itself.
 			break
 		}
 	}
-	for _, name := range names {
-		if info, err := os.Stat(filepath.Join(dir, name)); err == nil && info.Mode().IsRegular() {
+
+	for _, name := range candidates {
+		info, err := os.Stat(filepath.Join(dir, name))
+		if err == nil && info.Mode().IsRegular() {
 			return name
-		} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return name
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return name // Reading it will report the error.
 		}
 	}
 	return ""

@@ -16,9 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// Parse reads settings from a document: the plain keys, or the same below spec
-// in the envelope of an object of kind RolloutPin. An empty document is no
-// setting.
+// Parse reads settings from a YAML document. The keys are either at the top level, or below the spec of
+// an object of kind RolloutPin. An empty document sets nothing.
 func Parse(data []byte, file string) (*Loaded, error) {
 	data, err := inputfile.Text(file, data)
 	if err != nil {
@@ -29,27 +28,27 @@ func Parse(data []byte, file string) (*Loaded, error) {
 	}
 	loaded, err := parse(data, file)
 	if err != nil {
-		return loaded, blamePasting(data, file, err)
+		return loaded, explainPasteDamage(data, file, err)
 	}
 	return loaded, nil
 }
 
 func parse(data []byte, file string) (*Loaded, error) {
 	dec := yaml.NewDecoder(bytes.NewReader(data))
-	var node, more yaml.Node
+	var node, secondDocument yaml.Node
 	if err := dec.Decode(&node); err != nil {
 		if errors.Is(err, io.EOF) {
 			return &Loaded{File: file}, nil
 		}
 		return nil, fmt.Errorf("%s: %s", file, strings.TrimPrefix(err.Error(), "yaml: "))
 	}
-	if err := dec.Decode(&more); !errors.Is(err, io.EOF) {
+	if err := dec.Decode(&secondDocument); !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("%s: settings must be a single YAML document", file)
 	}
 	return FromNode(node.Content[0], file)
 }
 
-// envelope is the form of settings as an object.
+// envelope is the Kubernetes object form of the settings.
 type envelope struct {
 	APIVersion string     `json:"apiVersion"`
 	Kind       string     `json:"kind"`
@@ -57,43 +56,45 @@ type envelope struct {
 	Spec       *yaml.Node `json:"spec"`
 }
 
-// FromNode reads settings from a parsed document, as Parse does. The function
-// gives its functionConfig here.
+// FromNode is like Parse, for a document that is already parsed, such as the functionConfig of the KRM
+// function.
 func FromNode(node *yaml.Node, file string) (*Loaded, error) {
 	if model.NewValue(node).Get("kind").Present() || model.NewValue(node).Get("spec").Present() {
 		var e envelope
-		at, err := Decode(node, file, &e)
+		positions, err := Decode(node, file, &e)
 		if err != nil {
 			return nil, err
 		}
 		if e.Kind != Kind || e.APIVersion != APIVersion {
-			return nil, &Error{at[""], fmt.Sprintf("settings are of kind %s, apiVersion %s", Kind, APIVersion)}
+			return nil, &Error{positions[""], fmt.Sprintf("settings are of kind %s, apiVersion %s", Kind, APIVersion)}
 		}
 		if e.Spec == nil {
 			return &Loaded{File: file}, nil
 		}
 		node = e.Spec
 	}
+
 	l := &Loaded{File: file}
 	var err error
 	if l.Positions, err = Decode(node, file, &l.Settings); err != nil {
 		return nil, err
 	}
-	return l, l.complete()
+	return l, l.validate()
 }
 
-// complete checks the words and gives the ignore entries their positions.
-func (l *Loaded) complete() error {
+// validate checks the values of the settings, and records the positions of the ignore entries.
+func (l *Loaded) validate() error {
 	for _, s := range []struct{ name, word string }{{"profile", l.Profile}, {"failOn", l.FailOn}, {"emit", l.Emit}} {
-		if err := l.check(s.name, s.name, s.word); err != nil {
+		if err := l.checkAllowedValue(s.name, s.name, s.word); err != nil {
 			return err
 		}
 	}
 	for i, word := range l.Checks {
-		if err := l.check("checks", fmt.Sprintf("checks[%d]", i), word); err != nil {
+		if err := l.checkAllowedValue("checks", fmt.Sprintf("checks[%d]", i), word); err != nil {
 			return err
 		}
 	}
+
 	for _, n := range []struct {
 		name  string
 		value *int
@@ -102,29 +103,32 @@ func (l *Loaded) complete() error {
 			return &Error{l.Positions[n.name], n.name + " must not be negative"}
 		}
 	}
-	if limit, err := time.ParseDuration(l.StuckAfter); l.StuckAfter != "" && (err != nil || limit < 0) {
+
+	limit, err := time.ParseDuration(l.StuckAfter)
+	if l.StuckAfter != "" && (err != nil || limit < 0) {
 		return &Error{l.Positions["stuckAfter"], fmt.Sprintf("stuckAfter %q: use a duration such as 45m or 2h", l.StuckAfter)}
 	}
+
 	for i := range l.Ignore {
-		if err := l.entry(i); err != nil {
+		if err := l.completeIgnoreEntry(i); err != nil {
 			return err
 		}
 	}
 	return l.checkReleases()
 }
 
-func (l *Loaded) check(setting, path, word string) error {
-	if word == "" || slices.Contains(allowed[setting], word) {
+func (l *Loaded) checkAllowedValue(setting, path, word string) error {
+	if word == "" || slices.Contains(allowedValues[setting], word) {
 		return nil
 	}
-	problem := fmt.Sprintf("%s: use %s", path, strings.Join(allowed[setting], ", "))
-	if near, ok := model.Nearest(word, allowed[setting]); ok {
+	problem := fmt.Sprintf("%s: use %s", path, strings.Join(allowedValues[setting], ", "))
+	if near, ok := model.Nearest(word, allowedValues[setting]); ok {
 		problem += fmt.Sprintf("; did you mean %q?", near)
 	}
 	return &Error{l.Positions[path], problem}
 }
 
-func (l *Loaded) entry(i int) error {
+func (l *Loaded) completeIgnoreEntry(i int) error {
 	e := &l.Ignore[i]
 	e.Path = fmt.Sprintf("ignore[%d]", i)
 	e.Position = l.Positions[e.Path]
@@ -134,7 +138,7 @@ func (l *Loaded) entry(i int) error {
 	if e.Until == "" {
 		return nil
 	}
-	e.Until = strings.TrimSuffix(e.Until, "T00:00:00Z") // so kustomize hands a day to functions
+	e.Until = strings.TrimSuffix(e.Until, "T00:00:00Z") // kustomize passes a date to functions as a timestamp.
 	if _, err := time.Parse(time.DateOnly, e.Until); err != nil {
 		return &Error{l.Positions[e.Path+".until"], e.Path + ".until must be a date such as 2026-12-31"}
 	}

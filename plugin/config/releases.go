@@ -15,14 +15,14 @@ import (
 type Release struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
-	// Chart is its name in Repository. Without that it is a path, relative to the settings.
+	// Chart is the chart's name in Repository or, without Repository, a path relative to the settings.
 	Chart      string `json:"chart"`
 	Repository string `json:"repository,omitempty"`
 	Version    string `json:"version,omitempty"`
-	// Values are its values files in order, relative to the settings.
+	// Values are the release's values files in order, relative to the settings.
 	Values []string `json:"values,omitempty"`
-	// HiddenValues says which keys a values file holds that is not in git, by the file's name in Values.
-	// A key is written as for helm --set. Without an entry, such a file may set any value.
+	// HiddenValues maps a file of Values that is not in git to the keys that it sets, written as for
+	// helm --set. Without an entry, such a file may set any value.
 	HiddenValues map[string][]string `json:"hiddenValues,omitempty"`
 }
 
@@ -46,24 +46,25 @@ func (l *Loaded) checkReleases() error {
 	return nil
 }
 
-// valuesKey is a key with its parents. A dot within a name follows a backslash.
-var valuesKey = regexp.MustCompile(`^(?:\\\.|[^\s.,=*\[\]\\])+(?:\.(?:\\\.|[^\s.,=*\[\]\\])+)*$`)
+// valuesKeyPattern matches a dotted key such as registry.password. A dot within a name is escaped with
+// a backslash.
+var valuesKeyPattern = regexp.MustCompile(`^(?:\\\.|[^\s.,=*\[\]\\])+(?:\.(?:\\\.|[^\s.,=*\[\]\\])+)*$`)
 
 func (l *Loaded) checkHiddenValues(r Release, path string) error {
 	for _, file := range slices.Sorted(maps.Keys(r.HiddenValues)) {
 		keys := r.HiddenValues[file]
-		at := join(path, file)
+		filePath := joinPath(path, file)
 		isListed := slices.ContainsFunc(r.Values, func(name string) bool { return filepath.Clean(name) == filepath.Clean(file) })
 		if !isListed {
-			return &Error{l.Positions[at], fmt.Sprintf("%s names %q, which is not under values: add it there, in the order of helm's -f", path, file)}
+			return &Error{l.Positions[filePath], fmt.Sprintf("%s names %q, which is not under values: add it there, in the order of helm's -f", path, file)}
 		}
 		if len(keys) == 0 {
-			return &Error{l.Positions[at], fmt.Sprintf("%s has no keys for %q: list those that the file sets, such as [clouds]", path, file)}
+			return &Error{l.Positions[filePath], fmt.Sprintf("%s has no keys for %q: list those that the file sets, such as [clouds]", path, file)}
 		}
 
 		for i, key := range keys {
-			if !valuesKey.MatchString(key) {
-				item := fmt.Sprintf("%s[%d]", at, i)
+			if !valuesKeyPattern.MatchString(key) {
+				item := fmt.Sprintf("%s[%d]", filePath, i)
 				return &Error{l.Positions[item], item + " is not a key: write one such as clouds or registry.password, without a value, an index or a wildcard"}
 			}
 		}
@@ -71,7 +72,7 @@ func (l *Loaded) checkHiddenValues(r Release, path string) error {
 	return nil
 }
 
-// maskedReleases hides credentials in the URLs of repositories.
+// maskedReleases returns the releases with the credentials in their repository URLs masked.
 func (l *Loaded) maskedReleases() []Release {
 	return lists.Map(l.Releases, func(r Release) Release {
 		r.Repository = mask.Text(r.Repository)
@@ -79,6 +80,7 @@ func (l *Loaded) maskedReleases() []Release {
 	})
 }
 
+// problem describes what is wrong with the entry, or returns "" if it is valid.
 func (r Release) problem() string {
 	switch {
 	case r.Name == "", r.Namespace == "":

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 )
 
-// APIVersion and Kind of settings in the envelope of a Kubernetes object.
+// APIVersion and Kind identify settings that are written as a Kubernetes object.
 const (
 	APIVersion = "rollout-pin.dev/v1alpha1"
 	Kind       = "RolloutPin"
@@ -87,14 +87,13 @@ type Settings struct {
 	Ignore []suppress.Ignore `json:"ignore,omitempty"`
 }
 
-// Base is the other side of comparisons: objects, or the files that hold them,
-// relative to the settings.
+// Base is the state that a change is compared with: inline objects, or files relative to the settings.
 type Base struct {
 	Objects []*yaml.Node `json:"objects,omitempty"`
 	Files   []string     `json:"files,omitempty"`
 }
 
-// defaultChecks returns the groups that the function evaluates when none is listed.
+// defaultChecks returns the groups that the KRM function evaluates if Checks is empty.
 func (s *Settings) defaultChecks() []string {
 	groups := []string{"topology", "machinepool", "nodepool", "render"}
 	if len(s.Modules) > 0 {
@@ -103,7 +102,7 @@ func (s *Settings) defaultChecks() []string {
 	return groups
 }
 
-// Evaluates reports whether the function evaluates a group of checks.
+// Evaluates reports whether the KRM function evaluates a group of checks.
 func (s *Settings) Evaluates(group string) bool {
 	if len(s.Checks) == 0 {
 		return slices.Contains(s.defaultChecks(), group)
@@ -111,8 +110,7 @@ func (s *Settings) Evaluates(group string) bool {
 	return slices.Contains(s.Checks, group)
 }
 
-// allowed lists the words that a setting may have.
-var allowed = map[string][]string{
+var allowedValues = map[string][]string{
 	"checks":  {"topology", "machinepool", "nodepool", "render", "explain", "lint"},
 	"profile": {"caep", "draft-impl", "released"},
 	"failOn":  {"error", "warning", "info", "never"},

@@ -28,10 +28,11 @@ type section struct {
 	runIn []string
 }
 
-// sections list every rule of every group, in order of groups. Documentation,
-// `rules`, SARIF help and completion read them; there is no other registry.
+// sections returns all rules by group. It is the only registry: the docs, `rules`, SARIF help and
+// completion all use it.
 func sections() []section {
-	check, all := []string{"check", "fn"}, []string{"explain", "check", "lint", "fn"}
+	check := []string{"check", "fn"}
+	all := []string{"explain", "check", "lint", "fn"}
 	return []section{
 		{model.Metas(hazards.Rules()), []string{"explain", "fn"}},
 		{model.Metas(machinepool.Rules()), []string{"lint", "fn", "check"}},
@@ -50,7 +51,7 @@ func sections() []section {
 	}
 }
 
-// Rules lists the rules of all sections. Nobody may change it.
+// Rules returns all rules. Callers must not modify the result.
 func Rules() []model.Meta { return allRules() }
 
 var allRules = sync.OnceValue(func() []model.Meta {
@@ -73,7 +74,7 @@ var allRules = sync.OnceValue(func() []model.Meta {
 	return slices.Clip(out)
 })
 
-// NotInFunction lists the rules that the function cannot report, each with its reason.
+// NotInFunction maps each rule that the KRM function (`fn`) cannot report to the reason.
 var NotInFunction = map[string]string{
 	"render/files-unpinned":   "it is about the files of a folder, and the items are objects",
 	"render/single-bundle":    "the items are always one render, so the warning would be in every build",
@@ -84,7 +85,7 @@ var NotInFunction = map[string]string{
 	"rollout/unstable-render": "it renders a chart twice, and the items are rendered already",
 }
 
-// Named finds a rule by its current or a former id.
+// Lookup finds a rule by its current or a former id.
 func Named(id string) (model.Meta, bool) {
 	rules := Rules()
 	i := slices.IndexFunc(rules, func(m model.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })

@@ -2,16 +2,16 @@ package catalog
 
 // The sentences that several rules share.
 const (
-	notReached = "It is a warning if the base revision has the same fault, and the change does not reach the object."
-	upgradable = "It is an info while one more minor upgrade is possible."
+	warningIfPreexisting = "It is a warning if the base revision has the same fault, and the change does not reach the object."
+	infoIfUpgradable     = "It is an info while one more minor upgrade is possible."
 )
 
-// OtherSeverities says when a rule's findings have another severity than the rule. A test
-// compares it with the findings of the examples and the cases.
+// OtherSeverities maps a rule's id to a sentence for the docs, which says when its findings differ from
+// its default severity. A test compares it with the findings of the examples and test cases.
 var OtherSeverities = map[string]string{
-	"admission/generated-refused":   notReached,
-	"admission/refused":             notReached,
-	"admission/unknown-kind":        notReached,
+	"admission/generated-refused":   warningIfPreexisting,
+	"admission/refused":             warningIfPreexisting,
+	"admission/unknown-kind":        warningIfPreexisting,
 	"input/type":                    "It is a warning if the type is missing or unreadable, and an info if it is `any`.",
 	"machinepool/drift-interval":    "It is an info if the pool inherits an interval of 0 from its cluster.",
 	"machinepool/failure-domains":   "It is a warning if a domain is only listed twice.",
@@ -23,8 +23,8 @@ var OtherSeverities = map[string]string{
 	"output/null-literal":           "It is an info if the contract allows that output to be null.",
 	"output/provider-id-format":     "It is a warning if the IDs have no scheme at all.",
 	"output/provider-id-list-shape": "It is an error if the output is missing, and an info if the list is sorted in a value that the output references.",
-	"pin/headroom":                  upgradable,
-	"pin/nodepool-headroom":         upgradable,
+	"pin/headroom":                  infoIfUpgradable,
+	"pin/nodepool-headroom":         infoIfUpgradable,
 	"pool/bootstrap-replaced":       "It is an info if the payload is kept, and only your own part is lost.",
 	"pool/members-filtered":         "It is a warning if the filter is in the output's expression, not in a data source.",
 	"pool/unexpected-roll":          "It is an info for inputs that rarely change: all but the replicas, the tags and the autoscaling bounds.",

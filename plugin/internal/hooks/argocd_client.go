@@ -32,8 +32,8 @@ func ParseServer(address string) (*url.URL, error) {
 	return server, nil
 }
 
-// NewArgoCD returns a client that trusts the PEM certificates in ca, or the system's if ca is nil.
-// The server's certificate must be valid for serverName, or for its host if that is "".
+// NewArgoCD returns a client that trusts the PEM certificates in ca, or the system's if ca is nil. The
+// server's certificate must be valid for serverName or, if that is empty, for the server's host.
 func NewArgoCD(server *url.URL, serverName, token string, ca []byte) (*ArgoCD, error) {
 	token = strings.TrimSpace(token)
 	if token == "" || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
@@ -49,7 +49,7 @@ func NewArgoCD(server *url.URL, serverName, token string, ca []byte) (*ArgoCD, e
 	return &ArgoCD{server: server, token: token, client: newHTTPClient(config)}, nil
 }
 
-// get decodes a resource below /api/v1/applications.
+// get decodes a resource below /api/v1/applications, and adds advice to the common errors.
 func (a *ArgoCD) get(ctx context.Context, path string, query url.Values, into any) error {
 	address := a.server.JoinPath("api/v1/applications", path)
 	address.RawQuery = query.Encode()
@@ -65,6 +65,7 @@ func (a *ArgoCD) get(ctx context.Context, path string, query url.Values, into an
 	case errors.Is(err, statusError(http.StatusInternalServerError)):
 		return fmt.Errorf("%w; the log of argocd-server has the cause", err)
 	case err != nil && strings.Contains(err.Error(), a.token):
+		// The error quotes the token, so its text must not be shown.
 		return errors.New("the server's answer is not valid HTTP")
 	case err != nil:
 		return err

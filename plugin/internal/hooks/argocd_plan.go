@@ -14,22 +14,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan returns the objects as Argo CD will apply them.
+// Plan returns the objects as Argo CD will apply them, as one unit, together with the inventory of the
+// Application.
 func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*Plan, error) {
 	definitions := parse("application.json", s.Application, 1).Objects
 	if len(definitions) != 1 {
 		return nil, errors.New("the Argo CD API returned an invalid Application")
 	}
 	app := definitions[0]
-	objects, withheld, err := s.objects(app, parse)
+	objects, unusedSecrets, err := s.parseManifests(app, parse)
 	if err != nil {
 		return nil, err
 	}
+
 	unit := render.Plain(objects)
-	unit.ID, unit.Definition = unitID(app), &render.Object{Object: app}
+	unit.ID = unitID(app)
+	unit.Definition = &render.Object{Object: app}
 	unit.Digest = manifest.Hash(s.Manifests...)
-	plan := &Plan{units: []*render.Unit{unit}, withheld: withheld}
-	// A child Application syncs behind its own hook, but no hook runs when it is pruned.
+	plan := &Plan{units: []*render.Unit{unit}, unusedSecrets: unusedSecrets}
+
+	// Follow only the child Applications that this sync prunes. The others sync behind their own
+	// hooks, but no hook runs for a pruned child.
 	desired := plan.Desired()
 	plan.owners, err = readOwners(ctx, read, app, func(ref model.Reference) bool {
 		return (ref.GroupKind == manifest.Application || ref.GroupKind == manifest.ApplicationSet) && !contains(desired, ref)
@@ -37,8 +42,9 @@ func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*P
 	return plan, err
 }
 
-// objects fills in the destination namespace and keeps the last of duplicates.
-func (s *Sync) objects(app *model.Object, parse manifest.Parser) (objects, withheld []*model.Object, err error) {
+// parseManifests parses the sync's manifests and fills in the destination namespace. Of duplicates, it
+// keeps the last. Secrets that no machine may read are returned separately.
+func (s *Sync) parseManifests(app *model.Object, parse manifest.Parser) (objects, unusedSecrets []*model.Object, err error) {
 	last := map[model.Reference]*model.Object{}
 	for i, text := range s.Manifests {
 		file := parse(fmt.Sprintf("manifest-%d.json", i+1), withoutSecretValues(text), 1)
@@ -48,16 +54,16 @@ func (s *Sync) objects(app *model.Object, parse manifest.Parser) (objects, withh
 		for _, o := range file.Objects {
 			o.Namespace = cmp.Or(o.Namespace, app.Get("spec", "destination", "namespace").Text(), "default")
 			o.Origin.Unit = unitID(app).Key()
-			objects, last[o.Reference()] = append(objects, o), o
+			objects = append(objects, o)
+			last[o.Reference()] = o
 		}
 	}
 	objects = slices.DeleteFunc(objects, func(o *model.Object) bool {
 		return last[o.Reference()] != o || argocd.SyncRoleOf(o) == argocd.SyncIgnores
 	})
 
-	// The keys of a Secret matter where machines read them.
-	unread := func(o *model.Object) bool {
+	isUnusedSecret := func(o *model.Object) bool {
 		return o.GroupKind() == manifest.Secret && !machinesMayRead(objects, o.Name)
 	}
-	return slices.DeleteFunc(slices.Clone(objects), unread), lists.Filter(objects, unread), nil
+	return slices.DeleteFunc(slices.Clone(objects), isUnusedSecret), lists.Filter(objects, isUnusedSecret), nil
 }

@@ -14,22 +14,23 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// SharedHookRelease is the Helm release by which an Application lists a hook that several share.
+// SharedHookRelease is the Helm release name of the Application source that adds a preflight hook
+// shared by several Applications.
 const SharedHookRelease = "rollout-pin"
 
 // Sync is the running sync operation of an Application.
 type Sync struct {
 	// Revisions has one resolved revision for each source.
 	Revisions []string
-	// Application is JSON. Its sync policy is that of the operation.
+	// Application is the Application as JSON, with the sync policy of the running operation.
 	Application []byte
 	// Manifests are JSON objects, without the destination namespace.
 	Manifests []string
-	// Path is a git folder whose manifests the Application delivers, if there is one.
+	// Path is a folder in git from which the Application takes manifests, or "" if there is none.
 	Path string
 }
 
-// applicationSource is untyped because all of its fields are compared, also future ones.
+// applicationSource is untyped so that comparisons cover all fields, including future ones.
 type applicationSource map[string]any
 
 func (s applicationSource) isSharedHook() bool {
@@ -42,8 +43,8 @@ type sourceSet struct {
 	Sources []applicationSource `json:"sources,omitempty"`
 }
 
-// unpinned returns the sources without their target revisions.
-func (s sourceSet) unpinned() []applicationSource {
+// withoutRevisions returns the sources without their targetRevision.
+func (s sourceSet) withoutRevisions() []applicationSource {
 	sources := slices.Clone(s.Sources)
 	if len(sources) == 0 {
 		sources = append(sources, s.Source)
@@ -55,6 +56,7 @@ func (s sourceSet) unpinned() []applicationSource {
 	return sources
 }
 
+// application holds the fields of an Argo CD Application that the hook reads.
 type application struct {
 	Metadata struct {
 		Name      string `json:"name"`
@@ -96,7 +98,8 @@ type operationState struct {
 	}
 }
 
-func (a *application) revisions() []string {
+// syncRevisions returns the revision that the operation resolved for each source.
+func (a *application) syncRevisions() []string {
 	result := a.Status.OperationState.SyncResult
 	if len(result.Revisions) > 0 && len(a.Spec.Sources) > 0 {
 		return result.Revisions
@@ -121,10 +124,12 @@ func (a *ArgoCD) RunningSync(ctx context.Context, name types.NamespacedName) (*S
 	if err != nil {
 		return nil, err
 	}
-	manifests, err := a.manifests(ctx, name.Name, app, maps.Clone(query))
+
+	manifests, err := a.renderManifests(ctx, name.Name, app, maps.Clone(query))
 	if err != nil {
 		return nil, fmt.Errorf("get the manifests: %w", err)
 	}
+
 	// The API renders the current spec, which must not have changed meanwhile.
 	var after application
 	if err := a.get(ctx, name.Name, query, &after); err != nil {
@@ -133,9 +138,10 @@ func (a *ArgoCD) RunningSync(ctx context.Context, name types.NamespacedName) (*S
 	if !reflect.DeepEqual(app.Spec, after.Spec) || !reflect.DeepEqual(app.Status.OperationState, after.Status.OperationState) {
 		return nil, errors.New("the Application or its sync operation moved on during the check; sync again")
 	}
-	return app.sync(manifests)
+	return app.toSync(manifests)
 }
 
+// validate checks that a sync is running, and that the API can render what that sync applies.
 func (a *application) validate() error {
 	state := a.Status.OperationState
 	switch {
@@ -145,16 +151,18 @@ func (a *application) validate() error {
 		return errors.New("the operation syncs local manifests, which cannot be checked; commit them and sync again")
 	case a.Spec.SourceHydrator != nil:
 		return errors.New("spec.sourceHydrator is not supported, because the API does not return the hydrated manifests; run check in CI instead")
-	case slices.Contains(a.revisions(), ""):
+	case slices.Contains(a.syncRevisions(), ""):
 		return transientError{errors.New("the sync operation has not resolved its revisions")}
-	case !reflect.DeepEqual(a.Spec.unpinned(), state.SyncResult.unpinned()) || len(a.revisions()) != len(a.Spec.unpinned()):
+	case !reflect.DeepEqual(a.Spec.withoutRevisions(), state.SyncResult.withoutRevisions()),
+		len(a.syncRevisions()) != len(a.Spec.withoutRevisions()):
 		return errors.New("the operation's sources differ from the Application's spec, as after an edit or in a rollback, and the API renders only the spec; update the spec and sync again")
 	}
 	return nil
 }
 
-func (a *ArgoCD) manifests(ctx context.Context, name string, app *application, query url.Values) ([]string, error) {
-	for i, revision := range app.revisions() {
+// renderManifests asks the API for the Application's manifests at the revisions of the running sync.
+func (a *ArgoCD) renderManifests(ctx context.Context, name string, app *application, query url.Values) ([]string, error) {
+	for i, revision := range app.syncRevisions() {
 		if len(app.Spec.Sources) == 0 {
 			query.Set("revision", revision)
 		} else {
@@ -162,6 +170,7 @@ func (a *ArgoCD) manifests(ctx context.Context, name string, app *application, q
 			query.Add("sourcePositions", strconv.Itoa(i+1))
 		}
 	}
+
 	var answer struct{ Manifests []string }
 	if err := a.get(ctx, name+"/manifests", query, &answer); err != nil {
 		return nil, err
@@ -178,13 +187,18 @@ func (a *ArgoCD) manifests(ctx context.Context, name string, app *application, q
 	return answer.Manifests, nil
 }
 
-func (a *application) sync(manifests []string) (*Sync, error) {
-	operation, spec := a.Status.OperationState.Operation.Sync, a.Spec
-	spec.SyncPolicy.Automated.Prune, spec.SyncPolicy.SyncOptions = operation.Prune, operation.SyncOptions
+// toSync builds the Sync. It copies the operation's prune and force options into the sync policy, where
+// the checks look for them.
+func (a *application) toSync(manifests []string) (*Sync, error) {
+	operation := a.Status.OperationState.Operation.Sync
+	spec := a.Spec
+	spec.SyncPolicy.Automated.Prune = operation.Prune
+	spec.SyncPolicy.SyncOptions = operation.SyncOptions
 	if operation.SyncStrategy.Apply.Force || operation.SyncStrategy.Hook.Force {
 		spec.SyncPolicy.SyncOptions = append(spec.SyncPolicy.SyncOptions, "Force=true")
 	}
-	s := &Sync{Revisions: a.revisions(), Manifests: manifests, Path: a.manifestPath()}
+
+	s := &Sync{Revisions: a.syncRevisions(), Manifests: manifests, Path: a.manifestPath()}
 	var err error
 	s.Application, err = json.Marshal(map[string]any{
 		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": a.Metadata, "spec": spec,
@@ -193,13 +207,14 @@ func (a *application) sync(manifests []string) (*Sync, error) {
 	return s, err
 }
 
-// manifestPath prefers a plain folder to a chart, which several Applications may share.
+// manifestPath returns a folder that the Application takes manifests from. It prefers a plain folder to
+// a chart's templates, because several Applications may share a chart.
 func (a *application) manifestPath() (chart string) {
 	sourceTypes := a.Status.SourceTypes
 	if len(a.Spec.Sources) == 0 {
 		sourceTypes = []string{a.Status.SourceType}
 	}
-	for i, source := range a.Spec.unpinned() {
+	for i, source := range a.Spec.withoutRevisions() {
 		switch path, _ := source["path"].(string); {
 		case path == "", source.isSharedHook():
 		case i < len(sourceTypes) && sourceTypes[i] == "Helm":

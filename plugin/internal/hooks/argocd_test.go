@@ -83,10 +83,10 @@ func TestRunningSyncFailsClosed(t *testing.T) {
 		"401 Unauthorized; the token is invalid": {status(401), 1},
 		"403 Forbidden; check":                   {status(403), 1},
 		"302 Found":                              {status(302), 1},
-		"503 Service Unavailable (gave up":       {status(503), attempts},
+		"503 Service Unavailable (gave up":       {status(503), maxAttempts},
 		"Application: the answer is empty":       {answers(""), 1},
 		"not from the Argo CD API":               {answers("<html>"), 1},
-		"no sync operation is running":           {answers(edited("Running", "Failed")), attempts},
+		"no sync operation is running":           {answers(edited("Running", "Failed")), maxAttempts},
 		"local manifests":                        {answers(edited(`"prune": true`, `"manifests": ["{}"]`)), 1},
 		"sources differ":                         {answers(edited(`"pool"`, `"other"`)), 1},
 		"sourceHydrator":                         {answers(edited(`"spec": {`, `"spec": {"sourceHydrator": {},`)), 1},
@@ -94,7 +94,7 @@ func TestRunningSyncFailsClosed(t *testing.T) {
 		"not a Kubernetes object":                {answers(runningApp, `{"manifests": ["null"]}`), 2},
 		"moved on":                               {answers(runningApp, oneManifest, edited("abc", "def")), 3},
 		"larger than the limit":                  {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Length", "999999999") }, 1},
-		"incomplete":                             {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Length", "9") }, attempts},
+		"incomplete":                             {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Length", "9") }, maxAttempts},
 	} {
 		t.Run(want, func(t *testing.T) {
 			var requests atomic.Int32

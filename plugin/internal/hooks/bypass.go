@@ -18,32 +18,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Bypass is a way for a change to reach machines without passing a preflight.
+// Bypass is a way for a change to reach machines without passing the preflight, the Job that checks
+// each revision before it is applied.
 type Bypass struct{ Problem, Fix string }
 
-// Deliveries tells which live Kustomizations, HelmReleases and Applications reach machines.
-type Deliveries struct {
+// MachineUnits decides which live units (Kustomizations, HelmReleases and Applications) apply objects
+// that affect machines.
+type MachineUnits struct {
 	read  Reader
 	pools []*model.Object
 }
 
-// ReadDeliveries lists the pools, whose labels stand in for a missing inventory.
-func ReadDeliveries(ctx context.Context, cluster *source.Cluster) (*Deliveries, error) {
+// NewMachineUnits lists the cluster's pools. Their labels identify the owner if a HelmRelease keeps no
+// inventory.
+func NewMachineUnits(ctx context.Context, cluster *source.Cluster) (*MachineUnits, error) {
 	pools, err := live.Prunable(ctx, cluster)
-	return &Deliveries{read: NewReader(cluster), pools: pools}, err
+	return &MachineUnits{read: NewReader(cluster), pools: pools}, err
 }
 
-// ReachesMachines reports whether a unit itself applies machine-related objects to this cluster.
-func (d *Deliveries) ReachesMachines(unit *model.Object) bool {
+// AffectsMachines reports whether a unit itself applies machine-related objects to this cluster.
+func (m *MachineUnits) AffectsMachines(unit *model.Object) bool {
 	if isRemote(unit) {
 		return false
 	}
-	refs, _ := inventory.Entries(unit) // the Job reports an invalid one
+	refs, _ := inventory.Entries(unit) // The preflight Job reports an invalid inventory.
 	return slices.ContainsFunc(refs, func(ref model.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
-		slices.ContainsFunc(d.pools, (&owner{Object: unit}).installed)
+		slices.ContainsFunc(m.pools, (&owner{Object: unit}).hasInstalled)
 }
 
-// UnitsOf returns a live Kustomization or Application, followed by the units below it.
+// UnitsOf returns a live Kustomization or Application, followed by the units that it applies,
+// recursively.
 func UnitsOf(ctx context.Context, read Reader, root *model.Object) ([]*model.Object, error) {
 	follow := isFluxUnit
 	if root.GroupKind() == manifest.Application {
@@ -55,31 +59,32 @@ func UnitsOf(ctx context.Context, read Reader, root *model.Object) ([]*model.Obj
 	return lists.Map(owners, func(o *owner) *model.Object { return o.Object }), err
 }
 
-// fluxAudit looks for bypasses of one gate.
+// fluxAudit collects the bypasses of one gated Kustomization.
 type fluxAudit struct {
-	*Deliveries
-	target *model.Object
-	runner model.Reference
-	units  []*model.Object
-	get    getter
+	*MachineUnits
+	target *model.Object   // The gated Kustomization.
+	runner model.Reference // The Kustomization that runs the preflight Job.
+	units  []*model.Object // The target and its nested units.
+	get    objectGetter
 	found  []Bypass
 }
 
-// FluxBypasses returns the ways around a gate. units are those of the gated Kustomization,
-// and runner runs its Job.
-func (d *Deliveries) FluxBypasses(ctx context.Context, units []*model.Object, runner model.Reference) (_ []Bypass, err error) {
+// FluxBypasses returns the bypasses of a gated Kustomization. units is the result of UnitsOf for it,
+// and runner is the Kustomization that runs its preflight Job.
+func (m *MachineUnits) FluxBypasses(ctx context.Context, units []*model.Object, runner model.Reference) (_ []Bypass, err error) {
 	target := units[0]
-	a := &fluxAudit{Deliveries: d, target: target, runner: runner, units: units}
+	a := &fluxAudit{MachineUnits: m, target: target, runner: runner, units: units}
 	a.get = func(ref model.Reference) *model.Object {
-		object, failed := d.read(ctx, ref)
-		err = cmp.Or(err, failed)
+		object, readErr := m.read(ctx, ref)
+		err = cmp.Or(err, readErr)
 		return object
 	}
+
 	if !dependsOn(target, a.get, runner) {
 		a.add(target, "does not wait for the preflight", waitAdvice(target, runner))
 	}
 	for _, unit := range units[1:] {
-		if d.ReachesMachines(unit) {
+		if m.AffectsMachines(unit) {
 			a.auditSource(unit)
 			a.auditValues(unit)
 		}
@@ -91,14 +96,17 @@ func (d *Deliveries) FluxBypasses(ctx context.Context, units []*model.Object, ru
 }
 
 func (a *fluxAudit) add(unit *model.Object, problem, fix string) {
-	a.found = append(a.found, Bypass{Problem: describe(unit.Reference()) + " " + problem, Fix: fix})
+	a.found = append(a.found, Bypass{Problem: describeRef(unit.Reference()) + " " + problem, Fix: fix})
 }
 
+// auditSource reports a nested unit that does not wait for the preflight, and whose source or chart can
+// change without a gated commit.
 func (a *fluxAudit) auditSource(unit *model.Object) {
 	if dependsOn(unit, a.get, a.runner, a.target.Reference(), runnerOf(unit)) {
 		return
 	}
-	ref, chart := SourceOf(unit), unit.Get("spec", "chart", "spec")
+	ref := SourceOf(unit)
+	chart := unit.Get("spec", "chart", "spec")
 	if kind := unit.Get("spec", "chart", "kind").Text(); kind == "OCIRepository" {
 		if !isPinned(kind, chart) {
 			a.add(unit, "has an inline OCI chart with a version range or a moving tag, so Flux installs new versions without a commit", "pin spec.chart.spec.ref to a version tag or a digest")
@@ -108,7 +116,8 @@ func (a *fluxAudit) auditSource(unit *model.Object) {
 
 	source := a.get(ref)
 	if source != nil && ref.Kind == "HelmChart" {
-		ref, chart = SourceOf(source), source.Get("spec")
+		ref = SourceOf(source)
+		chart = source.Get("spec")
 		source = a.get(ref)
 	}
 	switch {
@@ -119,16 +128,17 @@ func (a *fluxAudit) auditSource(unit *model.Object) {
 			a.add(unit, fmt.Sprintf("has the chart version range %q, so Flux installs new versions without a commit", version), "pin an exact chart version")
 		}
 	case source == nil || isPinned(source.Kind, source.Get("spec")):
+		// A missing or pinned source delivers nothing new.
 	case unit.Group() == kustomizeGroup:
-		a.add(unit, "follows "+describe(ref)+", which moves without a commit to the gated source",
+		a.add(unit, "follows "+describeRef(ref)+", which moves without a commit to the gated source",
 			"pin that source, or run kubectl rollout-pin preflight init flux --kustomization "+unit.Namespace+"/"+unit.Name)
 	default:
-		a.add(unit, "takes its chart from "+describe(ref)+", which moves without a commit to the gated source", "pin that source to a version tag, a commit or a digest")
+		a.add(unit, "takes its chart from "+describeRef(ref)+", which moves without a commit to the gated source", "pin that source to a version tag, a commit or a digest")
 	}
 }
 
-// auditValues finds values that a unit outside the gate delivers. The Job waits for those
-// of the gated Kustomization, but a nested unit applies its own as soon as they change.
+// auditValues reports a nested unit whose values come from a Kustomization outside the gate. The Job
+// waits for the values of the gated Kustomization, but a nested unit applies new values at once.
 func (a *fluxAudit) auditValues(unit *model.Object) {
 	for _, ref := range valueRefs(unit) {
 		values := a.get(ref)
@@ -137,12 +147,13 @@ func (a *fluxAudit) auditValues(unit *model.Object) {
 		}
 		from, applied := AppliedBy(values)
 		if applied && !slices.ContainsFunc(a.units, func(u *model.Object) bool { return u.Reference() == from }) {
-			a.add(unit, "takes values from "+describe(ref)+", which "+describe(from)+" applies outside the gate", "move that "+ref.Kind+" into "+describe(a.target.Reference()))
+			a.add(unit, "takes values from "+describeRef(ref)+", which "+describeRef(from)+" applies outside the gate", "move that "+ref.Kind+" into "+describeRef(a.target.Reference()))
 		}
 	}
 }
 
-// isPinned reports whether a source names one revision. Flux ranks the fields of spec.ref in this order.
+// isPinned reports whether a source names a fixed revision. The cases follow Flux's precedence of the
+// fields of spec.ref.
 func isPinned(kind string, spec model.Value) bool {
 	field := func(name string) string { return spec.Get("ref", name).Text() }
 	switch {

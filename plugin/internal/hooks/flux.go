@@ -12,25 +12,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Reconciliation is what a Kustomization will apply once its preflight is Ready.
+// Reconciliation is what a gated Flux Kustomization will apply once its preflight passes. The preflight
+// is a Job that another Kustomization, the runner, applies.
 type Reconciliation struct {
 	Revision string
-	// Files are those of the verified artifact.
+	// Files are the files of the verified artifact.
 	Files *revision.Tree
-	// Warning says why the result would not block anything, if that is so.
+	// Warning is set if the Kustomization does not wait for the preflight.
 	Warning string
 
 	read          Reader
 	kustomization *model.Object
 	source        model.Reference
-	// runner is the Kustomization that runs the Job.
-	runner model.Reference
+	runner        model.Reference
 }
 
-// NextReconciliation downloads the revision that the target Kustomization is about to
-// apply. Flux attributes the Job's result to the revision that the preflight
-// Kustomization is reconciling, so the two must be equal. In a manual run preflight is nil.
-func NextReconciliation(ctx context.Context, read Reader, target model.Reference, preflight *model.Object) (*Reconciliation, error) {
+// NextReconciliation downloads the revision that the target Kustomization is about to apply. Flux
+// attributes the Job's result to the revision that the runner is reconciling, so the two must be equal.
+// runner is nil in a manual run.
+func NextReconciliation(ctx context.Context, read Reader, target model.Reference, runner *model.Object) (*Reconciliation, error) {
 	kustomization, err := read.Require(ctx, target)
 	if err != nil {
 		return nil, err
@@ -40,68 +40,75 @@ func NextReconciliation(ctx context.Context, read Reader, target model.Reference
 	if err != nil {
 		return nil, err
 	}
+
 	r.Revision = artifactRevision(source)
 	r.runner = KustomizationRef(target.Namespace, RunnerName(target.Name))
-	skip := []model.Reference{target}
-	if preflight != nil {
-		if err := r.verify(preflight); err != nil {
+	blocked := []model.Reference{target}
+	if runner != nil {
+		if err := r.verifyRunner(runner); err != nil {
 			return nil, err
 		}
-		r.runner = preflight.Reference()
-		skip = append(skip, r.runner)
+		r.runner = runner.Reference()
+		blocked = append(blocked, r.runner)
 	}
+
 	if r.Files, err = downloadFiles(ctx, source); err != nil {
 		return nil, err
 	}
-	if err := r.awaitInputs(ctx, skip); err != nil {
+	if err := r.awaitInputs(ctx, blocked); err != nil {
 		return nil, err
 	}
+
 	switch {
 	case SourceOf(r.kustomization) != r.source:
-		return nil, fmt.Errorf("%s changed its source during the check", describe(target))
+		return nil, fmt.Errorf("%s changed its source during the check", describeRef(target))
 	case isRemote(r.kustomization):
-		return nil, fmt.Errorf("%s applies to another cluster (spec.kubeConfig), which the preflight cannot read; run check in CI instead", describe(target))
-	case preflight != nil && !dependsOn(r.kustomization, r.get(ctx), preflight.Reference()):
-		r.Warning = fmt.Sprintf("%s does not wait for this result. Add %s to its dependsOn, without a readyExpr.", describe(target), preflight.Name)
+		return nil, fmt.Errorf("%s applies to another cluster (spec.kubeConfig), which the preflight cannot read; run check in CI instead", describeRef(target))
+	case runner != nil && !dependsOn(r.kustomization, r.lenientGetter(ctx), runner.Reference()):
+		r.Warning = fmt.Sprintf("%s does not wait for this result. Add %s to its dependsOn, without a readyExpr.", describeRef(target), runner.Name)
 	}
 	return r, nil
 }
 
-// get treats an object that cannot be read as missing, which can only add a warning or a wait.
-func (r *Reconciliation) get(ctx context.Context) getter {
+// lenientGetter treats an object that cannot be read as missing. That is safe, because it can only add
+// a warning or a wait.
+func (r *Reconciliation) lenientGetter(ctx context.Context) objectGetter {
 	return func(ref model.Reference) *model.Object {
 		object, _ := r.read(ctx, ref)
 		return object
 	}
 }
 
-func (r *Reconciliation) verify(preflight *model.Object) error {
-	if other := SourceOf(preflight); other != r.source {
-		return fmt.Errorf("%s uses %s; set its sourceRef to %s, or dependsOn does not compare revisions", describe(preflight.Reference()), describe(other), describe(r.source))
+// verifyRunner checks that the runner uses the target's source, and is reconciling the same revision.
+func (r *Reconciliation) verifyRunner(runner *model.Object) error {
+	if other := SourceOf(runner); other != r.source {
+		return fmt.Errorf("%s uses %s; set its sourceRef to %s, or dependsOn does not compare revisions", describeRef(runner.Reference()), describeRef(other), describeRef(r.source))
 	}
-	if attempted := preflight.Get("status", "lastAttemptedRevision").Text(); r.Revision != "" && attempted != r.Revision {
-		return movedOn(attempted, r.Revision)
+	if attempted := runner.Get("status", "lastAttemptedRevision").Text(); r.Revision != "" && attempted != r.Revision {
+		return revisionChangedError(attempted, r.Revision)
 	}
 	return nil
 }
 
-func movedOn(from, to string) error {
+func revisionChangedError(from, to string) error {
 	return fmt.Errorf("the revision moved on from %q to %q; Flux will run the preflight again", from, to)
 }
 
-// awaitInputs waits for the Kustomizations of the same source that deliver the target's
-// spec, variables and values, and for its dependencies. Otherwise a commit that edits
-// those would be checked with their old content. The preflight cannot use dependsOn for
-// this, which deadlocks with a parent that waits for the health of its children.
-func (r *Reconciliation) awaitInputs(ctx context.Context, skip []model.Reference) error {
-	w := &waiter{Reconciliation: r, blocked: skip, seen: map[model.Reference]bool{}}
+// awaitInputs waits until the revision is applied by the target's dependencies, and by the
+// Kustomizations that deliver its spec, variables and values. Otherwise a commit that edits those would
+// be checked against their old content. The runner cannot use dependsOn for this, which deadlocks if a
+// parent waits for the health of its children.
+func (r *Reconciliation) awaitInputs(ctx context.Context, blocked []model.Reference) error {
+	w := &waiter{Reconciliation: r, blocked: blocked, seen: map[model.Reference]bool{}}
 	err := w.awaitOwner(ctx, r.kustomization)
 	if err != nil {
 		return err
 	}
+	// Read the target again, because its parent may have just changed its spec.
 	if r.kustomization, err = r.read.Require(ctx, r.kustomization.Reference()); err != nil {
 		return err
 	}
+
 	for _, dependency := range dependencies(r.kustomization) {
 		if err := w.await(ctx, dependency); err != nil {
 			return err
@@ -119,9 +126,10 @@ func (r *Reconciliation) awaitInputs(ctx context.Context, skip []model.Reference
 	return nil
 }
 
+// waiter waits for Kustomizations to apply the revision under check.
 type waiter struct {
 	*Reconciliation
-	// blocked cannot proceed before this check ends.
+	// blocked are the Kustomizations that wait for this check, so waiting for them would deadlock.
 	blocked []model.Reference
 	seen    map[model.Reference]bool
 }
@@ -135,26 +143,29 @@ func (w *waiter) awaitOwner(ctx context.Context, object *model.Object) error {
 	return nil
 }
 
-// await returns when a Kustomization and its ancestors have applied the revision.
+// await waits until a Kustomization and its ancestors have applied the revision. It does not wait for
+// one that is missing or suspended, has another source, or waits for this check.
 func (w *waiter) await(ctx context.Context, ref model.Reference) error {
 	if w.seen[ref] || w.isBlocked(ref) {
 		return nil
 	}
 	w.seen[ref] = true
-	k, err := w.read(ctx, ref)
-	if k == nil {
+	kustomization, err := w.read(ctx, ref)
+	if kustomization == nil {
 		return err
 	}
-	if err := w.awaitOwner(ctx, k); err != nil {
+	if err := w.awaitOwner(ctx, kustomization); err != nil {
 		return err
 	}
-	const polls = 120
-	for range polls {
-		if k, err = w.read(ctx, ref); k == nil {
+
+	const maxPolls = 120
+	for range maxPolls {
+		if kustomization, err = w.read(ctx, ref); kustomization == nil {
 			return err
 		}
-		suspended := poolspec.IsTrue(k.Get("spec", "suspend"))
-		if suspended || SourceOf(k) != w.source || hasApplied(k, w.Revision) || dependsOn(k, w.get(ctx), w.blocked...) {
+		suspended := poolspec.IsTrue(kustomization.Get("spec", "suspend"))
+		waitsForThisCheck := func() bool { return dependsOn(kustomization, w.lenientGetter(ctx), w.blocked...) }
+		if suspended || SourceOf(kustomization) != w.source || hasApplied(kustomization, w.Revision) || waitsForThisCheck() {
 			return nil
 		}
 		source, err := w.read.Require(ctx, w.source)
@@ -162,27 +173,28 @@ func (w *waiter) await(ctx context.Context, ref model.Reference) error {
 			return err
 		}
 		if current := artifactRevision(source); current != w.Revision {
-			return movedOn(w.Revision, current)
+			return revisionChangedError(w.Revision, current)
 		}
 		if !sleep(ctx, retryDelay) {
 			break
 		}
 	}
+
 	advice := "check its Ready condition"
-	if manifest.True(k.Get("spec", "wait")) {
+	if manifest.True(kustomization.Get("spec", "wait")) {
 		advice += ", and if it waits for the gated Kustomization, remove its spec.wait or shorten its spec.timeout"
 	}
-	return fmt.Errorf("%s must apply revision %s first; %s", describe(ref), w.Revision, advice)
+	return fmt.Errorf("%s must apply revision %s first; %s", describeRef(ref), w.Revision, advice)
 }
 
-// hasApplied reports whether a Kustomization has written the objects of a revision,
-// healthy or not.
-func hasApplied(k *model.Object, revision string) bool {
-	if k.Get("status", "lastAttemptedRevision").Text() != revision {
+// hasApplied reports whether a Kustomization has applied the objects of a revision, whether or not they
+// are healthy.
+func hasApplied(kustomization *model.Object, revision string) bool {
+	if kustomization.Get("status", "lastAttemptedRevision").Text() != revision {
 		return false
 	}
-	return slices.ContainsFunc(k.Get("status", "conditions").Items(), func(c model.Value) bool {
-		if c.Get("observedGeneration").Text() != k.Get("metadata", "generation").Text() {
+	return slices.ContainsFunc(kustomization.Get("status", "conditions").Items(), func(c model.Value) bool {
+		if c.Get("observedGeneration").Text() != kustomization.Get("metadata", "generation").Text() {
 			return false
 		}
 		switch c.Get("type").Text() {

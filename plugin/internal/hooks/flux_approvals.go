@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Approvals returns the objects of the artifact's files below dir that mention an approval.
+// Approvals parses the artifact's files below dir that contain the approval label.
 func (r *Reconciliation) Approvals(dir string, parse manifest.Parser) ([]*model.Object, error) {
 	var objects []*model.Object
 	for _, name := range lists.Filter(r.Files.Files(dir), discover.IsManifest) {

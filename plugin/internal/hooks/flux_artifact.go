@@ -30,22 +30,24 @@ func downloadFiles(ctx context.Context, source *model.Object) (*revision.Tree, e
 		err = errors.New("it is empty")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the artifact of %s: %w", describe(source.Reference()), err)
+		return nil, fmt.Errorf("read the artifact of %s: %w", describeRef(source.Reference()), err)
 	}
 	return files, nil
 }
 
 // downloadArtifact returns the verified archive that a Flux source publishes.
 func downloadArtifact(ctx context.Context, source *model.Object) ([]byte, error) {
-	name, artifact := describe(source.Reference()), source.Get("status", "artifact")
+	name := describeRef(source.Reference())
+	artifact := source.Get("status", "artifact")
 	if artifact.Get("url").Text() == "" {
 		return nil, fmt.Errorf("%s has no artifact; check its Ready condition", name)
 	}
 	want := digest.Digest(artifact.Get("digest").Text())
-	sum, err := digester(want)
+	sum, err := digestFunc(want)
 	if err != nil {
 		return nil, fmt.Errorf("cannot verify the artifact of %s: %w; its digest must be sha256, sha384, sha512 or blake3", name, err)
 	}
+
 	archive, err := download(ctx, newHTTPClient(nil), artifact.Get("url").Text(), "")
 	if errors.Is(err, statusError(http.StatusNotFound)) {
 		err = fmt.Errorf("%w; the source has moved on or source-controller restarted, and Flux will retry", err)
@@ -59,8 +61,9 @@ func downloadArtifact(ctx context.Context, source *model.Object) ([]byte, error)
 	return archive, nil
 }
 
-// digester returns the function that made a digest. No release of go-digest has BLAKE3.
-func digester(d digest.Digest) (func([]byte) digest.Digest, error) {
+// digestFunc returns the hash function that a digest names. BLAKE3 is a special case, because no
+// release of go-digest supports it.
+func digestFunc(d digest.Digest) (func([]byte) digest.Digest, error) {
 	if strings.HasPrefix(d.String(), "blake3:") {
 		return func(data []byte) digest.Digest { return digest.Digest(fmt.Sprintf("blake3:%x", blake3.Sum256(data))) }, nil
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// RunnerName returns the name of the Kustomization that runs the Job for a gated one.
-// Flux writes that name into a label of the Job.
+// RunnerName returns the name of the runner, the Kustomization that runs the preflight Job for a gated
+// Kustomization. Flux writes the name into a label, so a long one is shortened with a hash.
 func RunnerName(target string) string {
 	const suffix = "-preflight"
 	if len(target+suffix) <= validation.LabelValueMaxLength {
@@ -27,13 +27,13 @@ func runnerOf(kustomization *model.Object) model.Reference {
 	return KustomizationRef(kustomization.Namespace, RunnerName(kustomization.Name))
 }
 
-// getter returns an object, or nil.
-type getter func(model.Reference) *model.Object
+// objectGetter returns an object, or nil if it is missing.
+type objectGetter func(model.Reference) *model.Object
 
-// dependsOn reports whether a Kustomization applies a revision only after one of the gates
-// has. Flux compares revisions between direct dependencies of the same source, so every
-// link of the chain must have that source. A HelmRelease cannot depend on a Kustomization.
-func dependsOn(kustomization *model.Object, get getter, gates ...model.Reference) bool {
+// dependsOn reports whether a Kustomization applies a revision only after one of gates has applied it.
+// Flux compares revisions only between direct dependencies with the same source, so every link of the
+// chain must have that source. A HelmRelease cannot depend on a Kustomization.
+func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Reference) bool {
 	if kustomization.Group() != kustomizeGroup {
 		return false
 	}
@@ -56,7 +56,8 @@ func dependsOn(kustomization *model.Object, get getter, gates ...model.Reference
 	return false
 }
 
-// waitAdvice says how to gate a unit that reads the gated source by itself.
+// waitAdvice says how to make a unit wait for the preflight, if the unit reads the gated source
+// directly.
 func waitAdvice(unit *model.Object, runner model.Reference) string {
 	if unit.Group() != kustomizeGroup {
 		return "publish the chart and pin its version, or rely on check in CI"

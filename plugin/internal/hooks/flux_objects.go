@@ -15,7 +15,7 @@ const (
 	helmGroup      = "helm.toolkit.fluxcd.io"
 )
 
-// KustomizationRef refers to a Flux Kustomization.
+// KustomizationRef returns a reference to a Flux Kustomization.
 func KustomizationRef(namespace, name string) model.Reference {
 	return reference(kustomizeGroup, "Kustomization", namespace, name)
 }
@@ -26,14 +26,15 @@ func SourceOf(o *model.Object) model.Reference {
 	return reference(manifest.FluxSource, ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), o.Namespace), ref.Find("name").Text())
 }
 
-// AppliedBy returns the Kustomization that applied an object.
+// AppliedBy returns the Kustomization that applied an object, according to the object's labels.
 func AppliedBy(object *model.Object) (model.Reference, bool) {
 	namespace, _ := object.Label(kustomizeGroup + "/namespace")
 	name, found := object.Label(kustomizeGroup + "/name")
 	return KustomizationRef(namespace, name), found
 }
 
-// dependencies returns the entries of dependsOn that wait for the same revision.
+// dependencies returns the entries of dependsOn that wait for the same revision, which are those
+// without a readyExpr.
 func dependencies(kustomization *model.Object) []model.Reference {
 	var refs []model.Reference
 	for _, entry := range kustomization.Get("spec", "dependsOn").Items() {
@@ -57,7 +58,8 @@ func isFluxUnit(ref model.Reference) bool {
 	return ref.Group == kustomizeGroup || ref.Group == helmGroup
 }
 
-// SecretsOf returns the Secrets that rendering a live Kustomization needs.
+// SecretsOf returns the Secrets with the variables and values of a live Kustomization and its nested
+// units.
 func SecretsOf(ctx context.Context, read Reader, kustomization *model.Object) ([]model.Reference, error) {
 	owners, err := readOwners(ctx, read, kustomization, isFluxUnit)
 	return secretRefs(owners), err

@@ -14,14 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan renders the artifact with the live Kustomization. trust is told the URLs of the
-// live sources, before anything is fetched from them.
-func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, trust func(url string)) (*Plan, error) {
+// Plan renders the artifact with the live Kustomization, into units: the Kustomization itself, and the
+// Kustomizations and HelmReleases that it applies. allowHost is called with the URL of each live
+// source, before anything is fetched from it.
+func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, allowHost func(url string)) (*Plan, error) {
 	owners, err := readOwners(ctx, r.read, r.kustomization, isFluxUnit)
 	if err != nil {
 		return nil, err
 	}
-	sources := &liveSources{Reconciliation: r, ctx: ctx, trust: trust}
+
+	sources := &liveSources{Reconciliation: r, ctx: ctx, allowHost: allowHost}
 	graph, err := renderer.Graph(ctx, render.Input{
 		Tree: r.Files, Objects: []*model.Object{r.kustomization},
 		Live: &render.Live{Get: sources.get, Artifact: sources.artifact, Chart: sources.chart},
@@ -29,67 +31,80 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, tr
 	if err != nil {
 		return nil, err
 	}
+
 	side := &pipeline.Side{Graphs: []*render.Graph{graph}}
-	local := func(u *render.Unit) bool { return u.Definition != nil && u.Destination == "" }
-	if err := side.Render(local); err != nil {
+	appliesToThisCluster := func(u *render.Unit) bool { return u.Definition != nil && u.Destination == "" }
+	if err := side.Render(appliesToThisCluster); err != nil {
 		return nil, err
 	}
-	plan := &Plan{units: lists.Filter(side.Units(), local), owners: owners, unchanged: map[render.ID]bool{}}
+
+	plan := &Plan{units: lists.Filter(side.Units(), appliesToThisCluster), owners: owners, unchanged: map[render.ID]bool{}}
 	if len(plan.units) == 0 {
-		return nil, fmt.Errorf("%s was not rendered", describe(r.kustomization.Reference()))
+		return nil, fmt.Errorf("%s was not rendered", describeRef(r.kustomization.Reference()))
 	}
+
 	desired := plan.Desired()
 	for _, u := range plan.units {
-		plan.unchanged[u.ID] = len(u.Inputs) == 0 && sources.isApplied(u.Definition.Object, desired)
+		plan.unchanged[u.ID] = len(u.Inputs) == 0 && sources.isUpToDate(u.Definition.Object, desired)
 	}
+
 	plan.secrets = lists.Pick(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
-		secret, _ := sources.get(ref) // the render reports a refusal, if it needs the Secret
+		secret, _ := sources.get(ref) // If the render needs the Secret, it reports the error.
 		return secret, secret != nil
 	})
-	plan.Warnings = r.warnings(plan.units, desired, r.get(ctx))
+	plan.Warnings = r.warnings(plan.units, desired, r.lenientGetter(ctx))
 	plan.dropIdleReleases()
 	return plan, nil
 }
 
-// isApplied reports whether the cluster already has a unit's definition, source and values.
-func (s *liveSources) isApplied(definition *model.Object, desired *model.Snapshot) bool {
+// isUpToDate reports whether the rendered definition, source and values of a unit equal the live ones.
+// A unit of the gated source is never up to date, as its files may have changed.
+func (s *liveSources) isUpToDate(definition *model.Object, desired *model.Snapshot) bool {
 	source := SourceOf(definition)
 	if source == s.source || !isFluxUnit(definition.Reference()) {
 		return false
 	}
-	return !slices.ContainsFunc(append(valueRefs(definition), definition.Reference(), source), func(ref model.Reference) bool {
+
+	differsFromLive := func(ref model.Reference) bool {
 		next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
 		if !rendered || ref.GroupKind == manifest.Secret && next.Mentions(manifest.Ciphertext) {
-			return false // The render took the live one.
+			return false // The render used the live object.
 		}
 		live, _ := s.get(ref)
 		return live == nil || !sameSpec(next.Find("spec"), live.Find("spec")) || !maps.Equal(manifest.Data(next), manifest.Data(live))
-	})
+	}
+	return !slices.ContainsFunc(append(valueRefs(definition), definition.Reference(), source), differsFromLive)
 }
 
-// dropIdleReleases leaves out the pools of HelmReleases that will not be upgraded. Their
-// drift, or a random value in their chart, would otherwise block every commit.
+// dropIdleReleases removes the objects of the HelmReleases that Flux will not upgrade. Otherwise their
+// drift, or a random value in their chart, would block every commit.
 func (p *Plan) dropIdleReleases() {
 	for _, u := range p.units {
 		i := slices.IndexFunc(p.owners, func(o *owner) bool { return unitID(o.Object) == u.ID })
-		if i <= 0 || u.Kind != manifest.HelmRelease.Kind || !p.unchanged[u.ID] || u.Parent == nil {
+		isNested := i > 0 && u.Parent != nil // The first owner is the gated Kustomization.
+		if !isNested || u.Kind != manifest.HelmRelease.Kind || !p.unchanged[u.ID] {
 			continue
 		}
+
 		live := p.owners[i]
 		const forceAt = "reconcile.fluxcd.io/forceAt"
 		request, forced := u.Definition.Annotation(forceAt)
 		handled, _ := live.Annotation(forceAt)
-		if unitID(live.parent.Object) == u.Parent.ID && len(live.Get("status", "history").Items()) > 0 && (!forced || request == handled) {
+		forcesUpgrade := forced && request != handled
+		sameParent := unitID(live.parent.Object) == u.Parent.ID
+		isInstalled := len(live.Get("status", "history").Items()) > 0
+		if sameParent && isInstalled && !forcesUpgrade {
 			p.Idle++
-			u.Objects, live.idle = nil, true
+			u.Objects = nil
+			live.idle = true
 		}
 	}
 }
 
-// warnings lists the ways around the gate that this setup has.
-func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot, live getter) (warnings []string) {
-	// A dependency counts as the revision defines it.
-	next := func(ref model.Reference) *model.Object {
+// warnings describes the ways in which a change can reach machines without being checked.
+func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot, live objectGetter) (warnings []string) {
+	// Dependencies are looked up as the new revision defines them.
+	renderedOrLive := func(ref model.Reference) *model.Object {
 		if object, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered {
 			return object
 		}
@@ -99,17 +114,20 @@ func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot,
 		warnings = append(warnings, r.Warning)
 	}
 	for _, u := range units {
-		if !slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) }) {
+		affectsMachines := slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) })
+		if !affectsMachines {
 			continue
 		}
+
 		def := u.Definition.Object
-		waits := dependsOn(def, next, r.runner, r.kustomization.Reference(), runnerOf(def))
+		waits := dependsOn(def, renderedOrLive, r.runner, r.kustomization.Reference(), runnerOf(def))
 		if def.Reference() != r.kustomization.Reference() && SourceOf(def) == r.source && !waits {
 			warnings = append(warnings, u.String()+" reads the source by itself, so Flux applies edits of its files without waiting for this result. Fix: "+waitAdvice(def, r.runner)+".")
 		}
+
 		for _, ref := range valueRefs(def) {
 			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && next.Mentions(manifest.Ciphertext) {
-				warnings = append(warnings, describe(ref)+" is encrypted, so "+u.String()+" was rendered with its live values. An edit of them was not checked.")
+				warnings = append(warnings, describeRef(ref)+" is encrypted, so "+u.String()+" was rendered with its live values. An edit of them was not checked.")
 			}
 		}
 	}

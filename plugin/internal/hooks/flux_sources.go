@@ -12,17 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// liveSources serves a render from the cluster. It reads everything once.
+// liveSources supplies the renderer with live objects, artifacts and charts. It reads each only once.
 type liveSources struct {
 	*Reconciliation
-	ctx   context.Context
-	trust func(url string)
+	ctx       context.Context
+	allowHost func(url string)
 
 	objects cache[*model.Object]
 	trees   cache[*revision.Tree]
 	charts  cache[[]byte]
 }
 
+// cache remembers the value and the error of each load.
 type cache[T any] struct {
 	results manifest.Memo[model.Reference, func() (T, error)]
 }
@@ -38,49 +39,54 @@ func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
 	return s.objects.get(ref, func() (*model.Object, error) {
 		object, err := s.read(s.ctx, ref)
 		if object != nil && ref.Group == manifest.FluxSource {
-			s.trust(object.Get("spec", "url").Text())
+			s.allowHost(object.Get("spec", "url").Text())
 		}
 		return object, err
 	})
 }
 
-// current returns a live source if it is up to date with the given spec, and otherwise nil.
-func (s *liveSources) current(ref model.Reference, spec model.Value) (*model.Object, error) {
+// sourceIfUpToDate returns a live source if it has the given spec and Flux has reconciled that spec.
+// Otherwise it returns nil.
+func (s *liveSources) sourceIfUpToDate(ref model.Reference, spec model.Value) (*model.Object, error) {
 	live, err := s.get(ref)
 	if live == nil || !sameSpec(spec, live.Find("spec")) {
 		return nil, err
 	}
-	// An OCI HelmRepository has no status.
-	if observed, _ := live.Get("status", "observedGeneration").Int(); observed > 0 && fmt.Sprint(observed) != live.Get("metadata", "generation").Text() {
+
+	observed, _ := live.Get("status", "observedGeneration").Int() // It is 0 for an OCI HelmRepository, which has no status.
+	if observed > 0 && fmt.Sprint(observed) != live.Get("metadata", "generation").Text() {
 		return nil, nil
 	}
 	return live, nil
 }
 
-func (s *liveSources) artifact(ref model.Reference, next *model.Object) (*revision.Tree, error) {
+// artifact returns the files of a source. desired is the source as the new revision defines it.
+func (s *liveSources) artifact(ref model.Reference, desired *model.Object) (*revision.Tree, error) {
 	if ref == s.source {
 		return s.Files, nil
 	}
-	if next == nil {
-		return nil, fmt.Errorf("%s cannot be read", describe(ref))
+	if desired == nil {
+		return nil, fmt.Errorf("%s cannot be read", describeRef(ref))
 	}
-	live, err := s.current(ref, next.Find("spec"))
+	live, err := s.sourceIfUpToDate(ref, desired.Find("spec"))
 	if err != nil {
 		return nil, err
 	} else if live == nil {
-		return nil, fmt.Errorf("%s is new or changed, so its artifact does not exist yet", describe(ref))
+		return nil, fmt.Errorf("%s is new or changed, so its artifact does not exist yet", describeRef(ref))
 	}
 	return s.trees.get(ref, func() (*revision.Tree, error) { return downloadFiles(s.ctx, live) })
 }
 
-// chart returns the artifact of a release's chart, or nil if the release asks for another one.
+// chart returns the live artifact of a release's chart, or nil if the release now asks for a different
+// chart.
 func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, error) {
 	if source == nil {
 		return nil, nil
 	}
-	live, err := s.current(source.Reference(), source.Find("spec"))
+	live, err := s.sourceIfUpToDate(source.Reference(), source.Find("spec"))
 	if template := release.Find("spec", "chart", "spec"); live != nil && template.Exists() {
-		live, err = s.current(reference(manifest.FluxSource, "HelmChart", source.Namespace, release.Namespace+"-"+release.Name), template)
+		// For spec.chart, helm-controller generates a HelmChart, which has the artifact.
+		live, err = s.sourceIfUpToDate(reference(manifest.FluxSource, "HelmChart", source.Namespace, release.Namespace+"-"+release.Name), template)
 	}
 	if live == nil || artifactRevision(live) == "" {
 		return nil, err
@@ -92,11 +98,11 @@ func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, e
 	return &render.LiveChart{Archive: archive, Version: s.installedVersion(release, live)}, nil
 }
 
-// installedVersion returns the chart version of a release that was last made from a source's
-// present artifact. A feature gate decides whether helm-controller adds the artifact's digest
-// to that version, so it is read and not computed.
+// installedVersion returns the chart version of a release if it was installed from the source's current
+// artifact, or else "". The version is read, not computed, because a feature gate decides whether
+// helm-controller appends the artifact's digest.
 func (s *liveSources) installedVersion(release, source *model.Object) string {
-	installed, _ := s.get(release.Reference()) // without it, the version stays unknown
+	installed, _ := s.get(release.Reference()) // On an error, the version stays unknown.
 	if installed == nil {
 		return ""
 	}
@@ -117,9 +123,10 @@ var specDefaults = []string{
 	"deletionPropagation=background", "ignoreMissingValuesFiles=false",
 }
 
-// sameSpec compares the specs of Flux objects, apart from timing and defaults.
+// sameSpec reports whether the specs of two Flux objects are equal, ignoring intervals, timeouts and
+// default values.
 func sameSpec(a, b model.Value) bool {
-	// A HelmChart is in the namespace of its source, and repeats neither that nor its apiVersion.
+	// A HelmChart's sourceRef has no namespace or apiVersion, unlike the HelmRelease's template for it.
 	isChart := a.Find("chart").IsScalar()
 	skip := func(key string, value model.Value) bool {
 		if key == "namespace" || key == "apiVersion" {
@@ -127,8 +134,8 @@ func sameSpec(a, b model.Value) bool {
 		}
 		return strings.HasSuffix(strings.ToLower(key), "interval") || key == "timeout" || slices.Contains(specDefaults, key+"="+value.Text())
 	}
-	exact := func(keys ...string) bool {
+	exactlyEqual := func(keys ...string) bool {
 		return manifest.Canonical(a.Find(keys...)) == manifest.Canonical(b.Find(keys...))
 	}
-	return a.Canonical(skip) == b.Canonical(skip) && exact("values") && exact("postBuild", "substitute")
+	return a.Canonical(skip) == b.Canonical(skip) && exactlyEqual("values") && exactlyEqual("postBuild", "substitute")
 }

@@ -1,12 +1,15 @@
-// Package hooks asks Flux or Argo CD what it is about to apply. Whatever it cannot
-// establish is an error, so that the hook blocks the sync.
+// Package hooks asks Flux or Argo CD what it is about to apply. It runs in the preflight Job.
+// Anything that it cannot determine is an error, so that the Job blocks the sync.
+//
+// The target is the gated Kustomization or Application. Under Flux, the runner is a second
+// Kustomization, which applies the Job. An owner is a live object with an inventory of what it applied.
 //
 // # The Job under Flux
 //
-// Flux retries a failed Job every minute, so a maintenance window opens without another commit. Both
-// Kustomizations use one source, so dependsOn holds a revision back until the preflight has passed on
-// it. Flux recreates the Job on each reconciliation: keep its selector and force annotation, and do not
-// set ttlSecondsAfterFinished.
+// Flux retries a failed Job every minute, so a blocked revision passes once its approval's window opens.
+// The target and the runner share a source, so dependsOn holds a revision back until the Job has passed
+// it. Flux must recreate the Job on each reconciliation: keep its selector and force annotation, and do
+// not set ttlSecondsAfterFinished.
 //
 // The Job downloads and verifies the artifact (four tries, 128 MiB), waits for the parent
 // Kustomizations and those that deliver its variables, and renders your Kustomization as it is in the
@@ -29,16 +32,16 @@ import (
 )
 
 const (
-	// maxResponse limits an artifact and an answer of Argo CD.
-	maxResponse    = 128 << 20
-	attempts       = 4
-	requestTimeout = 90 * time.Second
+	// maxResponseBytes limits the size of an artifact or an Argo CD response.
+	maxResponseBytes = 128 << 20
+	maxAttempts      = 4
+	requestTimeout   = 90 * time.Second
 )
 
 // retryDelay is the first pause between attempts. It doubles each time.
 var retryDelay = time.Second
 
-// transientError is a failure that another attempt may not have.
+// transientError marks a failure that is worth retrying.
 type transientError struct{ error }
 
 func (e transientError) Unwrap() error { return e.error }
@@ -51,13 +54,13 @@ func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 		if !ok {
 			return result, err
 		}
-		if attempt == attempts || !sleep(ctx, retryDelay<<(attempt-1)) {
+		if attempt == maxAttempts || !sleep(ctx, retryDelay<<(attempt-1)) {
 			return result, fmt.Errorf("%w (gave up after attempt %d)", transient.error, attempt)
 		}
 	}
 }
 
-// sleep reports false if the context ended first.
+// sleep waits for d. It returns false if the context ends first.
 func sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():
@@ -67,7 +70,7 @@ func sleep(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// newHTTPClient follows no redirect, so a token goes to one address only.
+// newHTTPClient returns a client that follows no redirects, so that a token goes to only one address.
 func newHTTPClient(config *tls.Config) *http.Client {
 	return &http.Client{
 		Timeout:       requestTimeout,
@@ -76,14 +79,15 @@ func newHTTPClient(config *tls.Config) *http.Client {
 	}
 }
 
-// statusError leaves the body out: it can echo the token or a Helm command line with values.
+// statusError is an HTTP status. It omits the body, which may echo the token or a Helm command line
+// with values.
 type statusError int
 
 func (e statusError) Error() string {
 	return fmt.Sprintf("the server answered %d %s", int(e), http.StatusText(int(e)))
 }
 
-// download returns a body that is neither empty nor oversized.
+// download gets a URL, and retries transient failures. An empty or oversized body is an error.
 func download(ctx context.Context, client *http.Client, address, token string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
@@ -109,20 +113,20 @@ func download(ctx context.Context, client *http.Client, address, token string) (
 }
 
 func readBody(response *http.Response) ([]byte, error) {
-	tooLarge := fmt.Errorf("the answer is larger than the limit of %d MiB", maxResponse>>20)
+	tooLarge := fmt.Errorf("the answer is larger than the limit of %d MiB", maxResponseBytes>>20)
 	switch code := response.StatusCode; {
 	case code >= http.StatusInternalServerError || code == http.StatusTooManyRequests:
 		return nil, transientError{statusError(code)}
 	case code != http.StatusOK:
 		return nil, statusError(code)
-	case response.ContentLength > maxResponse:
+	case response.ContentLength > maxResponseBytes:
 		return nil, tooLarge
 	}
-	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponse+1))
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseBytes+1))
 	switch {
 	case err != nil:
 		return nil, transientError{fmt.Errorf("the answer is incomplete: %w", err)}
-	case len(body) > maxResponse:
+	case len(body) > maxResponseBytes:
 		return nil, tooLarge
 	case len(body) == 0:
 		return nil, errors.New("the answer is empty")

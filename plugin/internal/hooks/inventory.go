@@ -9,19 +9,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 )
 
-// topologyOwned labels the objects that Cluster API generates from a Cluster.
-const topologyOwned = "topology.cluster.x-k8s.io/owned"
+// topologyOwnedLabel marks the objects that Cluster API generates from a Cluster.
+const topologyOwnedLabel = "topology.cluster.x-k8s.io/owned"
 
-// owner is a live Kustomization, HelmRelease, Application or ApplicationSet.
+// owner is a live Kustomization, HelmRelease, Application or ApplicationSet, with the inventory of the
+// objects that it applied.
 type owner struct {
 	*model.Object
 	parent    *owner
 	inventory []model.Reference
-	// idle is true if the sync leaves its objects alone.
+	// idle is true for a HelmRelease that this sync will not upgrade.
 	idle bool
 }
 
-// readOwners returns root and the owners below it that follow selects, parents first.
+// readOwners returns root and, recursively, the owners in its inventory for which follow is true.
+// Parents come before their children.
 func readOwners(ctx context.Context, read Reader, root *model.Object, follow func(model.Reference) bool) (owners []*owner, err error) {
 	owners = []*owner{{Object: root}}
 	seen := map[model.Reference]bool{root.Reference(): true}
@@ -49,22 +51,24 @@ func readOwners(ctx context.Context, read Reader, root *model.Object, follow fun
 
 // isRemote reports whether an owner applies its objects to another cluster.
 func isRemote(o *model.Object) bool {
-	to := cmp.Or(o.Get("spec", "destination", "name").Text(), o.Get("spec", "destination", "server").Text(), "in-cluster")
-	return o.Get("spec", "kubeConfig").Exists() || to != "in-cluster" && !strings.HasPrefix(to, "https://kubernetes.default.svc")
+	destination := cmp.Or(o.Get("spec", "destination", "name").Text(), o.Get("spec", "destination", "server").Text(), "in-cluster")
+	return o.Get("spec", "kubeConfig").Exists() || destination != "in-cluster" && !strings.HasPrefix(destination, "https://kubernetes.default.svc")
 }
 
-// installed reports whether helm-controller labelled an object as this release's. Older
-// versions keep no inventory. Cluster API copies labels to the objects that it creates.
-func (o *owner) installed(object *model.Object) bool {
+// hasInstalled reports whether helm-controller labelled an object as part of this release. Older
+// versions of it keep no inventory. Objects that Cluster API creates are excluded, because they inherit
+// the labels.
+func (o *owner) hasInstalled(object *model.Object) bool {
 	namespace, _ := object.Label(helmGroup + "/namespace")
 	name, _ := object.Label(helmGroup + "/name")
-	_, generated := object.Label(topologyOwned)
+	_, generated := object.Label(topologyOwnedLabel)
 	return o.Group() == helmGroup && o.Namespace == namespace && o.Name == name && !generated && object.Kind != "MachineSet"
 }
 
-// lost reports whether an object of the inventory is already being deleted, or was
-// adopted by another Kustomization, in which case Flux does not prune it.
-func (o *owner) lost(object *model.Object) bool {
+// noLongerOwns reports whether an object of the inventory is already being deleted, or was adopted by
+// another Kustomization. Flux does not prune an adopted object.
+func (o *owner) noLongerOwns(object *model.Object) bool {
 	current, labelled := AppliedBy(object)
-	return object.Get("metadata", "deletionTimestamp").Exists() || o.Group() == kustomizeGroup && labelled && current != o.Reference()
+	adopted := o.Group() == kustomizeGroup && labelled && current != o.Reference()
+	return object.Get("metadata", "deletionTimestamp").Exists() || adopted
 }

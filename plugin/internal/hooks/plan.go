@@ -15,20 +15,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Plan is what a controller is about to apply, and what it applied before.
+// Plan is what Flux or Argo CD is about to apply, and what it applied before.
 type Plan struct {
-	// Warnings name what can reach machines without being gated.
+	// Warnings describe how a change can reach machines without being checked.
 	Warnings []string
-	// Idle counts the HelmReleases that are left out because they will not be upgraded.
+	// IdleReleases counts the HelmReleases that are left out because they will not be upgraded.
 	Idle int
 
-	units  []*render.Unit
+	// units are the rendered Kustomizations, HelmReleases or Application.
+	units []*render.Unit
+	// owners are their live counterparts, with the inventories of what they applied.
 	owners []*owner
 	// secrets are the live Secrets that hold variables or values.
 	secrets []*model.Object
-	// withheld are the Secrets of an Application that no machine reads.
-	withheld []*model.Object
-	// unchanged are the units whose inputs equal the live ones.
+	// unusedSecrets are the Secrets of an Application that no machine reads.
+	unusedSecrets []*model.Object
+	// unchanged marks the units whose inputs equal the live ones.
 	unchanged map[render.ID]bool
 }
 
@@ -45,61 +47,66 @@ func (p *Plan) Objects() []*render.Object {
 			}
 		}
 	}
-	for _, secret := range p.withheld {
+	for _, secret := range p.unusedSecrets {
 		out = append(out, &render.Object{Object: secret})
 	}
 	return out
 }
 
-// LiveBase reads the live objects that the rules compare the given ones with.
+// LiveBase reads the base: the live objects that the given objects are compared with.
 type LiveBase func(context.Context, *model.Snapshot) (*model.Snapshot, error)
 
-// Compare compares the plan with the cluster.
+// Compare compares the plan with the cluster, including the objects that the sync may prune.
 func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase LiveBase) (*pipeline.Change, error) {
 	desired := p.Desired()
-	undelivered, err := p.undelivered(ctx, cluster, desired)
+	prunable, err := p.prunableObjects(ctx, cluster, desired)
 	if err != nil {
 		return nil, err
 	}
-	live, err := liveBase(ctx, desired.With(undelivered...))
+	live, err := liveBase(ctx, desired.With(prunable...))
 	if err != nil {
 		return nil, err
 	}
+
 	secrets, err := p.prunedSecrets(ctx, NewReader(cluster), desired)
 	if err != nil {
 		return nil, err
 	}
 	live = live.With(lists.Filter(secrets, func(o *model.Object) bool { return !contains(live, o.Reference()) })...)
 
-	objects := map[model.Reference]*model.Object{}
-	for _, o := range slices.Concat(undelivered, live.All()) {
-		objects[o.Reference()] = o
+	liveByRef := map[model.Reference]*model.Object{}
+	for _, o := range slices.Concat(prunable, live.All()) {
+		liveByRef[o.Reference()] = o
 	}
-	base := p.baseUnits(objects, desired)
-	base = append(base, unmanaged(undelivered, objects, base)...)
+	base := p.baseUnits(liveByRef, desired)
+	base = append(base, unitOfUnmanagedPools(prunable, liveByRef, base)...)
 	return pipeline.Compare(&pipeline.Side{Extra: p.units}, &pipeline.Side{Plain: live, Extra: base},
 		pipeline.Mode{Live: true, Unchanged: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
 }
 
-// undelivered returns the Namespaces, pools, classes, infrastructure and templates in use that the sync may delete, and
-// completes the inventories of HelmReleases.
-func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot) ([]*model.Object, error) {
+// prunableObjects returns the live objects that the sync may delete and that matter for machines:
+// pools, classes, Namespaces, infrastructure and templates in use. It also fills in the missing
+// inventories of HelmReleases.
+func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot) ([]*model.Object, error) {
 	pools, err := live.Prunable(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
+
 	var found []*model.Object
 	removed := map[model.Reference]bool{}
-	required := kinds.NewRequired(kinds.Referrers(desired))
+	referencedByDesired := kinds.NewRequired(kinds.Referrers(desired))
 	for _, o := range p.owners {
 		if o.idle {
 			o.inventory = nil
 		} else if len(o.inventory) == 0 {
-			o.inventory = lists.Map(lists.Filter(pools, o.installed), (*model.Object).Reference)
+			o.inventory = lists.Map(lists.Filter(pools, o.hasInstalled), (*model.Object).Reference)
 		}
 		for _, ref := range o.inventory {
 			removed[ref] = !contains(desired, ref)
-			matters := takesMachinesAlong(ref.GroupKind) || required.Has(ref) && kinds.InAPI(ref.Group) // the role covers no others
+			// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
+			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.InAPI(ref.Group) }
+			matters := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
 			if !removed[ref] || !matters {
 				continue
 			}
@@ -112,28 +119,30 @@ func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired
 			}
 		}
 	}
-	namespaces := map[string]bool{}
+
+	removedNamespaces := map[string]bool{}
 	for ref, gone := range removed {
 		if gone && manifest.IsNamespace(ref.GroupKind) {
-			namespaces[ref.Name] = true
+			removedNamespaces[ref.Name] = true
 		}
 	}
 	return append(found, lists.Filter(pools, func(o *model.Object) bool {
-		return !contains(desired, o.Reference()) && (removed[o.Reference()] || namespaces[o.Namespace])
+		return !contains(desired, o.Reference()) && (removed[o.Reference()] || removedNamespaces[o.Namespace])
 	})...), nil
 }
 
-// takesMachinesAlong reports whether deleting an object that is no pool may delete machines.
-func takesMachinesAlong(gk model.GroupKind) bool {
+// mayDeleteMachines reports whether deleting an object of a kind other than a pool may delete machines.
+func mayDeleteMachines(gk model.GroupKind) bool {
 	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
 	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
 }
 
-// baseUnits turns the inventories into the units of the base side.
-func (p *Plan) baseUnits(objects map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
+// baseUnits turns the live inventories into units for the base side of the comparison.
+func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
 	units := map[*owner]*render.Unit{}
 	return lists.Map(p.owners, func(o *owner) *render.Unit {
 		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
+		// A different digest makes the comparison treat the unit as changed.
 		u.Digest = "live " + u.Key()
 		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchanged[u.ID] {
 			u.Digest = p.units[i].Digest
@@ -142,10 +151,10 @@ func (p *Plan) baseUnits(objects map[model.Reference]*model.Object, desired *mod
 			u.Chart = history[0].Get("chartName").Text()
 		}
 		for _, ref := range o.inventory {
-			if object := objects[ref]; object != nil && !o.lost(object) {
+			if object := liveByRef[ref]; object != nil && !o.noLongerOwns(object) {
 				u.Objects = append(u.Objects, &render.Object{Object: object})
 				if !contains(desired, ref) {
-					object.Origin.Unit = u.Key() // an approval of the unit covers the deletion
+					object.Origin.Unit = u.Key() // An approval of the unit then covers the deletion.
 				}
 			}
 		}
@@ -154,12 +163,13 @@ func (p *Plan) baseUnits(objects map[model.Reference]*model.Object, desired *mod
 	})
 }
 
-// unmanaged makes a unit of the pools that no inventory lists, which go with their Namespace.
-func unmanaged(undelivered []*model.Object, live map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
+// unitOfUnmanagedPools wraps the prunable pools that no inventory lists in a unit. They are deleted
+// with their Namespace.
+func unitOfUnmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
 	listed := (&pipeline.Side{Extra: managed}).Snapshot()
-	pools := lists.Pick(undelivered, func(o *model.Object) (*model.Object, bool) {
-		_, generated := o.Label(topologyOwned)
-		return live[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
+	pools := lists.Pick(prunable, func(o *model.Object) (*model.Object, bool) {
+		_, generated := o.Label(topologyOwnedLabel)
+		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
 	})
 	if len(pools) == 0 {
 		return nil

@@ -22,7 +22,7 @@ func TestPrunedInfrastructureIsRead(t *testing.T) {
 	require.NoError(t, err)
 
 	plan := &Plan{owners: []*owner{{inventory: []model.Reference{group}}}}
-	found, err := plan.undelivered(t.Context(), cluster, model.NewBuilder().Snapshot())
+	found, err := plan.prunableObjects(t.Context(), cluster, model.NewBuilder().Snapshot())
 	require.NoError(t, err)
 	require.Len(t, found, 1)
 	require.Equal(t, group, found[0].Reference())

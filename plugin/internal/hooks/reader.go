@@ -14,7 +14,7 @@ import (
 // Reader gets a live object, or nil if it does not exist.
 type Reader func(context.Context, model.Reference) (*model.Object, error)
 
-// NewReader reads from a cluster. A refused read is an error, never a missing object.
+// NewReader returns a Reader for a cluster. A forbidden read is an error, never a missing object.
 func NewReader(cluster *source.Cluster) Reader {
 	return func(ctx context.Context, ref model.Reference) (*model.Object, error) {
 		return retry(ctx, func() (*model.Object, error) {
@@ -26,7 +26,7 @@ func NewReader(cluster *source.Cluster) Reader {
 			}
 			found := reading.Snapshot()
 			if len(found.Problems()) > 0 {
-				return nil, forbidden(ref)
+				return nil, forbiddenWithAdvice(ref)
 			}
 			object, _ := found.Get(ref.GroupKind, ref.Namespace, ref.Name)
 			return object, nil
@@ -37,9 +37,9 @@ func NewReader(cluster *source.Cluster) Reader {
 // ForbiddenError is a read that RBAC refused.
 type ForbiddenError struct{ ref model.Reference }
 
-func (e *ForbiddenError) Error() string { return "get " + describe(e.ref) + ": forbidden" }
+func (e *ForbiddenError) Error() string { return "get " + describeRef(e.ref) + ": forbidden" }
 
-func forbidden(ref model.Reference) error {
+func forbiddenWithAdvice(ref model.Reference) error {
 	command := "preflight init again"
 	if ref.Kind == "Secret" {
 		command += " with --secret " + path.Join(ref.Namespace, ref.Name)
@@ -51,7 +51,7 @@ func forbidden(ref model.Reference) error {
 func (read Reader) Require(ctx context.Context, ref model.Reference) (*model.Object, error) {
 	object, err := read(ctx, ref)
 	if err == nil && object == nil {
-		err = fmt.Errorf("%s not found", describe(ref))
+		err = fmt.Errorf("%s not found", describeRef(ref))
 	}
 	return object, err
 }
@@ -60,6 +60,6 @@ func reference(group, kind, namespace, name string) model.Reference {
 	return model.Reference{GroupKind: model.GroupKind{Group: group, Kind: kind}, Namespace: namespace, Name: name}
 }
 
-func describe(ref model.Reference) string {
+func describeRef(ref model.Reference) string {
 	return ref.Kind + " " + path.Join(ref.Namespace, ref.Name)
 }

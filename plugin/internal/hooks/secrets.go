@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
-// prunedSecrets returns the Secrets and ConfigMaps that the sync may delete although machines
-// may read them, and the objects that make such Secrets. Only the latter can be read.
+// prunedSecrets returns the Secrets and ConfigMaps that the sync may delete although machines may read
+// them. It includes the objects from which a controller generates such Secrets.
 func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Snapshot) ([]*model.Object, error) {
 	var pruned []*model.Object
 	for _, o := range p.owners {
@@ -34,12 +34,13 @@ func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Sn
 	return pruned, nil
 }
 
-// readDataHolder gives only the name of an object that the role may not read.
+// readDataHolder reads an object that generates a Secret. The Job may not read Secrets and ConfigMaps
+// themselves, so for those it returns a stub with only the name.
 func readDataHolder(ctx context.Context, read Reader, ref model.Reference) (*model.Object, error) {
 	if kinds.MakesSecret(ref.GroupKind) {
 		object, err := read(ctx, ref)
 		if _, refused := errors.AsType[*ForbiddenError](err); refused {
-			return nil, nil // without it, not even the name of its Secret is known
+			return nil, nil // Without the object, the name of its Secret is unknown.
 		}
 		return object, err
 	}
@@ -56,11 +57,11 @@ func readDataHolder(ctx context.Context, read Reader, ref model.Reference) (*mod
 	return model.NewObject(&root, model.Origin{}), nil
 }
 
-// maskedValue is what Argo CD has instead of a value. It is valid base64.
+// maskedValue is how Argo CD masks a secret value. It is valid base64.
 const maskedValue = "++++++++"
 
-// withoutSecretValues leaves only the metadata, the type and the keys of a Secret in JSON.
-// The API of Argo CD should have masked the values, but no report may depend on that.
+// withoutSecretValues reduces a Secret in JSON to its metadata, type and keys, and returns other
+// manifests unchanged. Argo CD should have masked the values, but reports must not depend on that.
 func withoutSecretValues(text string) []byte {
 	var object map[string]any
 	if json.Unmarshal([]byte(text), &object) != nil || object["kind"] != "Secret" {
@@ -83,13 +84,13 @@ func withoutSecretValues(text string) []byte {
 
 	metadata, _ := kept["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
-	delete(annotations, model.LastApplied) // a copy of the manifest
+	delete(annotations, model.LastApplied) // It contains a copy of the values.
 
-	masked, _ := json.Marshal(kept) // it came from JSON
+	masked, _ := json.Marshal(kept) // Decoded JSON always encodes.
 	return masked
 }
 
-// machinesMayRead reports whether an object of Cluster API has the name of a Secret or ConfigMap in it.
+// machinesMayRead reports whether any Cluster API object mentions the name of a Secret or ConfigMap.
 func machinesMayRead(objects []*model.Object, name string) bool {
 	return slices.ContainsFunc(objects, func(o *model.Object) bool {
 		return kinds.InAPI(o.Group()) && o.Group() != kinds.HyperShift && o.Mentions(name)

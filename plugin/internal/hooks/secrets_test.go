@@ -24,7 +24,7 @@ func TestSyncKeepsNoValueOfASecret(t *testing.T) {
 	parse := pipelinetest.Options().Parse
 	app := parse("application.json", []byte(`{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}}`), 1).Objects[0]
 
-	objects, withheld, err := sync.objects(app, parse)
+	objects, withheld, err := sync.parseManifests(app, parse)
 	require.NoError(t, err)
 	require.Len(t, objects, 2, "no machine reads the other Secret")
 	require.Len(t, withheld, 1)

@@ -8,37 +8,37 @@ import (
 )
 
 const (
-	// maxTerminationMessage is the kubelet's limit. Of a longer message it keeps the end.
+	// maxTerminationMessage is the kubelet's limit. It keeps only the end of a longer message.
 	maxTerminationMessage = 4096
-	shownReasons          = 5
-	shortLine             = 400
+	maxListedItems        = 5
+	maxShortenedLine      = 400
 )
 
-// Summary is the result of a hook in a few lines. Its texts must be safe to print.
+// Summary is the result of a preflight in a few lines. The caller must sanitize its texts.
 type Summary struct {
 	Status, Subject, Revision, Verdict string
 	Warnings                           []string
 	// Reasons say what blocks the sync.
 	Reasons []string
-	// Approve are alternative commands that unblock it.
-	Approve []string
-	// Idle counts the HelmReleases that the sync does not upgrade.
+	// ApproveCommands are alternative commands that unblock the sync.
+	ApproveCommands []string
+	// IdleReleases counts the HelmReleases that the sync does not upgrade.
 	Idle int
 }
 
-// String returns the first lines of the log.
+// String formats the summary, which opens the Job's log.
 func (s Summary) String() string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s: %s: %s\n", s.Status, s.Subject, s.Verdict)
-	for _, reason := range s.Reasons[:min(len(s.Reasons), shownReasons)] {
+	for _, reason := range s.Reasons[:min(len(s.Reasons), maxListedItems)] {
 		fmt.Fprintf(&out, "  %s\n", reason)
 	}
-	if more := len(s.Reasons) - shownReasons; more > 0 {
+	if more := len(s.Reasons) - maxListedItems; more > 0 {
 		fmt.Fprintf(&out, "  and %d more, which the report in the log lists\n", more)
 	}
-	if len(s.Approve) > 0 {
+	if len(s.ApproveCommands) > 0 {
 		out.WriteString("To approve, run one of these in the repository and push the result (--base-ref is the last applied commit):\n")
-		fmt.Fprintf(&out, "  %s\n", strings.Join(s.Approve, "\n  "))
+		fmt.Fprintf(&out, "  %s\n", strings.Join(s.ApproveCommands, "\n  "))
 	}
 	if s.Idle > 0 {
 		fmt.Fprintf(&out, "HelmReleases that are not upgraded, and were not compared: %d\n", s.Idle)
@@ -46,20 +46,20 @@ func (s Summary) String() string {
 	if s.Revision != "" {
 		fmt.Fprintf(&out, "Revision: %s\n", s.Revision)
 	}
-	for _, warning := range s.Warnings[:min(len(s.Warnings), shownReasons)] {
+	for _, warning := range s.Warnings[:min(len(s.Warnings), maxListedItems)] {
 		fmt.Fprintf(&out, "Warning: %s\n", warning)
 	}
 	return out.String()
 }
 
-// TerminationMessage returns the summary within the kubelet's limit. A long command is
-// left out, since a part of it would approve only some pools.
+// TerminationMessage shortens the summary to the kubelet's limit. A long command is dropped, not cut,
+// because a part of it would approve only some pools.
 func (s Summary) TerminationMessage() string {
 	if len(s.String()) > maxTerminationMessage {
-		s.Reasons = lists.Map(s.Reasons, func(reason string) string { return truncate(reason, shortLine) })
+		s.Reasons = lists.Map(s.Reasons, func(reason string) string { return truncate(reason, maxShortenedLine) })
 	}
 	if len(s.String()) > maxTerminationMessage {
-		s.Approve = lists.Filter(s.Approve, func(command string) bool { return len(command) <= shortLine })
+		s.ApproveCommands = lists.Filter(s.ApproveCommands, func(command string) bool { return len(command) <= maxShortenedLine })
 	}
 	return truncate(s.String(), maxTerminationMessage)
 }

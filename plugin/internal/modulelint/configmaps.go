@@ -12,11 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// KeySeparator stands for "/" in the key of a ConfigMap, which cannot hold one.
+// KeySeparator stands for "/" in a ConfigMap key, which cannot contain slashes.
 const KeySeparator = "__"
 
-// ConfigMaps lints each ConfigMap with module files as one module. A build may deliver modules
-// of other kinds too, so those are no error: they are the others, whose Err says why.
+// ConfigMaps lints each ConfigMap that contains Terraform files as one module. A build may also deliver
+// modules that are not for machine pools. Those are returned as others, with the reason in Err.
 func (l Linter) ConfigMaps(objects []*model.Object) (pools, others []*Module, err error) {
 	var all []*Module
 	for _, o := range objects {
@@ -48,14 +48,16 @@ func (l Linter) ConfigMaps(objects []*model.Object) (pools, others []*Module, er
 	return pools, others, nil
 }
 
-// configMapTree returns the files of a ConfigMap, or nil if none of them is a module file.
+// configMapTree returns the files of a ConfigMap, or nil if none of them is a Terraform file. For an
+// invalid entry, it returns both the tree and an error.
 func configMapTree(configMap *model.Object) (*module.Tree, error) {
 	tree := &module.Tree{Name: path.Join("ConfigMap", configMap.Namespace, configMap.Name), Files: map[string][]byte{}}
 	isModule := false
 	var invalid error
 	for _, field := range []string{"data", "binaryData"} {
 		for key, value := range configMap.Get(field).Fields() {
-			name, content := strings.ReplaceAll(key, KeySeparator, "/"), []byte(value.Text())
+			name := strings.ReplaceAll(key, KeySeparator, "/")
+			content := []byte(value.Text())
 			isModule = isModule || module.IsModuleFile(key)
 			if !fs.ValidPath(name) {
 				invalid = fmt.Errorf("%s: the key %s is no path below the module: use %s only between folder and file names", tree.Name, key, KeySeparator)
@@ -75,7 +77,7 @@ func configMapTree(configMap *model.Object) (*module.Tree, error) {
 	return tree, invalid
 }
 
-// HoldsModule reports whether an object is a ConfigMap with module files.
+// ContainsModule reports whether an object is a ConfigMap with Terraform files.
 func HoldsModule(o *model.Object) bool { return len(FilesOf(o)) > 0 }
 
 // FilesOf returns the files of the module in a ConfigMap, if it has one.
@@ -83,7 +85,7 @@ func FilesOf(o *model.Object) map[string][]byte {
 	if o.Kind != "ConfigMap" {
 		return nil
 	}
-	tree, _ := configMapTree(o) // linting it reports an invalid key
+	tree, _ := configMapTree(o) // Linter.ConfigMaps reports invalid entries.
 	if tree == nil {
 		return nil
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ReadTrees reads every directory; one that cannot be read does not keep the
-// others from being checked.
+// ReadTrees reads each directory. It returns the trees that it could read, together with the errors of
+// the others.
 func ReadTrees(dirs []string) ([]*module.Tree, error) {
 	var trees []*module.Tree
 	var failures error
@@ -34,13 +34,13 @@ func hasModuleFiles(tree *module.Tree) bool {
 	return tree.HasModule(".", module.Terraform) || tree.HasModule(".", module.OpenTofu)
 }
 
-// Report joins the results of modules.
+// Report combines the results of modules into one report.
 func Report(modules []*Module) *report.Lint {
 	doc := &report.Lint{}
 	doc.Name = "lint"
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, m := range modules {
-		m.AddTo(doc, told)
+		m.AddTo(doc, reported)
 	}
 	return doc
 }

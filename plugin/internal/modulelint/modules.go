@@ -1,4 +1,5 @@
-// Package modulelint finds and evaluates pool modules, for `lint` and for the gates.
+// Package modulelint finds and lints pool modules, for `lint` and for the gates. A pool module is a
+// Terraform or OpenTofu module that implements a Cluster API MachinePool.
 package modulelint
 
 import (
@@ -22,42 +23,44 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Linter says how modules are read and judged.
+// Linter holds the options for finding and linting pool modules (Terraform modules that implement a
+// MachinePool).
 type Linter struct {
-	// Runtime is the one whose files are read. Unless it is given, a module may have only those of the other.
-	Runtime      module.Runtime
-	RuntimeGiven bool
+	// Runtime is Terraform or OpenTofu. Unless RuntimeExplicit is set, a module that has files only for
+	// the other runtime is read with that one.
+	Runtime         module.Runtime
+	RuntimeExplicit bool
 	// Recursive searches a tree for modules, except in the folders that Ignore matches.
 	Recursive bool
 	Ignore    []string
 	// AllowWarnings are the rules whose warnings become infos.
 	AllowWarnings []string
-	// Log is told of modules that are left out, or read for another runtime.
+	// Log receives a line for each module that is skipped or read with the other runtime.
 	Log io.Writer
 
-	// only, if set, limits a search to these folders.
-	only []string
+	// onlyDirs, if set, limits the search to these folders.
+	onlyDirs []string
 }
 
-// Module is one module and what was found in it.
+// Module is one Terraform module and the result of linting it.
 type Module struct {
 	Tree *module.Tree
 	Dir  string
 	// ConfigMap holds the files, if they are not in a folder.
 	ConfigMap *model.Object
-	// input is there until the module was evaluated: the analysis in it is large.
+	// input is released after the evaluation, because it holds a large analysis.
 	input  *machinepool.Input
 	Loaded *module.Module
-	// noPool says why it is a module of another kind.
-	noPool string
-	Result model.Result
-	Err    error
-	// symptoms are not in Result.
+	// whyNotPool is empty for a pool module.
+	whyNotPool string
+	Result     model.Result
+	Err        error
+	// symptoms are findings that are withheld from Result, because other findings explain them.
 	symptoms []symptom.Symptom
 }
 
-// Modules checks the modules of the trees side by side. The order of the
-// answer is that of the command line, then that of the paths.
+// Modules lints the modules of the trees. It returns those that could be linted, ordered by tree and
+// then by path, and the errors of the others.
 func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 	var list []*Module
 	var failures error
@@ -66,16 +69,17 @@ func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 			list = append(list, &Module{Tree: t, Dir: "."})
 			continue
 		}
-		roots, err := l.roots(t)
+		roots, err := l.loadRootModules(t)
 		failures = errors.Join(failures, err)
 		list = append(list, roots...)
 	}
+
 	l.Check(list)
 	for _, m := range list {
-		l.noteRuntime(m)
-		var other NoPoolError
-		if l.Recursive && errors.As(m.Err, &other) {
-			fmt.Fprintln(l.Log, report.Clean(other.reason()))
+		l.logRuntimeFallback(m)
+		var notPool NoPoolError
+		if l.Recursive && errors.As(m.Err, &notPool) {
+			fmt.Fprintln(l.Log, report.Clean(notPool.reason()))
 			continue
 		}
 		failures = errors.Join(failures, m.Err)
@@ -83,10 +87,10 @@ func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 	return slices.DeleteFunc(list, func(m *Module) bool { return m.Err != nil }), failures
 }
 
-// NoPoolError is a module of another kind. In a tree that is no failure.
+// NoPoolError reports a module that is not a pool module. A recursive search skips such modules.
 type NoPoolError struct{ dir, because string }
 
-// Error is one line, with the next step.
+// Error returns the reason and the advice on one line.
 func (e NoPoolError) Error() string {
 	return e.reason() + "; lint is for the MachinePool role of the Cluster API Terraform provider: to adapt an ordinary module, wrap it as in " +
 		project.FileURL("examples/wrapped-module/main.tf")
@@ -94,24 +98,26 @@ func (e NoPoolError) Error() string {
 
 func (e NoPoolError) reason() string { return e.dir + ": not a pool module, because " + e.because }
 
-// Check loads and evaluates modules; a module on its own never depends on
-// another, so the result does not depend on the number of workers.
+// Check loads and evaluates the modules in parallel. They are independent, so the result does not
+// depend on the number of workers.
 func (l Linter) Check(list []*Module) {
 	rules := machinepool.Rules()
-	eachAtOnce(list, func(i int, m *Module) {
+	forEachInParallel(list, func(i int, m *Module) {
 		if m.input == nil {
 			l.load(m)
 		}
-		if m.Err == nil && m.noPool != "" {
-			m.Err = NoPoolError{m.Name(), m.noPool}
+		if m.Err == nil && m.whyNotPool != "" {
+			m.Err = NoPoolError{m.Name(), m.whyNotPool}
 		}
 		if m.Err != nil {
 			return
 		}
+
 		m.Result = machinepool.Evaluate(m.input)
 		m.symptoms = symptom.Behind(m.Result.Findings, rules, m.input)
 		m.input = nil
 		m.Loaded.Forget()
+
 		for j := range m.Result.Findings {
 			m.Result.Findings[j].Order = i
 		}
@@ -122,9 +128,8 @@ func (l Linter) Check(list []*Module) {
 	})
 }
 
-// eachAtOnce does something with each module, side by side. A bug that one of
-// them meets is the error of that module.
-func eachAtOnce(list []*Module, do func(int, *Module)) {
+// forEachInParallel calls do for each module. A panic becomes the error of that module.
+func forEachInParallel(list []*Module, do func(int, *Module)) {
 	parallel.Each(parallel.Processors, list, func(i int, m *Module) {
 		defer func() {
 			if p := recover(); p != nil {
@@ -135,31 +140,32 @@ func eachAtOnce(list []*Module, do func(int, *Module)) {
 	})
 }
 
-// load reads a module for its runtime, and for the other one to compare.
+// load parses a module. If Terraform and OpenTofu may read different files, it also loads the other
+// runtime's view, so that rules can compare the two.
 func (l Linter) load(m *Module) {
 	want := l.Runtime
-	if !l.RuntimeGiven {
+	if !l.RuntimeExplicit {
 		want = module.RuntimeOf(m.Tree, m.Dir, want)
 	}
 	if m.Loaded, m.Err = module.Load(m.Tree, m.Dir, want); m.Err != nil {
 		return
 	}
 	m.input = &machinepool.Input{Module: m.Loaded, Contract: contract.V1Alpha1()}
-	m.noPool = machinepool.NoPool(m.Loaded, m.input.Contract, l.Recursive)
+	m.whyNotPool = machinepool.NoPool(m.Loaded, m.input.Contract, l.Recursive)
+
 	other := module.OpenTofu
 	if want == module.OpenTofu {
 		other = module.Terraform
 	}
-	if hasTofu(m.Tree) && m.Tree.HasModule(m.Dir, other) {
+	if hasTofuFiles(m.Tree) && m.Tree.HasModule(m.Dir, other) {
 		if m.input.Other, m.Err = module.Load(m.Tree, m.Dir, other); m.Err != nil {
 			m.Err = fmt.Errorf("as %s reads it: %w", other, m.Err)
 		}
 	}
 }
 
-// hasTofu reports whether a tree holds files of OpenTofu. Without, both runtimes
-// read the same.
-func hasTofu(t *module.Tree) bool {
+// hasTofuFiles reports whether a tree has files that only OpenTofu reads.
+func hasTofuFiles(t *module.Tree) bool {
 	for name := range t.Files {
 		if strings.HasSuffix(name, ".tofu") || strings.HasSuffix(name, ".tofu.json") {
 			return true
@@ -168,49 +174,50 @@ func hasTofu(t *module.Tree) bool {
 	return false
 }
 
-// noteRuntime says that a module was read for another runtime than asked.
-func (l Linter) noteRuntime(m *Module) {
+func (l Linter) logRuntimeFallback(m *Module) {
 	if m.Err == nil && m.Loaded.Runtime != l.Runtime {
 		fmt.Fprintf(l.Log, "%s: read as %s, it has no files for %s\n", report.Clean(m.Name()), m.Loaded.Runtime, l.Runtime)
 	}
 }
 
-// roots loads the modules of a tree and returns those that no other module of
-// it calls; a pool module counts even if a module of another kind calls it, an
-// example for instance. Files that do not parse are told, and do not hide the
-// other modules.
-func (l Linter) roots(t *module.Tree) ([]*Module, error) {
+// loadRootModules loads the modules of a tree, and returns those that no other module calls. A pool
+// module is also returned if its callers are not pool modules, such as examples. A module that fails to
+// load adds an error, but does not stop the others.
+func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
 	dirs := slices.DeleteFunc(t.Directories(), func(dir string) bool { return source.Ignored(l.Ignore, dir) })
-	if l.only != nil {
-		dirs = l.only
+	if l.onlyDirs != nil {
+		dirs = l.onlyDirs
 	}
 	if len(dirs) == 0 {
 		return nil, fmt.Errorf("%s: %w below it", t.Name, module.ErrNoFiles)
 	}
 	all := lists.Map(dirs, func(dir string) *Module { return &Module{Tree: t, Dir: dir} })
-	eachAtOnce(all, func(_ int, m *Module) { l.load(m) })
+	forEachInParallel(all, func(_ int, m *Module) { l.load(m) })
+
 	var failures error
-	called, byPool := map[string]bool{}, map[string]bool{}
+	called := map[string]bool{}
+	calledByPool := map[string]bool{}
 	for _, m := range all {
 		if m.Err != nil {
-			failures = joinNew(failures, m.Err)
+			failures = joinDistinct(failures, m.Err)
 			continue
 		}
 		for _, c := range m.Loaded.Calls {
 			if target := path.Join(m.Dir, c.Source); !c.Remote && target != m.Dir {
 				called[target] = true
-				byPool[target] = byPool[target] || m.noPool == ""
+				calledByPool[target] = calledByPool[target] || m.whyNotPool == ""
 			}
 		}
 	}
 	return slices.DeleteFunc(all, func(m *Module) bool {
-		return m.Err != nil || byPool[m.Dir] || called[m.Dir] && m.noPool != ""
+		isChild := calledByPool[m.Dir] || called[m.Dir] && m.whyNotPool != ""
+		return m.Err != nil || isChild
 	}), failures
 }
 
-// joinNew adds an error unless it says the same as one that is there: a broken
-// file of a shared module would be told once for each caller.
-func joinNew(all, err error) error {
+// joinDistinct joins err to all, unless all has an error with the same text. A broken file in a shared
+// module would otherwise be reported once for each caller.
+func joinDistinct(all, err error) error {
 	joined, ok := all.(interface{ Unwrap() []error })
 	if ok && slices.ContainsFunc(joined.Unwrap(), func(e error) bool { return e.Error() == err.Error() }) {
 		return all
@@ -218,7 +225,7 @@ func joinNew(all, err error) error {
 	return errors.Join(all, err)
 }
 
-// Name is the directory as the user sees it.
+// Name returns the module's directory as it is shown to the user.
 func (m *Module) Name() string {
 	if m.Dir == "." {
 		return m.Tree.Name
@@ -226,41 +233,41 @@ func (m *Module) Name() string {
 	return path.Join(m.Tree.Name, m.Dir)
 }
 
-// AddTo puts the module into a report. What another module told already about
-// the same place, because it calls this one, is told once.
-func (m *Module) AddTo(doc *report.Lint, told map[string]bool) {
+// AddTo adds the module's results to a report. It skips the findings in reported and adds its own,
+// because two modules that call the same module find the same problems in it.
+func (m *Module) AddTo(doc *report.Lint, reported map[string]bool) {
 	unknown := 0
 	for _, n := range m.Result.NotEvaluated {
 		unknown += len(n.Rules)
 	}
 	doc.Modules = append(doc.Modules, report.LintModule{Dir: m.Name(), Runtime: string(m.Loaded.Runtime), Unknown: unknown})
-	fresh := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f model.Finding) bool { return told[place(f)] })
-	for _, f := range fresh {
-		told[place(f)] = true
+	newFindings := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f model.Finding) bool { return reported[findingKey(f)] })
+	for _, f := range newFindings {
+		reported[findingKey(f)] = true
 	}
-	doc.Result.Merge(model.Result{Findings: fresh, NotEvaluated: m.Result.NotEvaluated})
+	doc.Result.Merge(model.Result{Findings: newFindings, NotEvaluated: m.Result.NotEvaluated})
 }
 
-// place identifies a finding about a file.
-func place(f model.Finding) string {
+func findingKey(f model.Finding) string {
 	return fmt.Sprintf("%s %s %s:%d:%d", f.Rule, f.Subject, f.File, f.Line, f.Column)
 }
 
-// Comments lists those that accept findings in the module.
+// Comments returns the suppression comments in the module.
 func (m *Module) Comments() []suppress.Comment { return machinepool.Comments(m.Loaded) }
 
-// Comments lists those of all modules; a local module that several modules call
-// is read once for each, and its comments count once.
+// Comments returns the suppression comments of all modules. Those of a module that several others call
+// are returned once.
 func Comments(modules []*Module) []suppress.Comment {
 	return lists.Distinct(lists.Concat(modules, (*Module).Comments))
 }
 
-// Symptoms lists the findings that the modules hold back.
+// Symptoms returns the findings that the modules withhold because other findings explain them.
 func Symptoms(modules []*Module) []symptom.Symptom {
 	return lists.Concat(modules, func(m *Module) []symptom.Symptom { return m.symptoms })
 }
 
-// allowWarnings turns each allowed warning into an info that says so, and that hides no symptom.
+// allowWarnings applies --allow-warning. An allowed finding becomes an info, and no longer counts as
+// the cause of a symptom.
 func (l Linter) allowWarnings(m *Module) {
 	for i := range m.Result.Findings {
 		if f := &m.Result.Findings[i]; l.allows(*f) {
@@ -275,12 +282,13 @@ func (l Linter) allowWarnings(m *Module) {
 }
 
 func (l Linter) allows(f model.Finding) bool {
-	allowable := f.Severity == model.Warning || f.Severity == model.Error && wasNoError(f)
+	allowable := f.Severity == model.Warning || f.Severity == model.Error && wasWarningBefore(f)
 	return allowable && slices.Contains(l.AllowWarnings, f.Rule)
 }
 
-// wasNoError reports a finding that --allow-warning covered up to v0.9.0, and so still has to.
-func wasNoError(f model.Finding) bool {
+// wasWarningBefore reports whether an error was allowable up to v0.9.0. --allow-warning must keep
+// covering it.
+func wasWarningBefore(f model.Finding) bool {
 	switch f.Rule {
 	case "pool/bootstrap-mismatch", "output/provider-id-mismatch", "output/provider-id-format", "output/members-mismatch":
 		return true

@@ -13,7 +13,7 @@ import (
 func TestABugIsTheErrorOfItsModule(t *testing.T) {
 	tree := &module.Tree{Name: "modules"}
 	list := []*Module{{Tree: tree, Dir: "a"}, {Tree: tree, Dir: "b"}}
-	eachAtOnce(list, func(i int, m *Module) {
+	forEachInParallel(list, func(i int, m *Module) {
 		if i == 0 {
 			panic("text of the module")
 		}

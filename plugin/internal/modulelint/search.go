@@ -12,18 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The limits of a search are those of source.ModuleTree.
+// These limits are the same as in source.ModuleTree.
 const (
 	maxFileBytes = 4 << 20
 	maxTreeBytes = 256 << 20
 )
 
-// contractName matches a name without which no folder is a pool module. The other Terraform
-// code of a repository is not even parsed, so its faults fail no gate.
-var contractName = regexp.MustCompile(`machinepool_name|provider_id_list|bootstrap_data|captf_`)
+// contractNames matches the names of which every pool module uses at least one. Terraform code without
+// them is not linted, so its errors fail no gate.
+var contractNames = regexp.MustCompile(`machinepool_name|provider_id_list|bootstrap_data|captf_`)
 
-// Search lints the pool modules of a repository as lint --recursive does, except in the folders that
-// skip selects. Positions begin with name.
+// Search lints the pool modules of a repository as `lint --recursive` does, except in the folders for
+// which skip is true. name is the prefix of the file names in findings.
 func (l Linter) Search(files *revision.Tree, name string, skip func(dir string) bool) ([]*Module, error) {
 	visible := lists.Filter(files.Files("."), func(file string) bool { return !strings.Contains("/"+file, "/.") })
 
@@ -34,8 +34,8 @@ func (l Linter) Search(files *revision.Tree, name string, skip func(dir string) 
 		}
 		dir := path.Dir(file)
 		folders = append(folders, dir)
-		text, _ := files.ReadFile(file) // readTree lists what cannot be read
-		if contractName.Match(text) && !skip(dir) {
+		text, _ := files.ReadFile(file) // readTree records unreadable files.
+		if contractNames.Match(text) && !skip(dir) {
 			candidates = append(candidates, dir)
 		}
 	}
@@ -43,14 +43,14 @@ func (l Linter) Search(files *revision.Tree, name string, skip func(dir string) 
 		return nil, nil
 	}
 
-	// A pool module may call any other module.
+	// Read the folders of all modules, because a pool module may call any of them.
 	folders = lists.Set(folders)
 	tree, err := readTree(files, name, lists.Filter(visible, func(file string) bool { return revision.WithinAny(file, folders) }))
 	if err != nil {
 		return nil, err
 	}
 	l.Recursive = true
-	l.only = lists.Set(candidates)
+	l.onlyDirs = lists.Set(candidates)
 	return l.Modules([]*module.Tree{tree})
 }
 
@@ -75,23 +75,24 @@ func readTree(files *revision.Tree, name string, wanted []string) (*module.Tree,
 	return tree, nil
 }
 
-// CommentsIn lists the comments that a base has too. inBase returns its text of one of the module's files.
-func (m *Module) CommentsIn(inBase func(file string) string) []suppress.Comment {
+// CommentsIn returns the module's suppression comments that also exist in the base of a change.
+// baseText returns the base's version of a file.
+func (m *Module) CommentsIn(baseText func(file string) string) []suppress.Comment {
 	comments := m.Comments()
 	var out []suppress.Comment
 	for file, text := range m.Tree.Files {
 		name := m.Tree.DisplayPath(file)
-		own := lists.Filter(comments, func(c suppress.Comment) bool { return c.File == name })
-		if len(own) == 0 {
+		inFile := lists.Filter(comments, func(c suppress.Comment) bool { return c.File == name })
+		if len(inFile) == 0 {
 			continue
 		}
 
 		lines := strings.Split(string(text), "\n")
-		before := inBase(file)
-		for _, c := range own {
-			// Each comment of the base vouches for one of the change.
+		unmatched := baseText(file)
+		for _, c := range inFile {
+			// Each comment in the base matches at most one comment in the change.
 			var found bool
-			if before, found = cutComment(before, lines[c.Line-1]); found {
+			if unmatched, found = cutComment(unmatched, lines[c.Line-1]); found {
 				out = append(out, c)
 			}
 		}
@@ -99,7 +100,7 @@ func (m *Module) CommentsIn(inBase func(file string) string) []suppress.Comment 
 	return out
 }
 
-// cutComment removes from a text the first copy of the suppression in a line.
+// cutComment removes from text the first occurrence of the suppression comment in line.
 func cutComment(text, line string) (rest string, found bool) {
 	comment := line[max(0, strings.Index(line, "rollout-pin")):]
 	before, after, found := strings.Cut(text, strings.TrimSpace(comment))

@@ -11,11 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ApprovalsDirOf finds the setting approvalsDir that is nearest to the inputs, which are in the
-// repository at root. It is "" if there is none. As in that repository's gate, the revision ref
-// wins over the work tree.
+// ApprovalsDirOf returns the approvalsDir of the settings file nearest to the inputs, or "" if no file
+// sets it. root is the inputs' repository. As in the gate, a value at the revision ref wins over the
+// work tree.
 func ApprovalsDirOf(ctx context.Context, root string, inputs []string, ref string) string {
-	for _, dir := range foldersAbove(root, inputs) {
+	for _, dir := range settingsDirsAbove(root, inputs) {
 		if found := cmp.Or(approvalsDirIn(ctx, dir, ref), approvalsDirIn(ctx, dir, "")); found != "" {
 			return found
 		}
@@ -23,13 +23,13 @@ func ApprovalsDirOf(ctx context.Context, root string, inputs []string, ref strin
 	return ""
 }
 
-// foldersAbove lists the folders that have settings and hold all inputs, the nearest first. The
-// root is always the last, since a change may have deleted its settings.
-func foldersAbove(root string, inputs []string) []string {
+// settingsDirsAbove returns the folders that have a settings file and contain all inputs, nearest
+// first. It always ends with root, because a change may have deleted the file there.
+func settingsDirsAbove(root string, inputs []string) []string {
 	var folders []string
-	rest, _ := workdir.Below(root, inputs[0])
-	for ; rest != "."; rest = filepath.Dir(rest) {
-		dir := filepath.Join(root, rest)
+	relative, _ := workdir.Below(root, inputs[0])
+	for ; relative != "."; relative = filepath.Dir(relative) {
+		dir := filepath.Join(root, relative)
 		isOutside := func(input string) bool {
 			_, inside := workdir.Below(dir, input)
 			return !inside
@@ -41,7 +41,8 @@ func foldersAbove(root string, inputs []string) []string {
 	return append(folders, root)
 }
 
-// approvalsDirIn tolerates mistakes in the other settings, which are not in use.
+// approvalsDirIn reads approvalsDir from the settings file in dir, at ref or, for "", in the work tree.
+// It tolerates errors in the other settings.
 func approvalsDirIn(ctx context.Context, dir, ref string) string {
 	for _, base := range FileNames {
 		name := filepath.Join(dir, base)
@@ -52,7 +53,7 @@ func approvalsDirIn(ctx context.Context, dir, ref string) string {
 
 		loaded, err := config.Parse(data, name)
 		if err != nil {
-			loaded = validSettings(data, name)
+			loaded = salvageSettings(data, name)
 		}
 		return loaded.Path(loaded.ApprovalsDir)
 	}

@@ -9,20 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Placeholders are the values of --set and the files of --set-from.
+// Placeholders holds --set and --set-from, which give values to variables such as ${NAME}.
 type Placeholders struct {
 	Set, SetFrom []string
 }
 
-// Values collects the values that the work tree has.
+// Values returns the variables of the work tree.
 func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) {
 	out := source.NewVariables()
 	return out, p.fill(out, current, workdir.ReadNow)
 }
 
-// ValuesAt are the values as a git revision has them: a new version may come from a
-// file of values alone. What is in no revision counts for both sides. The result shares
-// its secrets with current.
+// ValuesAt returns the variables at a git revision, because a change may edit only a values file. An
+// untracked file is read from the work tree, so it applies to both sides. The result shares its list of
+// secrets with current.
 func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref string, current *source.Variables) (*source.Variables, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {
@@ -38,21 +38,22 @@ func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref st
 	})
 }
 
-// fill takes the values of settings and flags: flags win, and single values win over
-// files.
+// fill adds the values of the settings and the flags to v. Flags override settings, and single values
+// override files.
 func (p Placeholders) fill(v *source.Variables, s *config.Loaded, read func(name string) ([]byte, error)) error {
-	file := func(flag, name string) error {
+	addFile := func(origin, name string) error {
 		data, err := read(name)
 		if err == nil {
 			err = v.Read(name, data)
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", flag, err)
+			return fmt.Errorf("%s: %w", origin, err)
 		}
 		return nil
 	}
+
 	for _, name := range s.SetFrom {
-		if err := file("setFrom", s.Path(name)); err != nil {
+		if err := addFile("setFrom", s.Path(name)); err != nil {
 			return err
 		}
 	}
@@ -62,7 +63,7 @@ func (p Placeholders) fill(v *source.Variables, s *config.Loaded, read func(name
 		}
 	}
 	for _, name := range p.SetFrom {
-		if err := file("--set-from", name); err != nil {
+		if err := addFile("--set-from", name); err != nil {
 			return err
 		}
 	}

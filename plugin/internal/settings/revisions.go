@@ -1,4 +1,4 @@
-// Package settings reads the settings, and the values of placeholders, as a revision has them.
+// Package settings reads the settings file and the values of variables at a git revision.
 package settings
 
 import (
@@ -12,50 +12,50 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Revisions gives the settings of the work tree and of git revisions.
+// Revisions reads the settings of the work tree and of git revisions.
 type Revisions struct {
-	// Current are those of the work tree, or of a function's configuration.
+	// Current holds the settings of the work tree, or the configuration of the KRM function.
 	Current *config.Loaded
-	// Named is true if --config names their file.
+	// FromConfigFlag is true if --config names the settings file.
 	Named bool
-	// Log takes warnings.
+	// Log receives warnings.
 	Log io.Writer
 
-	// last are the settings of lastRef. They cache At, which runs git.
-	lastRef string
-	last    *config.Loaded
+	// cachedRef and cached hold the last result of At, which runs git.
+	cachedRef string
+	cached    *config.Loaded
 }
 
-// At returns the settings that a change cannot have edited: those of the git
-// revision ref. With --config, without a revision, or when the working directory is in no
-// repository, they are the current settings.
+// At returns the settings at the git revision ref, which a change cannot have edited. It returns the
+// current settings with --config, without a revision, or outside a repository.
 func (r *Revisions) At(ctx context.Context, ref string) (*config.Loaded, error) {
 	root, inRepository := workdir.RepositoryRoot()
 	if ref == "" || r.Named || !inRepository {
 		return r.Current, nil
 	}
-	if ref == r.lastRef {
-		return r.last, nil
+	if ref == r.cachedRef {
+		return r.cached, nil
 	}
-	settings, err := r.find(ctx, ref, root)
+	settings, err := r.findAtRevision(ctx, ref, root)
 	if err == nil {
-		r.lastRef = ref
-		r.last = settings
+		r.cachedRef = ref
+		r.cached = settings
 	}
 	return settings, err
 }
 
-// InputAt is At for the settings that are a part of a revision's input, such as
-// set. For those, the file of --config is read from the revision too. Settings that are in no
-// revision hold for all.
+// InputAt is like At, for settings that are part of a revision's input, such as "set". It differs in
+// two ways: it reads the file of --config from the revision too, and it falls back to the current
+// settings if the revision has none.
 func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, error) {
 	current := r.Current
 	if ref == "" {
 		return current, nil
 	}
 	if r.Named {
-		data, missing := source.ReadFile(ctx, ref, current.File)
-		if before, invalid := config.Parse(data, current.File); missing == nil && invalid == nil {
+		data, readErr := source.ReadFile(ctx, ref, current.File)
+		before, parseErr := config.Parse(data, current.File)
+		if readErr == nil && parseErr == nil {
 			return before, nil
 		}
 		return current, nil
@@ -67,7 +67,7 @@ func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, er
 	return current, nil
 }
 
-// FileIn is the settings file in a folder, "" if it has none.
+// FileIn returns the settings file in dir, or "" if there is none.
 func FileIn(dir string) string {
 	for _, base := range FileNames {
 		if name := filepath.Join(dir, base); workdir.IsRegularFile(name) {
@@ -77,8 +77,9 @@ func FileIn(dir string) string {
 	return ""
 }
 
-// find starts the search over: the change may have added, moved or deleted the file.
-func (r *Revisions) find(ctx context.Context, ref, root string) (*config.Loaded, error) {
+// findAtRevision searches for the settings file at ref, from the working directory up to root. The
+// current path cannot be reused, because the change may have added, moved or deleted the file.
+func (r *Revisions) findAtRevision(ctx context.Context, ref, root string) (*config.Loaded, error) {
 	for dir := "."; ; dir = filepath.Join(dir, "..") {
 		for _, base := range FileNames {
 			name := filepath.Join(dir, base)
@@ -89,9 +90,10 @@ func (r *Revisions) find(ctx context.Context, ref, root string) (*config.Loaded,
 			if settings, err := config.Parse(data, name); err == nil {
 				return settings, nil
 			}
-			// A change that repairs the settings must be able to pass, but not to switch off the gate.
+			// A change that repairs the settings must be able to pass, but broken settings must not
+			// switch the gate off.
 			fmt.Fprintf(r.Log, "%s is not valid in the base revision; only its valid settings apply.\n", name)
-			return validSettings(data, name), nil
+			return salvageSettings(data, name), nil
 		}
 		if dir == root {
 			return &config.Loaded{}, ctx.Err()

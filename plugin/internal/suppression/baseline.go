@@ -17,10 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// maxBaseline bounds the size of a baseline in bytes.
-const maxBaseline = 64 << 20
+const maxBaselineBytes = 64 << 20
 
-// baselineFile is the document that --write-baseline writes.
+// baselineFile is the list of accepted findings that --write-baseline writes.
 type baselineFile struct {
 	APIVersion string                   `json:"apiVersion"`
 	Kind       string                   `json:"kind"`
@@ -35,13 +34,13 @@ func formatBaseline(entries []suppress.BaselineEntry) ([]byte, error) {
 	return data, nil
 }
 
-// readBaseline reads the file of --baseline or of the settings. A file that is
-// about to be written need not be there yet.
+// readBaseline reads the baseline file, if one is configured. With --write-baseline, the file may be
+// missing.
 func (o Options) readBaseline() ([]suppress.BaselineEntry, error) {
 	if o.Baseline == "" {
 		return nil, nil
 	}
-	data, err := inputfile.Read(o.Baseline, maxBaseline)
+	data, err := inputfile.Read(o.Baseline, maxBaselineBytes)
 	if errors.Is(err, fs.ErrNotExist) && o.WriteBaseline != "" {
 		return nil, nil
 	}
@@ -51,7 +50,7 @@ func (o Options) readBaseline() ([]suppress.BaselineEntry, error) {
 	return ParseBaseline(data, o.Baseline)
 }
 
-// ParseBaseline decodes a baseline. The name is for errors.
+// ParseBaseline decodes a baseline. name is the file name for errors and positions.
 func ParseBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) {
 	data, err := inputfile.Text(name, data)
 	if err != nil {
@@ -66,7 +65,7 @@ func ParseBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) {
 		return nil, fmt.Errorf("baseline %s: %s", name, strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	var file baselineFile
-	at, err := config.Decode(node.Content[0], name, &file)
+	positions, err := config.Decode(node.Content[0], name, &file)
 	if err != nil {
 		return nil, fmt.Errorf("baseline %w", err)
 	}
@@ -75,9 +74,9 @@ func ParseBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) {
 	}
 	for i := range file.Entries {
 		path := fmt.Sprintf("entries[%d]", i)
-		file.Entries[i].Position = at[path]
+		file.Entries[i].Position = positions[path]
 		if file.Entries[i].Rule == "" || file.Entries[i].Fingerprint == "" {
-			return nil, fmt.Errorf("baseline %w", &config.Error{Position: at[path], Problem: path + " needs a rule and a fingerprint"})
+			return nil, fmt.Errorf("baseline %w", &config.Error{Position: positions[path], Problem: path + " needs a rule and a fingerprint"})
 		}
 	}
 	return file.Entries, nil

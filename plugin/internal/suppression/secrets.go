@@ -6,18 +6,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// SecretsOf finds the secret values of the input: those that its objects hold, and those
-// that rendering met on the way.
+// SecretsOf returns the secret values in the snapshots' objects, and those that were recorded in
+// variables during rendering.
 func SecretsOf(variables *source.Variables, snapshots ...*model.Snapshot) *mask.Secrets {
 	var documents []model.Value
-	seen := map[*model.Object]bool{} // the two sides share what did not change
+	seen := map[*model.Object]bool{} // Base and head share their unchanged objects.
 	for _, s := range snapshots {
 		if s == nil {
 			continue
 		}
 		for _, o := range s.Every() {
 			if !seen[o] {
-				seen[o], documents = true, append(documents, o.Value)
+				seen[o] = true
+				documents = append(documents, o.Value)
 			}
 		}
 	}

@@ -1,4 +1,5 @@
-// Package suppression marks the findings of a report that somebody accepted, and hides its secrets.
+// Package suppression marks the findings of a report that users have accepted, and masks the report's
+// secrets.
 package suppression
 
 import (
@@ -18,102 +19,103 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Options say what accepts findings.
+// Options lists the sources of suppressions.
 type Options struct {
-	// Baseline is the file of accepted findings. WriteBaseline is one to which all are written.
+	// Baseline is the file of accepted findings. WriteBaseline is a file to write all current findings
+	// to.
 	Baseline, WriteBaseline string
-	// BaselineOnly leaves out annotations, comments and Ignores.
+	// BaselineOnly disables annotations, comments and Ignores.
 	BaselineOnly bool
-	// Ignores are those of the settings.
+	// Ignores are the entries of the setting "ignore".
 	Ignores []suppress.Ignore
-	// Variables may hold secrets, and may be nil.
+	// Variables may contain secrets to mask. It may be nil.
 	Variables *source.Variables
-	// Log is told of a baseline that is written.
+	// Log receives a message when a baseline is written.
 	Log io.Writer
 }
 
-// Judged is what Apply has to know about a run beside its document.
+// RunInputs describes what a run evaluated. Apply needs it in addition to the report.
 type Judged struct {
 	// Clock is the time that expiry dates are compared with (--now).
 	Clock time.Time
-	// Snapshots hold the objects that findings name: first what was judged,
-	// then what it was compared with.
+	// Snapshots hold the objects that findings name: first the evaluated state, then the state it was
+	// compared with.
 	Snapshots []*model.Snapshot
-	// Covers tells whether the report speaks about an object of the first
-	// snapshot, as far as flags such as -n or names limit it; nil: about all.
+	// Covers reports whether flags such as -n include an object of the first snapshot in the report.
+	// Nil includes all.
 	Covers func(*model.Object) bool
-	// Comments are those in the judged files that accept findings.
+	// Comments are the suppression comments in the evaluated files.
 	Comments []suppress.Comment
-	// Symptoms join the report if all their causes are accepted.
+	// Symptoms are findings that were withheld because other findings, their causes, explain them.
 	Symptoms []symptom.Symptom
 }
 
-// With adds the objects and comments of another part of the run.
-func (j Judged) With(more Judged) Judged {
-	j.Snapshots = slices.Concat(j.Snapshots, more.Snapshots)
-	j.Comments = slices.Concat(j.Comments, more.Comments)
-	j.Symptoms = slices.Concat(j.Symptoms, more.Symptoms)
-	return j
+// With returns a copy that includes the snapshots, comments and symptoms of another part of the run.
+func (in Judged) With(more Judged) Judged {
+	in.Snapshots = slices.Concat(in.Snapshots, more.Snapshots)
+	in.Comments = slices.Concat(in.Comments, more.Comments)
+	in.Symptoms = slices.Concat(in.Symptoms, more.Symptoms)
+	return in
 }
 
-// Apply marks what was accepted and adds findings about the suppressions. Every command
-// comes here with the objects that it judged, so this is also where their secrets are hidden.
-func (o Options) Apply(doc report.Document, j Judged) error {
-	s, err := o.Suppressor(doc.Command(), j)
+// Apply marks the suppressed findings and adds findings about the suppressions themselves. It also
+// masks secrets, because every command calls it with the objects that it evaluated.
+func (o Options) Apply(doc report.Document, in Judged) error {
+	suppressor, err := o.Suppressor(doc.Command(), in)
 	if err != nil {
 		return err
 	}
-	o.releaseSymptoms(doc, s, j.Symptoms)
-	report.Conceal(doc, func() *mask.Secrets { return SecretsOf(o.Variables, j.Snapshots...) })
+	o.addUnexplainedSymptoms(doc, suppressor, in.Symptoms)
+	report.Conceal(doc, func() *mask.Secrets { return SecretsOf(o.Variables, in.Snapshots...) })
 
-	s.Missing = doc.NotEvaluated
-	for _, f := range s.Apply(doc.Findings()) {
+	suppressor.Missing = doc.NotEvaluated
+	for _, f := range suppressor.Apply(doc.Findings()) {
 		doc.Add(f)
 	}
 	if o.WriteBaseline == "" {
 		return nil
 	}
-	return o.acceptAll(doc, s)
+	return o.writeBaseline(doc, suppressor)
 }
 
-// releaseSymptoms adds those that no open finding explains. A new baseline accepts every cause.
-func (o Options) releaseSymptoms(doc report.Document, s suppress.Suppressor, symptoms []symptom.Symptom) {
+// addUnexplainedSymptoms adds a withheld symptom to doc if all its causes are suppressed. With
+// --write-baseline, every cause is about to be suppressed.
+func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress.Suppressor, symptoms []symptom.Symptom) {
 	var causes []*model.Finding
-	for _, held := range symptoms {
-		for i := range held.Causes {
-			causes = append(causes, &held.Causes[i])
+	for _, withheld := range symptoms {
+		for i := range withheld.Causes {
+			causes = append(causes, &withheld.Causes[i])
 		}
 	}
 	if len(causes) > 0 {
-		s.Apply(causes)
+		suppressor.Apply(causes)
 	}
 
-	isOpen := func(f model.Finding) bool { return f.Suppressed == nil }
-	for _, held := range symptoms {
-		if o.WriteBaseline != "" || !slices.ContainsFunc(held.Causes, isOpen) {
-			doc.Add(held.Released())
+	isUnsuppressed := func(f model.Finding) bool { return f.Suppressed == nil }
+	for _, withheld := range symptoms {
+		if o.WriteBaseline != "" || !slices.ContainsFunc(withheld.Causes, isUnsuppressed) {
+			doc.Add(withheld.Released())
 		}
 	}
 }
 
-// Suppressor knows everything that accepts findings of a run.
-func (o Options) Suppressor(command string, j Judged) (suppress.Suppressor, error) {
-	if j.Clock.IsZero() {
-		j.Clock = time.Now()
+// Suppressor returns a suppressor with all suppressions that apply to a run of command.
+func (o Options) Suppressor(command string, in Judged) (suppress.Suppressor, error) {
+	if in.Clock.IsZero() {
+		in.Clock = time.Now()
 	}
-	s := suppress.Suppressor{
-		Rules: catalog.Rules(), Groups: groupsOf(command), Snapshots: j.Snapshots, Covers: j.Covers,
-		Ignores: o.Ignores, Comments: j.Comments, Clock: j.Clock, BaselineOnly: o.BaselineOnly,
+	suppressor := suppress.Suppressor{
+		Rules: catalog.Rules(), Groups: fullyEvaluatedGroups(command), Snapshots: in.Snapshots, Covers: in.Covers,
+		Ignores: o.Ignores, Comments: in.Comments, Clock: in.Clock, BaselineOnly: o.BaselineOnly,
 	}
 	var err error
-	s.Baseline, err = o.readBaseline()
-	return s, err
+	suppressor.Baseline, err = o.readBaseline()
+	return suppressor, err
 }
 
-// acceptAll writes the baseline; what it holds does not count in this run
-// either.
-func (o Options) acceptAll(doc report.Document, s suppress.Suppressor) error {
-	entries := s.NewBaseline(doc.Findings())
+// writeBaseline writes the findings of doc to the baseline file, and suppresses them in this run too.
+func (o Options) writeBaseline(doc report.Document, suppressor suppress.Suppressor) error {
+	entries := suppressor.NewBaseline(doc.Findings())
 	data, err := formatBaseline(entries)
 	if err != nil {
 		return err
@@ -121,16 +123,15 @@ func (o Options) acceptAll(doc report.Document, s suppress.Suppressor) error {
 	if err := workdir.WriteFile(o.WriteBaseline, data); err != nil {
 		return err
 	}
-	s.Baseline = entries
-	s.Apply(doc.Findings())
+	suppressor.Baseline = entries
+	suppressor.Apply(doc.Findings())
 	fmt.Fprintf(o.Log, "wrote %d baseline entries to %s\n", len(entries), report.Clean(o.WriteBaseline))
 	return nil
 }
 
-// groupsOf names the groups whose rules a command evaluates wherever they
-// apply. Groups of which it runs a part are left out: an unused suppression
-// cannot be told there.
-func groupsOf(command string) []string {
+// fullyEvaluatedGroups returns the rule groups of which a command runs every rule. Only in these groups
+// can a suppression be reported as unused.
+func fullyEvaluatedGroups(command string) []string {
 	name, _, _ := strings.Cut(command, " ")
 	switch name {
 	case "explain":

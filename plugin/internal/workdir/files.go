@@ -1,4 +1,4 @@
-// Package workdir reads and writes files that are named from the working directory.
+// Package workdir reads and writes files by paths relative to the working directory.
 package workdir
 
 import (
@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// WriteFile writes data as StreamFile does.
+// WriteFile writes data atomically, as StreamFile does.
 func WriteFile(name string, data []byte) error {
 	return StreamFile(name, func(w io.Writer) error {
 		_, err := w.Write(data)
@@ -24,9 +24,8 @@ func WriteFile(name string, data []byte) error {
 	})
 }
 
-// StreamFile writes beside the target and renames, so that a report is there
-// whole or not at all.
-// What is there and no regular file, a pipe for example, is written to directly.
+// StreamFile writes a file atomically, through a temporary file that it renames. A special file, such
+// as a pipe, is written directly.
 func StreamFile(name string, write func(io.Writer) error) (err error) {
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() && !info.IsDir() {
 		f, err := os.OpenFile(name, os.O_WRONLY, 0)
@@ -35,6 +34,7 @@ func StreamFile(name string, write func(io.Writer) error) (err error) {
 		}
 		return errors.Join(Buffered(f, write), f.Close())
 	}
+
 	if resolved, err := filepath.EvalSymlinks(name); err == nil {
 		name = resolved
 	}
@@ -42,7 +42,7 @@ func StreamFile(name string, write func(io.Writer) error) (err error) {
 	if err != nil {
 		var path *fs.PathError
 		if errors.As(err, &path) {
-			err = path.Err // the name is one that nobody chose
+			err = path.Err // Leave out the temporary name, which means nothing to the user.
 		}
 		return fmt.Errorf("write %s: %w", name, err)
 	}
@@ -51,6 +51,7 @@ func StreamFile(name string, write func(io.Writer) error) (err error) {
 			err = errors.Join(err, os.Remove(tmp.Name()))
 		}
 	}()
+
 	if err = Buffered(tmp, write); err == nil {
 		err = tmp.Chmod(0o644)
 	}
@@ -63,7 +64,7 @@ func StreamFile(name string, write func(io.Writer) error) (err error) {
 	return nil
 }
 
-// Buffered spares the system many small writes.
+// Buffered calls write with a buffered w, and flushes it.
 func Buffered(w io.Writer, write func(io.Writer) error) error {
 	b := bufio.NewWriterSize(w, 1<<16)
 	if err := write(b); err != nil {
@@ -72,22 +73,23 @@ func Buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
-// ReadMost reads all that there is, unless it is more than that.
-func ReadMost(in io.Reader, most int64) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(in, most+1))
-	if err == nil && int64(len(data)) > most {
-		err = fmt.Errorf("more than %d bytes", most)
+// ReadAtMost reads all of in, and fails if that is more than maxBytes.
+func ReadMost(in io.Reader, maxBytes int64) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(in, maxBytes+1))
+	if err == nil && int64(len(data)) > maxBytes {
+		err = fmt.Errorf("more than %d bytes", maxBytes)
 	}
 	return data, err
 }
 
-// IsRegularFile follows symbolic links.
+// IsRegularFile reports whether name is a regular file. It follows symbolic links.
 func IsRegularFile(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.Mode().IsRegular()
 }
 
-// RelativePath gives each file one name.
+// RelativePath returns name relative to the working directory, so that different spellings of a path
+// compare equal.
 func RelativePath(name string) string {
 	abs, absErr := filepath.Abs(name)
 	dir, dirErr := os.Getwd()
@@ -97,10 +99,11 @@ func RelativePath(name string) string {
 	return filepath.Clean(name)
 }
 
-// ReadNow reads a file of the work tree.
+// ReadWorkTree reads a file of the work tree.
 func ReadNow(name string) ([]byte, error) { return source.ReadFile(context.Background(), "", name) }
 
-// ReadText is ReadNow for a file that the user has named, and whose bytes enter no digest.
+// ReadText reads a file of the work tree and converts it to UTF-8. Do not use it for content that
+// enters a digest.
 func ReadText(name string) ([]byte, error) {
 	content, err := ReadNow(name)
 	if err != nil {
@@ -109,11 +112,11 @@ func ReadText(name string) ([]byte, error) {
 	return inputfile.Text(name, content)
 }
 
-// RepositoryRoot is the top of the git repository relative to the working directory, or
-// "." when there is no repository.
+// RepositoryRoot returns the root of the git repository relative to the working directory, or "."
+// outside a repository.
 func RepositoryRoot() (root string, found bool) { return RepositoryOf(".") }
 
-// RepositoryOf is RepositoryRoot for a path, which need not exist.
+// RepositoryOf is like RepositoryRoot, for the repository that contains name. The path need not exist.
 func RepositoryOf(name string) (root string, found bool) {
 	dir, err := filepath.Abs(name)
 	if err != nil {
@@ -129,10 +132,10 @@ func RepositoryOf(name string) (root string, found bool) {
 	}
 }
 
-// Below returns the path of name inside of dir, with slashes, if it is there.
-func Below(dir, name string) (rest string, ok bool) {
+// PathWithin returns name relative to dir, with slashes, and reports whether name is inside dir.
+func Below(dir, name string) (relative string, ok bool) {
 	absoluteDir, dirErr := filepath.Abs(dir)
 	absolute, nameErr := filepath.Abs(name)
-	rest, err := filepath.Rel(absoluteDir, absolute)
-	return filepath.ToSlash(rest), cmp.Or(dirErr, nameErr, err) == nil && filepath.IsLocal(rest)
+	relative, err := filepath.Rel(absoluteDir, absolute)
+	return filepath.ToSlash(relative), cmp.Or(dirErr, nameErr, err) == nil && filepath.IsLocal(relative)
 }

@@ -7,7 +7,7 @@ import (
 
 var plainShellWord = regexp.MustCompile(`^[\w@%+=:,./-][\w@%+=:,./~-]*$`)
 
-// ShellWord quotes a word for a POSIX shell, if it needs that.
+// ShellQuote quotes a word for a POSIX shell, if necessary.
 func ShellWord(word string) string {
 	if plainShellWord.MatchString(word) {
 		return word

@@ -38,14 +38,14 @@ type admissionOptions struct {
 
 func (o *admissionOptions) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", "))
-	cli.Offer(fs, "profile", topology.Profiles()...)
+	cli.SetCompletions(fs, "profile", topology.Profiles()...)
 	fs.BoolVar(&o.warnHeadroom, "warn-headroom", false, "add the headroom policy, which only warns")
 	fs.StringVar(&o.ExemptGroup, "exempt-group", "", "group whose members bypass the policies, for emergencies (default: none)")
 	fs.StringVar(&o.Operator, "operator", "", "username of the HyperShift operator (default: "+policy.Operator+")")
 	fs.StringVar(&o.NamespaceSelector, "namespace-selector", "", "enforce only in namespaces that match this label selector (default: all)")
 }
 
-// complete checks the flags and finds the policies by name.
+// complete checks the flags and returns the named policies. The default is the first one.
 func (o *admissionOptions) complete(names []string) ([]policy.Policy, error) {
 	var err error
 	if o.Profile, err = topology.ParseProfile(o.profile); err != nil {

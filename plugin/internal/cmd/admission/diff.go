@@ -33,9 +33,9 @@ the API version that one reads.`,
 	}
 }
 
-// Run reads the policies and their bindings, and compares each.
+// Run compares each installed policy and its binding with what this version generates.
 func (o *admissionDiffOptions) Run(ctx context.Context) error {
-	installed, err := o.installed(ctx)
+	installed, err := o.readInstalled(ctx)
 	if err != nil {
 		return err
 	}
@@ -45,16 +45,16 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 	}
 	differ, found := false, false
 	for _, obj := range installed.List(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicy"}, "") {
-		text, ours := obj.Annotation(policy.OptionsAnnotation)
-		if !ours {
+		optionsText, isOurs := obj.Annotation(policy.OptionsAnnotation)
+		if !isOurs {
 			continue
 		}
 		found = true
-		lines, err := compared(obj, text, installed)
+		lines, err := describeDifferences(obj, optionsText, installed)
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
-		gaps, err := served.unenforced(obj)
+		gaps, err := served.unenforcedWarnings(obj)
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
@@ -75,7 +75,7 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-func (o *admissionDiffOptions) installed(ctx context.Context) (*model.Snapshot, error) {
+func (o *admissionDiffOptions) readInstalled(ctx context.Context) (*model.Snapshot, error) {
 	c, err := live.Open(o.Config)
 	if err != nil {
 		return nil, err
@@ -87,19 +87,18 @@ func (o *admissionDiffOptions) installed(ctx context.Context) (*model.Snapshot, 
 	return r.Snapshot(), nil
 }
 
-// compared tells how an installed policy differs from that of this version, and what
-// to do about it; nothing when it does not.
-func compared(obj *model.Object, options string, installed *model.Snapshot) ([]string, error) {
-	made, err := policy.ParseOptions(options)
+// describeDifferences returns how an installed policy differs from this version's, and the remedy.
+func describeDifferences(obj *model.Object, options string, installed *model.Snapshot) ([]string, error) {
+	installedOptions, err := policy.ParseOptions(options)
 	if err != nil {
 		return nil, err
 	}
-	catalog := policy.Catalog(made)
+	catalog := policy.Catalog(installedOptions)
 	i := slices.IndexFunc(catalog, func(p policy.Policy) bool { return p.ObjectName() == obj.Name })
 	if i < 0 {
 		return []string{"this version has no such policy", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
 	}
-	definition, binding := catalog[i].Objects(made)
+	definition, binding := catalog[i].Objects(installedOptions)
 	lines, err := specDifferences(obj, definition)
 	if err != nil {
 		return nil, err
@@ -123,7 +122,7 @@ func compared(obj *model.Object, options string, installed *model.Snapshot) ([]s
 	if len(lines) == 0 {
 		return nil, nil
 	}
-	return append(append([]string{"differs"}, lines...), "kubectl rollout-pin admission print "+strings.Join(append([]string{catalog[i].Name}, made.Args()...), " ")+" | kubectl apply -f -"), nil
+	return append(append([]string{"differs"}, lines...), "kubectl rollout-pin admission print "+strings.Join(append([]string{catalog[i].Name}, installedOptions.Args()...), " ")+" | kubectl apply -f -"), nil
 }
 
 // refusesAsInvalid reports whether a validation has the reason Invalid, which is the default.
@@ -138,16 +137,16 @@ func hasCondition(installed *model.Object, name string) bool {
 	return slices.ContainsFunc(installed.Get("spec", "matchConditions").Items(), func(c model.Value) bool { return c.Get("name").Text() == name })
 }
 
-func specDifferences(installed *model.Object, made any) ([]string, error) {
-	has, err := installed.Get("spec").Plain()
+func specDifferences(installed *model.Object, generated any) ([]string, error) {
+	actual, err := installed.Get("spec").Plain()
 	if err != nil {
 		return nil, err
 	}
-	wants, err := runtime.DefaultUnstructuredConverter.ToUnstructured(made)
+	expected, err := runtime.DefaultUnstructuredConverter.ToUnstructured(generated)
 	if err != nil {
 		return nil, fmt.Errorf("encode a policy: %w", err)
 	}
-	return lists.Map(engine.Differences("spec", has, wants["spec"]), func(d engine.Difference) string {
+	return lists.Map(engine.Differences("spec", actual, expected["spec"]), func(d engine.Difference) string {
 		return installed.Kind + " " + report.Clean(d.Path)
 	}), nil
 }

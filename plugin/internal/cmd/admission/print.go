@@ -58,18 +58,18 @@ func policyList() string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// Run prints the manifests, or what they cost.
+// Run prints the manifests or, with --cost, the CEL cost of their expressions.
 func (o *admissionPrintOptions) Run(ctx context.Context) error {
 	for _, p := range o.policies {
 		definition, binding := p.Objects(o.Options)
 		if o.cost {
-			if err := o.costs(ctx, p, definition); err != nil {
+			if err := o.printCosts(ctx, p, definition); err != nil {
 				return err
 			}
 			continue
 		}
 		for _, object := range []any{definition, binding} {
-			if err := o.manifest(object); err != nil {
+			if err := o.printManifest(object); err != nil {
 				return err
 			}
 		}
@@ -77,8 +77,8 @@ func (o *admissionPrintOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-// manifest prints an object without the status, which is the API server's.
-func (o *admissionPrintOptions) manifest(object any) error {
+// printManifest prints an object without its status.
+func (o *admissionPrintOptions) printManifest(object any) error {
 	plain, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
 		return fmt.Errorf("encode a policy: %w", err)
@@ -92,10 +92,10 @@ func (o *admissionPrintOptions) manifest(object any) error {
 	return err
 }
 
-// sampleParts is the size of the write that costs are told for.
+// sampleParts is the number of changed parts in the sample request for --cost.
 const sampleParts = 200
 
-func (o *admissionPrintOptions) costs(ctx context.Context, p policy.Policy, definition *admissionregistration.ValidatingAdmissionPolicy) error {
+func (o *admissionPrintOptions) printCosts(ctx context.Context, p policy.Policy, definition *admissionregistration.ValidatingAdmissionPolicy) error {
 	program, err := policy.Compile(definition, policy.Oldest)
 	if err != nil {
 		return err
@@ -105,12 +105,12 @@ func (o *admissionPrintOptions) costs(ctx context.Context, p policy.Policy, defi
 	if err != nil {
 		return fmt.Errorf("policy %s: %w", definition.Name, err)
 	}
-	whole, err := program.Judge(ctx, write)
+	total, err := program.Judge(ctx, write)
 	if err != nil {
 		return fmt.Errorf("policy %s: %w", definition.Name, err)
 	}
 	w := printers.GetNewTabWriter(o.Out)
-	fmt.Fprintf(w, "%s: a write that changes %d parts takes %d of %d units\n\nEXPRESSION\tCOMPILES IN\tRUNS FOR\n", definition.Name, sampleParts, whole.Cost, policy.Budget)
+	fmt.Fprintf(w, "%s: a write that changes %d parts takes %d of %d units\n\nEXPRESSION\tCOMPILES IN\tRUNS FOR\n", definition.Name, sampleParts, total.Cost, policy.Budget)
 	for _, c := range costs {
 		fmt.Fprintf(w, "%s\t%s\t%d\n", c.Name, c.Compile.Round(100*time.Microsecond), c.Run)
 	}

@@ -21,7 +21,7 @@ type servedAPIs struct {
 	groups []metav1.APIGroup
 }
 
-// discoverAPIs does without kubectl's cache, which may predate an upgrade of Cluster API.
+// discoverAPIs bypasses kubectl's cache, which may predate an upgrade of Cluster API.
 func discoverAPIs(flags *genericclioptions.ConfigFlags) (*servedAPIs, error) {
 	config, err := flags.ToRESTConfig()
 	if err != nil {
@@ -56,10 +56,10 @@ func (s *servedAPIs) versions(resource schema.GroupResource) ([]string, error) {
 	return out, nil
 }
 
-// unenforced says which writes an installed policy never sees, and what to do about it.
-// One missing resource is no gap: not every cluster has kubeadm control planes.
-func (s *servedAPIs) unenforced(installed *model.Object) ([]string, error) {
-	var gaps, missing []string
+// unenforcedWarnings describes the resources that a policy never sees, because their version is not
+// served. A missing resource counts only if all are missing: not every cluster uses kubeadm.
+func (s *servedAPIs) unenforcedWarnings(installed *model.Object) ([]string, error) {
+	var wrongVersion, missing []string
 	rules := installed.Get("spec", "matchConstraints", "resourceRules").Items()
 	for _, rule := range rules {
 		resource := schema.GroupResource{Group: firstText(rule.Get("apiGroups")), Resource: firstText(rule.Get("resources"))}
@@ -72,12 +72,12 @@ func (s *servedAPIs) unenforced(installed *model.Object) ([]string, error) {
 		case len(versions) == 0:
 			missing = append(missing, resource.String())
 		case wanted != "*" && !slices.Contains(versions, wanted):
-			gaps = append(gaps, report.Clean(fmt.Sprintf("not enforced for %s: the policy reads %s, and the cluster serves only %s", resource, wanted, strings.Join(versions, ", "))))
+			wrongVersion = append(wrongVersion, report.Clean(fmt.Sprintf("not enforced for %s: the policy reads %s, and the cluster serves only %s", resource, wanted, strings.Join(versions, ", "))))
 		}
 	}
 	switch {
-	case len(gaps) > 0:
-		return append(gaps, "upgrade Cluster API to 1.11 or later; until then only `check` and the preflight guard these objects"), nil
+	case len(wrongVersion) > 0:
+		return append(wrongVersion, "upgrade Cluster API to 1.11 or later; until then only `check` and the preflight guard these objects"), nil
 	case len(missing) == len(rules):
 		return []string{report.Clean("not enforced: the cluster has no " + strings.Join(missing, " or "))}, nil
 	}

@@ -85,8 +85,8 @@ func (o *admissionTestOptions) Complete(names []string) error {
 	return nil
 }
 
-// judge runs the rules and the gate on objects as they stand, which is how a policy sees them.
-func (o *admissionTestOptions) judge(desired *model.Snapshot, b cli.Base) []model.Finding {
+// runCheck runs the rules of `check` on the objects as written, which is how a policy sees them.
+func (o *admissionTestOptions) runCheck(desired *model.Snapshot, b cli.Base) []model.Finding {
 	options := evaluate.Options{
 		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
 		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, Affected: true,
@@ -95,26 +95,25 @@ func (o *admissionTestOptions) judge(desired *model.Snapshot, b cli.Base) []mode
 	return evaluate.Written(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
 }
 
-// triedObject is what both say about the write of an object.
-type triedObject struct {
+// objectResult is what the policies and `check` find in one object's change.
+type objectResult struct {
 	Object *model.ObjectRef `json:"object"`
-	// Refused is true when the API server would refuse the write; Messages are its words,
-	// also those of policies that only warn.
-	Refused  bool        `json:"refused"`
-	Messages []string    `json:"messages,omitempty"`
-	Rules    []triedRule `json:"rules,omitempty"`
+	// Refused is true if the API server would refuse the change. Messages include warnings.
+	Refused  bool         `json:"refused"`
+	Messages []string     `json:"messages,omitempty"`
+	Rules    []ruleResult `json:"rules,omitempty"`
 }
 
-type triedRule struct {
+type ruleResult struct {
 	Rule    string `json:"rule"`
 	Subject string `json:"subject,omitempty"`
-	// Admission and Check tell who finds it, Because why only one does.
+	// Admission and Check are true if that side finds a violation. Because explains a difference.
 	Admission bool   `json:"admission"`
 	Check     bool   `json:"check"`
 	Because   string `json:"because,omitempty"`
 }
 
-// Run judges every object that a policy looks at.
+// Run evaluates every object that a policy applies to.
 func (o *admissionTestOptions) Run(ctx context.Context) error {
 	opts := o.input.FileOptions()
 	opts.Kinds = checkrun.Reads
@@ -123,7 +122,7 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	o.input.WarnOfLost(opts.Inputs.Lost())
+	o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
 
 	base, err := o.base.Load(ctx, &o.input, opts, desired)
 	if err != nil {
@@ -133,33 +132,33 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 		if err := checkrun.RequireBase(o.base.Bases, base.Snapshot); err != nil {
 			return err
 		}
-		o.input.WarnOfLost(opts.Inputs.Lost())
+		o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
 	}
 
-	findings := o.judge(desired, base)
-	var tried []triedObject
+	findings := o.runCheck(desired, base)
+	var results []objectResult
 	for _, obj := range desired.All() {
-		t, err := o.try(ctx, obj, base, findings)
+		t, err := o.evaluateObject(ctx, obj, base, findings)
 		if err != nil {
 			return err
 		}
 		if t != nil {
-			tried = append(tried, *t)
+			results = append(results, *t)
 		}
 	}
-	if len(tried) == 0 {
-		return fmt.Errorf("no policy applies to the input: the policies cover %s", o.resources())
+	if len(results) == 0 {
+		return fmt.Errorf("no policy applies to the input: the policies cover %s", o.coveredResources())
 	}
-	if err := o.print(tried); err != nil {
+	if err := o.print(results); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(tried, func(t triedObject) bool { return t.Refused }) {
+	if slices.ContainsFunc(results, func(t objectResult) bool { return t.Refused }) {
 		return cli.ExitError{Code: cli.ExitFindings}
 	}
 	return nil
 }
 
-func (o *admissionTestOptions) resources() string {
+func (o *admissionTestOptions) coveredResources() string {
 	var out []string
 	for _, p := range o.policies {
 		for _, r := range p.Resources {
@@ -171,8 +170,8 @@ func (o *admissionTestOptions) resources() string {
 	return strings.Join(out, ", ")
 }
 
-// try judges one write; nil when no policy looks at it.
-func (o *admissionTestOptions) try(ctx context.Context, obj *model.Object, base cli.Base, findings []model.Finding) (*triedObject, error) {
+// evaluateObject compares the policies with `check` for one object. It returns nil if none applies.
+func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Object, base cli.Base, findings []model.Finding) (*objectResult, error) {
 	w := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
 	var err error
 	if w.New, err = policy.Stored(obj); err != nil {
@@ -189,8 +188,8 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *model.Object, base 
 	}
 	c := comparison{options: o, object: obj, old: old}
 	for _, f := range findings {
-		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == model.Error || o.warns(f)) {
-			c.note(f).Check = true
+		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == model.Error || o.isInWarningPolicy(f)) {
+			c.rowFor(f).Check = true
 		}
 	}
 	for i, p := range o.policies {
@@ -204,29 +203,28 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *model.Object, base 
 					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), w.Resource.Version)
 			}
 		}
-		if err := c.judge(ctx, p, o.programs[i], w); err != nil {
+		if err := c.runPolicy(ctx, p, o.programs[i], w); err != nil {
 			return nil, fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
 		}
 	}
-	if c.looked == nil {
+	if c.applicable == nil {
 		return nil, nil
 	}
-	c.explain()
-	return &c.triedObject, nil
+	c.explainDifferences()
+	return &c.objectResult, nil
 }
 
-// warns tells whether a policy that only warns has the rule of a warning.
-func (o *admissionTestOptions) warns(f model.Finding) bool {
+func (o *admissionTestOptions) isInWarningPolicy(f model.Finding) bool {
 	return slices.ContainsFunc(o.policies, func(p policy.Policy) bool {
 		return p.Warns && slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == f.Rule })
 	})
 }
 
-func (o *admissionTestOptions) print(tried []triedObject) error {
+func (o *admissionTestOptions) print(results []objectResult) error {
 	if o.output == "json" {
-		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "AdmissionTest", "items": tried})
+		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "AdmissionTest", "items": results})
 	}
-	for _, t := range tried {
+	for _, t := range results {
 		verdict := "accepts"
 		if t.Refused {
 			verdict = "refuses"
@@ -242,7 +240,7 @@ func (o *admissionTestOptions) print(tried []triedObject) error {
 		w := printers.GetNewTabWriter(&table)
 		fmt.Fprintln(w, "\n  RULE\tSUBJECT\tADMISSION\tCHECK\tWHY THEY DIFFER")
 		for _, r := range t.Rules {
-			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, report.Clean(r.Subject), found(r.Admission), found(r.Check), r.Because)
+			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, report.Clean(r.Subject), foundText(r.Admission), foundText(r.Check), r.Because)
 		}
 		if err := w.Flush(); err != nil {
 			return err
@@ -254,8 +252,8 @@ func (o *admissionTestOptions) print(tried []triedObject) error {
 	return nil
 }
 
-func found(yes bool) string {
-	if yes {
+func foundText(found bool) string {
+	if found {
 		return "finds it"
 	}
 	return "-"

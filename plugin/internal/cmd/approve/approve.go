@@ -37,11 +37,11 @@ type approveOptions struct {
 	dryRun, removeExpired         bool
 	pools                         []string
 
-	opens, closes time.Time
+	windowStart, windowEnd time.Time
 }
 
-// maxReason keeps the approvals of a large Cluster within the size of a ConfigMap.
-const maxReason = 1000
+// maxReasonBytes keeps the approvals of a large Cluster within the size limit of a ConfigMap.
+const maxReasonBytes = 1000
 
 // NewCommand builds `approve`.
 func NewCommand(sh *cli.Shared) *cobra.Command {
@@ -66,7 +66,7 @@ shop/shop-web, or a glob. POOL@DIGEST, as a blocked preflight hook prints it, ne
   kubectl rollout-pin approve --remove-expired`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.pools = args
-			if len(args) > 0 && o.reason == "" { // with a reason, "list" may be a pool
+			if len(args) > 0 && o.reason == "" { // With --reason, a word such as "list" may be a pool's name.
 				if advice, known := cli.Advice(cmd, args[0]); known {
 					return fmt.Errorf("approve has no command %q: %s", args[0], advice)
 				}
@@ -79,7 +79,7 @@ shop/shop-web, or a glob. POOL@DIGEST, as a blocked preflight hook prints it, ne
 	}
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
-	o.flags.Offer(o.flags.Comparing()...)
+	o.flags.Expose(o.flags.ComparisonFlags()...)
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the window: an RFC 3339 time, a date, or a duration from now")
 	fs.StringVar(&o.until, "until", "", "end of the window: an RFC 3339 time, the last day, or a duration from its start such as 4h or 7d")
@@ -89,8 +89,8 @@ shop/shop-web, or a glob. POOL@DIGEST, as a blocked preflight hook prints it, ne
 	return cmd
 }
 
-// byDigest reports whether the arguments are digests that a hook printed.
-func (o *approveOptions) byDigest() bool {
+// hasDigestArgs reports whether the arguments have the form POOL@DIGEST, which a preflight prints.
+func (o *approveOptions) hasDigestArgs() bool {
 	return slices.ContainsFunc(o.pools, func(arg string) bool { return strings.Contains(arg, "@") })
 }
 
@@ -98,7 +98,8 @@ func (o *approveOptions) hasWindow() bool { return o.notBefore != "" || o.until 
 
 // Validate checks the reason and the window.
 func (o *approveOptions) Validate() (err error) {
-	switch o.reason = strings.TrimSpace(o.reason); {
+	o.reason = strings.TrimSpace(o.reason)
+	switch {
 	case o.removeExpired && (o.reason != "" || len(o.pools) > 0 || o.hasWindow()):
 		return errors.New("--remove-expired approves nothing: run it without --reason, a window or pools")
 	case o.removeExpired:
@@ -107,37 +108,37 @@ func (o *approveOptions) Validate() (err error) {
 		return errors.New("--reason is required: say why the machines may be replaced")
 	case strings.EqualFold(strings.Trim(o.reason, `'"`), checkrun.PlaceholderReason):
 		return errors.New("--reason " + checkrun.PlaceholderReason + " is a placeholder: replace it with why the machines may be replaced")
-	case len(o.reason) > maxReason:
-		return fmt.Errorf("--reason is longer than %d bytes: refer to a ticket instead", maxReason)
+	case len(o.reason) > maxReasonBytes:
+		return fmt.Errorf("--reason is longer than %d bytes: refer to a ticket instead", maxReasonBytes)
 	case mask.Text(o.reason) != o.reason:
 		return errors.New("--reason seems to contain a credential, and would be committed: remove it")
 	}
 	now := o.flags.Input.Clock
-	if o.opens, err = windowTime("--not-before", o.notBefore, now, 0); err != nil {
+	if o.windowStart, err = parseWindowTime("--not-before", o.notBefore, now, 0); err != nil {
 		return err
 	}
-	if o.closes, err = windowTime("--until", o.until, cmp.Or(o.opens, now), 24*time.Hour); err != nil {
+	if o.windowEnd, err = parseWindowTime("--until", o.until, cmp.Or(o.windowStart, now), 24*time.Hour); err != nil {
 		return err
 	}
 	switch {
-	case o.until != "" && !o.closes.After(o.opens):
+	case o.until != "" && !o.windowEnd.After(o.windowStart):
 		return errors.New("--until must be later than --not-before")
-	case o.until != "" && !o.closes.After(now):
+	case o.until != "" && !o.windowEnd.After(now):
 		return fmt.Errorf("--until %s is in the past", o.until)
-	case o.byDigest():
+	case o.hasDigestArgs():
 		return nil
 	}
 	return o.flags.Validate()
 }
 
-// windowTime parses a time, a duration after from, or a date, which stands for intoDay
-// after its midnight in UTC.
-func windowTime(flag, text string, from time.Time, intoDay time.Duration) (time.Time, error) {
+// parseWindowTime parses a time, a duration after from, or a date. A date means midnight UTC plus
+// dateOffset. Empty text gives the zero time.
+func parseWindowTime(flag, text string, from time.Time, dateOffset time.Duration) (time.Time, error) {
 	if t, err := time.Parse(time.RFC3339, text); err == nil || text == "" {
 		return t.UTC(), nil
 	}
 	if day, err := time.Parse(time.DateOnly, text); err == nil {
-		return day.Add(intoDay), nil
+		return day.Add(dateOffset), nil
 	}
 	if d, err := parseDuration(text); err == nil {
 		return from.Add(d).Truncate(time.Second), nil
@@ -153,43 +154,44 @@ func parseDuration(text string) (time.Duration, error) {
 	if m == nil {
 		return time.ParseDuration(text)
 	}
-	days, _ := strconv.Atoi(m[1]) // the pattern has only digits
+	days, _ := strconv.Atoi(m[1]) // The pattern matches only digits.
 	return time.ParseDuration(strconv.Itoa(24*days) + "h" + m[2])
 }
 
-// approvalPlan is what a run of approve does.
+// approvalPlan lists the pools and units (Kustomizations, HelmReleases, ...) that a run covers.
 type approvalPlan struct {
-	// records are written, and kept are subjects that have a valid approval.
-	records, kept []approvalRecord
+	toWrite, alreadyApproved []approvalRecord
 }
 
 // Run evaluates the change and records the approvals.
 func (o *approveOptions) Run(ctx context.Context) error {
-	seen, err := o.judge(ctx)
+	run, err := o.runGate(ctx)
 	if err != nil {
 		return err
 	}
-	plan, err := o.plan(seen)
+	plan, err := o.plan(run)
 	if err != nil {
 		return err
 	}
-	var others []string
+
+	var extraFiles []string
 	if o.removeExpired {
-		others = seen.Policy.ApprovalFiles(seen.Policy.Repository())
+		extraFiles = run.Policy.ApprovalFiles(run.Policy.Repository())
 	}
-	store, err := openApprovalStore(seen, o.dir, others)
+	store, err := openApprovalStore(run, o.dir, extraFiles)
 	if err != nil {
 		return err
 	}
-	store.ledger.History = seen.Policy.ApprovalHistory(ctx, seen.ledger, store.dir)
-	for i := range plan.records {
-		r := &plan.records[i]
-		r.Reason, r.NotBefore, r.Until = o.reason, o.opens, o.closes
+	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, store.dir)
+
+	for i := range plan.toWrite {
+		r := &plan.toWrite[i]
+		r.Reason, r.NotBefore, r.Until = o.reason, o.windowStart, o.windowEnd
 	}
-	if len(plan.records) == 0 && o.dir != "" {
-		plan = moveKept(plan.kept, store)
+	if len(plan.toWrite) == 0 && o.dir != "" {
+		plan = planMoveToDir(plan.alreadyApproved, store)
 	}
-	for _, r := range plan.records {
+	for _, r := range plan.toWrite {
 		if err := store.put(r); err != nil {
 			return err
 		}
@@ -197,8 +199,9 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if o.removeExpired {
 		store.dropExpired(o.flags.Input.Clock)
 	} else if o.flags.Base.Ref != "" {
-		store.dropObsolete(seen.targets)
+		store.dropObsolete(run.targets)
 	}
+
 	edits, err := store.edits()
 	if err == nil && !o.dryRun {
 		err = applyFileEdits(edits)
@@ -207,27 +210,27 @@ func (o *approveOptions) Run(ctx context.Context) error {
 		return err
 	}
 	o.print(plan, store.dropped, edits)
-	if len(plan.records) > 0 {
-		o.warnOfSharedChart(seen, store.dir)
-		o.noteUnlisted(store.dir)
+	if len(plan.toWrite) > 0 {
+		o.warnOfSharedChart(run, store.dir)
+		o.warnIfNotDelivered(store.dir)
 	}
 	return nil
 }
 
-// judged is what the gate saw.
-type judged struct {
+// gateRun is the result of running `check` on the change, with the existing approvals in ledger.
+type gateRun struct {
 	checkrun.Request
 	ledger *approval.Ledger
-	// report and targets are empty if no change is compared.
+	// report and targets (one for each management cluster) are empty if no change is compared.
 	report  *report.Check
 	targets []*approval.Matcher
 }
 
-// judge runs the gate, or only reads its approvals if the arguments need no change.
-func (o *approveOptions) judge(ctx context.Context) (*judged, error) {
-	needsChange := !o.removeExpired && !o.byDigest()
+// runGate runs `check`. If the arguments need no change, it only reads the existing approvals.
+func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
+	needsChange := !o.removeExpired && !o.hasDigestArgs()
 	if needsChange {
-		if err := o.flags.FindRevision(ctx); err != nil {
+		if err := o.flags.ResolveRef(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -242,101 +245,103 @@ func (o *approveOptions) judge(ctx context.Context) (*judged, error) {
 
 	if !needsChange {
 		approvals, err := checkrun.ReadApprovals(ctx, &req)
-		return &judged{Request: req, ledger: approvals.Ledger}, err
+		return &gateRun{Request: req, ledger: approvals.Ledger}, err
 	}
 
 	result, err := checkrun.Run(ctx, req)
 	if err != nil {
 		return nil, err
 	}
-	return &judged{Request: req, ledger: result.Ledger, report: result.Report, targets: result.Evaluation.Gate.Targets}, nil
+	return &gateRun{Request: req, ledger: result.Ledger, report: result.Report, targets: result.Evaluation.Gate.Targets}, nil
 }
 
-func (o *approveOptions) plan(seen *judged) (approvalPlan, error) {
+func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
 	switch {
 	case o.removeExpired:
 		return approvalPlan{}, nil
-	case o.byDigest():
-		records, err := o.fromDigests()
-		return approvalPlan{records: records}, err
+	case o.hasDigestArgs():
+		records, err := o.recordsFromDigests()
+		return approvalPlan{toWrite: records}, err
 	}
-	return o.fromChange(seen)
+	return o.planFromChange(run)
 }
 
-// moveKept is the plan for --dir when everything is approved. A hook asks for that if the
-// approvals are not among its manifests. They keep their reasons and windows.
-func moveKept(kept []approvalRecord, store *approvalStore) approvalPlan {
+// planMoveToDir moves existing approvals to --dir, with their reasons and windows. A preflight asks for
+// that if the approvals are not among the manifests that it sees.
+func planMoveToDir(approved []approvalRecord, store *approvalStore) approvalPlan {
 	var plan approvalPlan
-	for _, r := range kept {
-		old, found := store.stored(r)
+	for _, r := range approved {
+		old, found := store.findReplaced(r)
 		if !found || filepath.Dir(workdir.RelativePath(old.Position.File)) == store.dir {
-			plan.kept = append(plan.kept, r)
+			plan.alreadyApproved = append(plan.alreadyApproved, r)
 			continue
 		}
 		r.Reason, r.NotBefore, r.Until = old.Reason, old.NotBefore, old.Until
-		plan.records = append(plan.records, r)
+		plan.toWrite = append(plan.toWrite, r)
 	}
 	return plan
 }
 
-// needed is a subject that needs an approval, with the answer of the gate.
-type needed struct {
+// neededApproval is a pool or unit that needs an approval.
+type neededApproval struct {
 	approval.Subject
-	answer gate.Approval
+	existing gate.Approval
 	// pool is empty for a unit.
 	pool poolname.Pool
 }
 
-func neededApprovals(target *approval.Matcher) []needed {
-	var out []needed
+func neededApprovals(target *approval.Matcher) []neededApproval {
+	var out []neededApproval
 	for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
 		pool := poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool}
-		out = append(out, needed{Subject: target.PoolSubject(r), answer: target.Change.Approval(r), pool: pool})
+		out = append(out, neededApproval{Subject: target.PoolSubject(r), existing: target.Change.Approval(r), pool: pool})
 	}
 	for _, u := range target.Change.Units {
-		out = append(out, needed{Subject: target.UnitSubject(u), answer: target.Change.UnitApproval(u)})
+		out = append(out, neededApproval{Subject: target.UnitSubject(u), existing: target.Change.UnitApproval(u)})
 	}
 	return out
 }
 
-// fromChange makes a record for each selected subject that needs an approval.
-func (o *approveOptions) fromChange(seen *judged) (approvalPlan, error) {
+// planFromChange plans an approval for each selected pool or unit that needs one.
+func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	var plan approvalPlan
-	byTarget := lists.Map(seen.targets, neededApprovals)
+	byTarget := lists.Map(run.targets, neededApprovals)
 	all := slices.Concat(byTarget...)
 	selectors := selectorsOf(o.pools, all)
-	for i, target := range seen.targets {
-		inUse := map[string]bool{}
+	for i, target := range run.targets {
+		namespaceInUse := map[string]bool{}
 		for _, obj := range target.Change.New.All() {
-			inUse[obj.Namespace] = inUse[obj.Namespace] || !approval.IsManifest(obj)
+			namespaceInUse[obj.Namespace] = namespaceInUse[obj.Namespace] || !approval.IsManifest(obj)
 		}
 		for _, s := range byTarget[i] {
 			named := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(s) })
 			if len(o.pools) > 0 && !named {
 				continue
 			}
-			r := approvalRecord{Entry: s.Entry(), manifest: approval.ManifestName(s.Target, s.Namespace, s.Owner)}
-			if s.Action == approval.Replace || inUse[s.Namespace] { // else the namespace may go with the change
+			r := approvalRecord{Entry: s.Entry(), configMapName: approval.ManifestName(s.Target, s.Namespace, s.Owner)}
+			// Put the approval into the pool's namespace, unless the change may delete that namespace.
+			if s.Action == approval.Replace || namespaceInUse[s.Namespace] {
 				r.namespace = s.Namespace
 			}
-			if s.answer.Reason == "" || named || o.hasWindow() {
-				plan.records = append(plan.records, r)
+			if s.existing.Reason == "" || named || o.hasWindow() {
+				plan.toWrite = append(plan.toWrite, r)
 				continue
 			}
-			r.Reason = s.answer.Reason
-			plan.kept = append(plan.kept, r)
+			r.Reason = s.existing.Reason
+			plan.alreadyApproved = append(plan.alreadyApproved, r)
 		}
 		for _, p := range target.Change.Unseen {
-			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(seen.Mask(p.Message)))
+			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(p.Message)))
 		}
 	}
+
 	for _, by := range selectors {
 		if !slices.ContainsFunc(all, by.selects) {
-			ids := lists.Map(all, func(s needed) string { return s.ID })
+			ids := lists.Map(all, func(s neededApproval) string { return s.ID })
 			return plan, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", by.text, cmp.Or(lists.Few(ids, cli.DefaultLimit), "nothing"))
 		}
 	}
-	if slices.ContainsFunc(seen.report.Findings(), func(f *model.Finding) bool {
+	if slices.ContainsFunc(run.report.Findings(), func(f *model.Finding) bool {
 		return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
 	}) {
 		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
@@ -344,8 +349,7 @@ func (o *approveOptions) fromChange(seen *judged) (approvalPlan, error) {
 	return plan, nil
 }
 
-// fromDigests makes a record of each POOL@DIGEST.
-func (o *approveOptions) fromDigests() ([]approvalRecord, error) {
+func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
 	var records []approvalRecord
 	for _, arg := range o.pools {
 		subject, digest, _ := strings.Cut(arg, "@")
@@ -354,7 +358,7 @@ func (o *approveOptions) fromDigests() ([]approvalRecord, error) {
 			return nil, fmt.Errorf("%q is not POOL@DIGEST as a hook prints it: %w", arg, err)
 		}
 		parts := strings.Split(subject, "/")
-		records = append(records, approvalRecord{Entry: e, namespace: parts[1], manifest: approval.ManifestName("", parts[1], parts[2])})
+		records = append(records, approvalRecord{Entry: e, namespace: parts[1], configMapName: approval.ManifestName("", parts[1], parts[2])})
 	}
 	return records, nil
 }

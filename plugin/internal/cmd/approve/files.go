@@ -33,7 +33,7 @@ func (e fileEdit) apply() error {
 	return workdir.WriteFile(e.name, e.data)
 }
 
-// applyFileEdits makes all edits, or undoes them when one fails.
+// applyFileEdits applies the edits. If one fails, it undoes the earlier ones.
 func applyFileEdits(edits []fileEdit) error {
 	var undo []fileEdit
 	for _, e := range edits {

@@ -16,8 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// kustomizationEdits keeps the resources of kustomizations in step with the edited files: a
-// kustomization delivers only what it lists.
+// kustomizationEdits returns the edits that list new approval files in their kustomizations, and unlist
+// removed ones. A kustomization delivers only the files that it lists.
 func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 	var out []fileEdit
 	for _, group := range lists.Groups(edits, kustomizationFor) {
@@ -28,7 +28,7 @@ func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 
 		data, err := os.ReadFile(name)
 		if err == nil {
-			data, err = listResources(string(data), filepath.Dir(name), group)
+			data, err = updateResources(string(data), filepath.Dir(name), group)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("update %s: %w", name, err)
@@ -40,8 +40,8 @@ func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 	return out, nil
 }
 
-// kustomizationFor finds the kustomization that must list a file, "" if there is none. That is the
-// nearest one, unless something else delivers a folder on the way to it.
+// kustomizationFor returns the kustomization that must list a file, or "". That is the nearest one,
+// unless a folder in between has manifests that it does not list, and so is delivered otherwise.
 func kustomizationFor(e fileEdit) string {
 	dir := filepath.Dir(e.name)
 	name := nearestKustomization(dir)
@@ -49,22 +49,21 @@ func kustomizationFor(e fileEdit) string {
 		return name
 	}
 
-	// The default folder is for CI, and nobody has asked to apply it to a cluster.
+	// The default folder is read by CI, and is not meant to be applied to a cluster.
 	root, _ := workdir.RepositoryOf(dir)
 	if dir == filepath.Join(root, checkrun.DefaultApprovalsDir) {
 		return ""
 	}
 
-	for at := dir; at != filepath.Dir(name); at = parentOf(at) {
-		if holdsManifests(at) && !listsFileIn(name, at) {
+	for current := dir; current != filepath.Dir(name); current = parentOf(current) {
+		if hasOtherManifests(current) && !listsFileIn(name, current) {
 			return ""
 		}
 	}
 	return name
 }
 
-// nearestKustomization searches a folder and those above it. Outside of a repository, the
-// working directory is the last one.
+// nearestKustomization searches from dir up to the repository's root, or else the working directory.
 func nearestKustomization(dir string) string {
 	top, _ := workdir.RepositoryOf(dir)
 	for ; ; dir = parentOf(dir) {
@@ -86,9 +85,9 @@ func isInside(dir, name string) bool {
 	return inside
 }
 
-// holdsManifests reports whether a folder itself has any but approvals.
-func holdsManifests(dir string) bool {
-	entries, _ := os.ReadDir(dir) // a new folder has none
+// hasOtherManifests reports whether dir directly contains manifests other than approvals.
+func hasOtherManifests(dir string) bool {
+	entries, _ := os.ReadDir(dir) // The folder may not exist yet.
 	for _, e := range entries {
 		if discover.IsManifest(e.Name()) && !approval.IsFileName(e.Name()) {
 			return true
@@ -97,13 +96,13 @@ func holdsManifests(dir string) bool {
 	return false
 }
 
-// listsFileIn reports whether a kustomization lists a file that lies in a folder itself.
+// listsFileIn reports whether a kustomization lists a file that is directly in dir.
 func listsFileIn(kustomization, dir string) bool {
 	root, err := kyaml.ReadFile(kustomization)
 	if err != nil {
 		return false
 	}
-	resources, _ := root.GetSlice("resources") // without the list, it has none
+	resources, _ := root.GetSlice("resources") // A missing list counts as empty.
 	for _, resource := range resources {
 		listed := filepath.Join(filepath.Dir(kustomization), fmt.Sprint(resource))
 		if workdir.RelativePath(filepath.Dir(listed)) == dir {
@@ -113,10 +112,10 @@ func listsFileIn(kustomization, dir string) bool {
 	return false
 }
 
-// noteUnlisted says so if nothing shows that the folder of --dir is delivered. A gate in CI
-// finds the approval anywhere, so the author would learn of it only from a blocked sync.
-func (o *approveOptions) noteUnlisted(dir string) {
-	if _, inChart := chartAround(dir); inChart || o.dir == "" || holdsManifests(dir) {
+// warnIfNotDelivered warns if nothing seems to deliver the folder of --dir to the cluster. CI finds
+// approvals anywhere, so the author would otherwise notice only when a sync is blocked.
+func (o *approveOptions) warnIfNotDelivered(dir string) {
+	if _, inChart := enclosingChart(dir); inChart || o.dir == "" || hasOtherManifests(dir) {
 		return
 	}
 	if kustomizationFor(fileEdit{name: filepath.Join(dir, "approval.yaml"), data: []byte{}}) != "" {

@@ -8,27 +8,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// selector is one name of the command line.
+// selector matches the pools or units that one argument names.
 type selector struct {
 	text    string
-	selects func(needed) bool
+	selects func(neededApproval) bool
 }
 
-// selectorsOf reads the arguments. A word that is the name or a glob of a subject means just that,
-// even if it looks like a kind. Any other is read as explain reads it.
-func selectorsOf(args []string, subjects []needed) []selector {
-	refs := poolname.Parse(args, lists.Map(subjects, needed.kind)...)
+// selectorsOf parses the arguments as `explain` does. They are taken literally if the first matches a
+// pool or unit that needs approval, even if it looks like a kind.
+func selectorsOf(args []string, subjects []neededApproval) []selector {
+	refs := poolname.Parse(args, lists.Map(subjects, neededApproval.kind)...)
 	kindOnly := slices.ContainsFunc(refs, func(r poolname.Ref) bool { return r.Name == "" })
-	if len(args) > 0 && (kindOnly || slices.ContainsFunc(subjects, byPattern(args[0]).selects)) {
-		refs = lists.Map(args, poolname.ParseName) // a kind alone must not approve all of its pools
+	if len(args) > 0 && (kindOnly || slices.ContainsFunc(subjects, patternSelector(args[0]).selects)) {
+		refs = lists.Map(args, poolname.ParseName) // A kind alone must not approve all of its pools.
 	}
 	return lists.Map(refs, func(r poolname.Ref) selector { return selectorOf(r, subjects) })
 }
 
-func selectorOf(ref poolname.Ref, subjects []needed) selector {
-	exact := byPattern(ref.Text)
+// selectorOf prefers a match by approval ID. Without one, it resolves ref as the name of a pool.
+func selectorOf(ref poolname.Ref, subjects []neededApproval) selector {
+	exact := patternSelector(ref.Text)
 	if ref.Kind != "" && ref.KindWord == "" {
-		exact.selects = func(s needed) bool {
+		exact.selects = func(s neededApproval) bool {
 			return strings.EqualFold(s.kind(), ref.Kind) && s.Named(s.kind()+"/"+ref.Text)
 		}
 	}
@@ -36,19 +37,18 @@ func selectorOf(ref poolname.Ref, subjects []needed) selector {
 		return exact
 	}
 
-	pools := lists.Pick(subjects, func(s needed) (poolname.Pool, bool) { return s.pool, s.isPool() })
+	pools := lists.Pick(subjects, func(s neededApproval) (poolname.Pool, bool) { return s.pool, s.isPool() })
 	resolved, _ := ref.Resolve(pools)
-	return selector{ref.Text, func(s needed) bool { return s.isPool() && resolved.Selects(s.pool) }}
+	return selector{ref.Text, func(s neededApproval) bool { return s.isPool() && resolved.Selects(s.pool) }}
 }
 
-func byPattern(text string) selector {
-	return selector{text, func(s needed) bool { return s.Named(text) }}
+func patternSelector(text string) selector {
+	return selector{text, func(s neededApproval) bool { return s.Named(text) }}
 }
 
-// kind is how the id of a subject begins.
-func (s needed) kind() string {
+func (s neededApproval) kind() string {
 	kind, _, _ := strings.Cut(s.ID, "/")
 	return kind
 }
 
-func (s needed) isPool() bool { return s.pool.Kind != "" }
+func (s neededApproval) isPool() bool { return s.pool.Kind != "" }

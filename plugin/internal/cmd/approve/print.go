@@ -15,8 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// listedApprovals is how many approvals and files are printed by name.
-const listedApprovals = 15
+const maxListedLines = 15
 
 func (o *approveOptions) print(plan approvalPlan, dropped []approval.Entry, edits []fileEdit) {
 	approved, removed, files := "Approved", "Removed these approvals:", "Commit these files with the change:"
@@ -26,21 +25,21 @@ func (o *approveOptions) print(plan approvalPlan, dropped []approval.Entry, edit
 	switch {
 	case o.removeExpired && len(dropped) == 0:
 		fmt.Fprintln(o.Out, "No approval has expired.")
-	case !o.removeExpired && len(plan.records) == 0:
+	case !o.removeExpired && len(plan.toWrite) == 0:
 		fmt.Fprintln(o.Out, "Nothing to approve.")
 	}
-	o.list(approved+describeWindow(o.opens, o.closes)+":", lists.Map(plan.records, func(r approvalRecord) string { return describeSubject(r.Entry) }))
-	o.list("Already approved (name a pool to approve it again):", lists.Map(plan.kept, func(r approvalRecord) string { return describeEntry(r.Entry) }))
-	o.list(removed, lists.Map(dropped, describeEntry))
-	o.list(files, lists.Map(edits, fileEdit.String))
+	o.printList(approved+describeWindow(o.windowStart, o.windowEnd)+":", lists.Map(plan.toWrite, func(r approvalRecord) string { return describeSubject(r.Entry) }))
+	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.Entry) }))
+	o.printList(removed, lists.Map(dropped, describeEntry))
+	o.printList(files, lists.Map(edits, fileEdit.String))
 }
 
-func (o *approveOptions) list(heading string, lines []string) {
+func (o *approveOptions) printList(heading string, lines []string) {
 	if len(lines) == 0 {
 		return
 	}
-	if more := len(lines) - listedApprovals; more > 1 && !o.dryRun {
-		lines = append(lines[:listedApprovals], fmt.Sprintf("and %d more", more))
+	if more := len(lines) - maxListedLines; more > 1 && !o.dryRun {
+		lines = append(lines[:maxListedLines], fmt.Sprintf("and %d more", more))
 	}
 	fmt.Fprintln(o.Out, heading)
 	for _, line := range lines {
@@ -60,31 +59,32 @@ func describeEntry(e approval.Entry) string {
 	return describeSubject(e) + ": " + strconv.Quote(e.Reason) + describeWindow(e.NotBefore, e.Until)
 }
 
-func describeWindow(opens, closes time.Time) string {
+func describeWindow(start, end time.Time) string {
 	text := ""
-	if !opens.IsZero() {
-		text += " from " + opens.UTC().Format(time.RFC3339)
+	if !start.IsZero() {
+		text += " from " + start.UTC().Format(time.RFC3339)
 	}
-	if !closes.IsZero() {
-		text += " until " + closes.UTC().Format(time.RFC3339)
+	if !end.IsZero() {
+		text += " until " + end.UTC().Format(time.RFC3339)
 	}
 	return text
 }
 
 // warnOfSharedChart warns if dir belongs to a chart with several releases. Each would deliver
 // the same ConfigMap, which Helm refuses and Argo CD reports as a shared resource.
-func (o *approveOptions) warnOfSharedChart(seen *judged, dir string) {
-	chart, found := chartAround(dir)
+func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
+	chart, found := enclosingChart(dir)
 	if !found {
 		return
 	}
 	var releases []string
-	for _, target := range seen.targets {
+	for _, target := range run.targets {
 		for _, obj := range target.Change.New.All() {
-			if inside, err := filepath.Rel(chart, workdir.RelativePath(obj.Origin.File)); err == nil && filepath.IsLocal(inside) && obj.Origin.Template != "" {
+			relative, err := filepath.Rel(chart, workdir.RelativePath(obj.Origin.File))
+			if err == nil && filepath.IsLocal(relative) && obj.Origin.Template != "" {
 				release := obj.Origin.Unit
 				if obj.Origin.By == "" {
-					release = "" // no unit installs the chart
+					release = "" // No HelmRelease or Application installs the chart.
 				}
 				releases = append(releases, release)
 			}
@@ -94,7 +94,7 @@ func (o *approveOptions) warnOfSharedChart(seen *judged, dir string) {
 	switch releases = lists.Set(releases); {
 	case len(releases) > 1:
 		problem = "is shared by " + lists.Few(releases, cli.DefaultLimit) + ", and each of them"
-	case len(releases) == 0 || seen.Input.ChangedOnly: // some may be out of sight
+	case len(releases) == 0 || run.Input.ChangedOnly: // Some releases may not have been rendered.
 		problem = "may be shared by several releases, and each of them"
 	default:
 		return
@@ -103,11 +103,12 @@ func (o *approveOptions) warnOfSharedChart(seen *judged, dir string) {
 		" delivers the same approval ConfigMap: use a folder that only one application reads"))
 }
 
-// chartAround finds the chart that has dir among its templates.
-func chartAround(dir string) (chart string, found bool) {
+// enclosingChart returns the chart whose templates folder contains dir.
+func enclosingChart(dir string) (chart string, found bool) {
 	dir, err := filepath.Abs(dir)
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if chart = filepath.Dir(dir); filepath.Base(dir) == "templates" && workdir.IsRegularFile(filepath.Join(chart, discover.ChartFile)) {
+		chart = filepath.Dir(dir)
+		if filepath.Base(dir) == "templates" && workdir.IsRegularFile(filepath.Join(chart, discover.ChartFile)) {
 			return workdir.RelativePath(chart), true
 		}
 	}

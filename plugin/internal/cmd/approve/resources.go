@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// listResources returns the edited kustomization of a folder, or nil when it needs no edit.
-func listResources(text, dir string, edits []fileEdit) ([]byte, error) {
+// updateResources applies file edits to a kustomization's resources. It returns nil if none change.
+func updateResources(text, dir string, edits []fileEdit) ([]byte, error) {
 	edited := text
 	for _, e := range edits {
 		file, _ := workdir.Below(dir, e.name)
@@ -29,8 +29,8 @@ func listResources(text, dir string, edits []fileEdit) ([]byte, error) {
 	return []byte(edited), nil
 }
 
-// setListed adds a file to the resources of a kustomization, or removes it. The encoder drops blank
-// lines and realigns comments, so its text is used only if no edit of a single line means the same.
+// setListed adds a file to the resources of a kustomization, or removes it. It prefers to edit one line
+// of the text, because the YAML encoder drops blank lines and realigns comments.
 func setListed(text, file string, listed bool) (string, error) {
 	root, err := kyaml.Parse(text)
 	if err != nil {
@@ -51,12 +51,12 @@ func setListed(text, file string, listed bool) (string, error) {
 		return text, nil
 	}
 
-	var byLine string
+	var lineEdited string
 	if listed {
-		byLine = withItem(text, list, file)
+		lineEdited = withItem(text, list, file)
 		list.Content = append(list.Content, kyaml.NewStringRNode(file).YNode())
 	} else {
-		byLine = withoutLine(text, list.Content[i].Line)
+		lineEdited = withoutLine(text, list.Content[i].Line)
 		list.Content = slices.Delete(list.Content, i, i+1)
 	}
 
@@ -65,8 +65,8 @@ func setListed(text, file string, listed bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if sameData(byLine, string(encoded)) {
-		return byLine, nil
+	if sameData(lineEdited, string(encoded)) {
+		return lineEdited, nil
 	}
 	return string(encoded), nil
 }

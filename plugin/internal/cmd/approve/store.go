@@ -20,10 +20,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// approvalRecord is an entry with the ConfigMap that it goes to.
+// approvalRecord is an approval entry, with the namespace and name of the ConfigMap that stores it.
 type approvalRecord struct {
 	approval.Entry
-	namespace, manifest string
+	namespace, configMapName string
 }
 
 // approvalFile is a file that holds one approval ConfigMap and nothing else.
@@ -35,43 +35,42 @@ type approvalFile struct {
 	edited bool
 }
 
-// approvalStore edits approval files in memory.
+// approvalStore edits approval files in memory. A subject is the pool or unit that an entry approves,
+// and a target is the management cluster that has it.
 type approvalStore struct {
 	ledger *approval.Ledger
-	// dir is where new files go. Unless the user chose it, a Cluster keeps its file.
-	dir    string
-	chosen bool
-	files  map[string]*approvalFile
-	// bySubject and byName find the files that were there before.
+	// dir is where new files go. Unless dirIsExplicit is set, a Cluster keeps its existing file.
+	dir           string
+	dirIsExplicit bool
+	files         map[string]*approvalFile
+	// bySubject and byName index the files that existed before this run.
 	bySubject map[string][]*approvalFile
 	byName    map[string]string
 	// dropped are the entries that were replaced or removed.
-	dropped []approval.Entry
-	// needed are the pools and units for which the change needs an approval.
-	needed map[subjectInTarget]bool
+	dropped       []approval.Entry
+	needsApproval map[subjectInTarget]bool
 }
 
-// subjectInTarget tells apart pools of one name.
 type subjectInTarget struct{ subject, target string }
 
-// openApprovalStore reads the files of the ledger, those in dir, and the others that are named.
-func openApprovalStore(j *judged, dir string, others []string) (*approvalStore, error) {
+// openApprovalStore reads the ledger's files, the approval files in dir, and extraFiles.
+func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approvalStore, error) {
 	s := &approvalStore{
-		ledger: j.ledger, dir: workdir.RelativePath(cmp.Or(dir, j.Policy.ApprovalsDir())), chosen: dir != "",
+		ledger: run.ledger, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
 		files: map[string]*approvalFile{}, bySubject: map[string][]*approvalFile{}, byName: map[string]string{},
 	}
-	only := j.Policy.OnlyApprovalsDir()
-	if inside, err := filepath.Rel(workdir.RelativePath(only), s.dir); only != "" && (err != nil || !filepath.IsLocal(inside)) {
-		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, only)
+	requiredDir := run.Policy.OnlyApprovalsDir()
+	if inside, err := filepath.Rel(workdir.RelativePath(requiredDir), s.dir); requiredDir != "" && (err != nil || !filepath.IsLocal(inside)) {
+		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, requiredDir)
 	}
-	s.needed = neededSubjects(j.targets)
+	s.needsApproval = neededSubjects(run.targets)
 
-	beside, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // a name that is no valid glob finds none
-	for _, name := range slices.Concat(j.ledger.Files(), beside, others) {
+	inDir, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // An invalid pattern matches nothing.
+	for _, name := range slices.Concat(run.ledger.Files(), inDir, extraFiles) {
 		if _, seen := s.files[workdir.RelativePath(name)]; seen {
 			continue
 		}
-		// Approvals inside rendered output or among other manifests are not ours to rewrite.
+		// Skip approvals in rendered output or among other manifests: they cannot be rewritten.
 		if f, err := s.open(workdir.RelativePath(name)); err == nil && f.exists {
 			s.byName[filepath.Base(name)] = workdir.RelativePath(name)
 			for _, e := range f.entries {
@@ -95,13 +94,12 @@ func neededSubjects(targets []*approval.Matcher) map[subjectInTarget]bool {
 	return out
 }
 
-// replacedBy selects the entries that give way to a record. An entry without a target may be for
-// any, but it is also that of a pool outside of all environments, which may have namesakes in
-// some. Their approvals must not replace each other.
+// replacedBy returns a predicate for the entries that r replaces. It spares the entry of a pool of the
+// same name in another target, if this change needs that approval too.
 func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 	return func(e approval.Entry) bool {
-		isOfNamesake := e.Target != r.Target && s.needed[subjectInTarget{e.Subject, e.Target}]
-		return r.Overlaps(e) && !isOfNamesake
+		isForOtherTarget := e.Target != r.Target && s.needsApproval[subjectInTarget{e.Subject, e.Target}]
+		return r.Overlaps(e) && !isForOtherTarget
 	}
 }
 
@@ -153,8 +151,8 @@ func (s *approvalStore) dropExpired(now time.Time) {
 	}
 }
 
-// stored finds the entry that a record would replace.
-func (s *approvalStore) stored(r approvalRecord) (approval.Entry, bool) {
+// findReplaced returns the existing entry that r would replace.
+func (s *approvalStore) findReplaced(r approvalRecord) (approval.Entry, bool) {
 	for _, f := range s.bySubject[r.Subject] {
 		if i := slices.IndexFunc(f.entries, s.replacedBy(r)); i >= 0 {
 			return f.entries[i], true
@@ -165,9 +163,9 @@ func (s *approvalStore) stored(r approvalRecord) (approval.Entry, bool) {
 
 // put adds an entry in place of those that it replaces.
 func (s *approvalStore) put(r approvalRecord) error {
-	name := filepath.Join(s.dir, r.manifest+".yaml")
-	previous := s.byName[r.manifest+".yaml"]
-	if !s.chosen {
+	name := filepath.Join(s.dir, r.configMapName+".yaml")
+	previous := s.byName[r.configMapName+".yaml"]
+	if !s.dirIsExplicit {
 		name = cmp.Or(previous, name)
 	}
 	f, err := s.open(name)
@@ -175,38 +173,40 @@ func (s *approvalStore) put(r approvalRecord) error {
 		return err
 	}
 	if f.manifest == nil {
-		f.manifest = approval.NewManifest(cmp.Or(r.namespace, "default"), r.manifest)
+		f.manifest = approval.NewManifest(cmp.Or(r.namespace, "default"), r.configMapName)
 	}
-	if old := s.files[previous]; old != nil && old != f { // two files must not define one ConfigMap
-		f.entries, old.entries, old.edited = append(f.entries, old.entries...), nil, true
+	if old := s.files[previous]; old != nil && old != f { // Two files must not define the same ConfigMap.
+		f.entries = append(f.entries, old.entries...)
+		old.entries = nil
+		old.edited = true
 	}
 	replaced := s.ledger.Entries(r.Subject, r.Target)
 	for _, holder := range append(s.bySubject[r.Subject], f) {
 		replaced = append(replaced, s.drop(holder, s.replacedBy(r))...)
 	}
-	f.entries, f.edited = append(f.entries, s.ledger.Renew(r.Entry, replaced)), true
+	f.entries = append(f.entries, s.ledger.Renew(r.Entry, replaced))
+	f.edited = true
 	return nil
 }
 
-// dropObsolete removes entries that no longer describe their pool. Files that this branch
-// has no other reason to edit stay as they are, so that branches do not conflict, unless
-// they would allow deleting a pool that exists again.
+// dropObsolete removes entries that no longer match their pool. To avoid merge conflicts, it leaves
+// used entries in otherwise unedited files, unless they would allow deleting a recreated pool.
 func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 	for _, target := range targets {
 		for _, r := range target.Change.Rollouts {
 			subject := target.PoolSubject(r)
 			for _, f := range s.bySubject[subject.ID] {
 				s.drop(f, func(e approval.Entry) bool {
-					ours := f.edited || !s.ledger.Spent(e) || e.Action == approval.Delete && len(e.Sources) == 0
+					mayDrop := f.edited || !s.ledger.Spent(e) || e.Action == approval.Delete && len(e.Sources) == 0
 					// An entry without an action has a hook's digest, which only that hook can verify.
-					return ours && e.Subject == subject.ID && e.Target == subject.Target && e.Action != "" && subject.Mismatch(e, false) != ""
+					return mayDrop && e.Subject == subject.ID && e.Target == subject.Target && e.Action != "" && subject.Mismatch(e, false) != ""
 				})
 			}
 		}
 	}
 }
 
-// edits lists the changes to files, with those to the kustomizations beside them.
+// edits returns the changes to approval files, and to the kustomizations that list them.
 func (s *approvalStore) edits() ([]fileEdit, error) {
 	var edits []fileEdit
 	for _, name := range slices.Sorted(maps.Keys(s.files)) {

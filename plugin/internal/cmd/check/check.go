@@ -44,10 +44,10 @@ repository, which is rendered as those controllers would render it. The base is 
 live cluster, unless --base or --base-ref names another. With --base-ref the input
 defaults to the whole repository. A workload cluster is read only with --workload.`,
 		Example: fmt.Sprintf(checkExample, "kubectl rollout-pin"),
-		Args:    cli.TakesNone("filename"),
+		Args:    cli.NoArgs("filename"),
 	}
 	flags := checkflags.New(sh, cmd.Flags())
-	flags.OfferAll()
+	flags.ExposeAll()
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return run(cmd.Context(), flags) }
 	return cmd
 }
@@ -56,7 +56,7 @@ func run(ctx context.Context, flags *checkflags.Flags) error {
 	if err := errors.Join(flags.Complete(), flags.Validate()); err != nil {
 		return err
 	}
-	if err := flags.FindRevision(ctx); err != nil {
+	if err := flags.ResolveRef(ctx); err != nil {
 		return err
 	}
 	req, err := flags.Request(ctx, flags.Options())
@@ -70,9 +70,9 @@ func run(ctx context.Context, flags *checkflags.Flags) error {
 		return err
 	}
 
-	// The policy may have restored these from the base revision.
+	// The gate may have taken these two settings from the base revision.
 	output := flags.Output
 	output.FailOn = result.Report.FailOn
 	output.RequireComplete = result.Report.RequireComplete
-	return output.Conclude(result.Report)
+	return output.WriteReports(result.Report)
 }

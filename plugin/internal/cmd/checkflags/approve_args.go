@@ -12,32 +12,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// sharedFlags are those of all commands that approve needs too. Those that may hold credentials
-// are not among them.
-var sharedFlags = []string{"namespace", "kubeconfig", "context", "cluster", "user", "config"}
+// repeatedGlobalFlags are the global flags that the suggested approve command repeats. Flags that may
+// hold credentials are left out.
+var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluster", "user", "config"}
 
-// approveArgs writes the flags with which approve sees the same change, as words for a shell.
+// approveArgs returns the shell-quoted flags that make `approve` see the same change as this run.
 func (f *Flags) approveArgs() []string {
 	var args []string
-	for _, name := range slices.Concat(f.Comparing("now"), sharedFlags) {
-		if !f.command.Changed(name) {
+	for _, name := range slices.Concat(f.ComparisonFlags("now"), repeatedGlobalFlags) {
+		if !f.commandFlags.Changed(name) {
 			continue
 		}
-		given := f.command.Lookup(name)
-		flag, values := "--"+name, []string{given.Value.String()}
-		if given.Shorthand != "" {
-			flag = "-" + given.Shorthand
+		defined := f.commandFlags.Lookup(name)
+		flag := "--" + name
+		values := []string{defined.Value.String()}
+		if defined.Shorthand != "" {
+			flag = "-" + defined.Shorthand
 		}
-		if given.Value.Type() == "bool" {
+		if defined.Value.Type() == "bool" {
 			args = append(args, strings.TrimSuffix(flag+"="+values[0], "=true"))
 			continue
 		}
-		if list, ok := given.Value.(pflag.SliceValue); ok {
+		if list, ok := defined.Value.(pflag.SliceValue); ok {
 			values = list.GetSlice()
 		}
 		for _, value := range values {
 			if name == "set" {
-				args = append(args, flag, f.setWord(value))
+				args = append(args, flag, f.quoteSetValue(value))
 			} else {
 				args = append(args, flag, workdir.ShellWord(mask.Text(value)))
 			}
@@ -46,9 +47,9 @@ func (f *Flags) approveArgs() []string {
 	return args
 }
 
-// setWord repeats NAME=VALUE. A value that may be secret is taken from the environment, and
-// the shell refuses to run the command without it: another value would approve another change.
-func (f *Flags) setWord(pair string) string {
+// quoteSetValue quotes the NAME=VALUE of --set for a shell. A secret or unprintable value becomes
+// ${NAME:?}, which fails if the variable is unset: an empty value would approve a different change.
+func (f *Flags) quoteSetValue(pair string) string {
 	name, value, _ := strings.Cut(pair, "=")
 	secret := mask.Credential(name) || mask.Content(value) || mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
 	unprintable := report.Clean(value) != value

@@ -1,4 +1,5 @@
-// Package checkflags has the flags of the commands that judge a change, and makes a request of them.
+// Package checkflags defines the flags of the commands that evaluate a change, and builds a
+// checkrun.Request from them.
 package checkflags
 
 import (
@@ -15,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
 )
 
-// Flags holds all flags of `check`. A command offers those that apply to it, and the others keep
+// Flags holds all flags of `check`. A command exposes the flags that apply to it, and the others keep
 // their defaults.
 type Flags struct {
 	Input  cli.InputOptions
@@ -29,54 +30,55 @@ type Flags struct {
 	maxMachines  int
 	affected     bool
 	workloads    []string
-	selects      func(*model.Object) bool
-	groups       []string
+	isSelected   func(*model.Object) bool
+	checkGroups  []string
 
-	// all has every flag. command is the set of the command, with the flags that all commands share.
-	all, command *pflag.FlagSet
+	// allFlags defines every flag of `check`. commandFlags is the running command's set, which includes
+	// the global flags.
+	allFlags, commandFlags *pflag.FlagSet
 }
 
-// Remote names the flags for downloads and local copies of sources.
-var Remote = []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated"}
+// RemoteSourceFlags are the flags for downloads and local copies of sources.
+var RemoteSourceFlags = []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated"}
 
-// judging names the flags that say how a change is judged. With those of the output, they are
-// the ones that do not decide what is compared.
-var judging = []string{"no-rollout", "require-approval", "max-machines", "max-minor-skew", "server-dry-run", "workload", "checks"}
+// evaluationFlags decide how a change is evaluated, but not what is compared.
+var evaluationFlags = []string{"no-rollout", "require-approval", "max-machines", "max-minor-skew", "server-dry-run", "workload", "checks"}
 
-// New returns the flags for the command that has this set. It offers none yet.
-func New(sh *cli.Shared, command *pflag.FlagSet) *Flags {
+// New defines the flags for a command. Expose or ExposeAll then adds them to commandFlags.
+func New(sh *cli.Shared, commandFlags *pflag.FlagSet) *Flags {
 	f := &Flags{
-		Input:   cli.InputOptions{Shared: sh},
-		Output:  cli.OutputOptions{Shared: sh, Command: "check"},
-		all:     pflag.NewFlagSet("check", pflag.ContinueOnError),
-		command: command,
+		Input:        cli.InputOptions{Shared: sh},
+		Output:       cli.OutputOptions{Shared: sh, Command: "check"},
+		allFlags:     pflag.NewFlagSet("check", pflag.ContinueOnError),
+		commandFlags: commandFlags,
 	}
-	f.all.SortFlags = false
-	f.define(f.all)
+	f.allFlags.SortFlags = false
+	f.define(f.allFlags)
 	return f
 }
 
-// OfferAll adds all flags to the command.
-func (f *Flags) OfferAll() { f.command.AddFlagSet(f.all) }
+// ExposeAll adds all flags to the command.
+func (f *Flags) ExposeAll() { f.commandFlags.AddFlagSet(f.allFlags) }
 
-// Offer adds some flags to the command.
-func (f *Flags) Offer(names ...string) {
+// Expose adds the named flags to the command.
+func (f *Flags) Expose(names ...string) {
 	for _, name := range names {
-		f.command.AddFlag(f.all.Lookup(name))
+		f.commandFlags.AddFlag(f.allFlags.Lookup(name))
 	}
 }
 
-// Set gives a flag as if it were on the command line.
-func (f *Flags) Set(name, value string) error { return f.all.Set(name, value) }
+// Set sets a flag as if it were on the command line.
+func (f *Flags) Set(name, value string) error { return f.allFlags.Set(name, value) }
 
-// Comparing names the flags that decide what is compared, with some exceptions.
-func (f *Flags) Comparing(except ...string) []string {
+// ComparisonFlags returns the names of the flags that decide what is compared, without those in except.
+// These are all flags other than the output and evaluation flags.
+func (f *Flags) ComparisonFlags(except ...string) []string {
 	output := pflag.NewFlagSet("output", pflag.ContinueOnError)
 	new(cli.OutputOptions).AddFlags(output)
-	omitted := slices.Concat(judging, except)
+	omitted := slices.Concat(evaluationFlags, except)
 
 	var names []string
-	f.all.VisitAll(func(flag *pflag.Flag) {
+	f.allFlags.VisitAll(func(flag *pflag.Flag) {
 		if output.Lookup(flag.Name) == nil && !slices.Contains(omitted, flag.Name) {
 			names = append(names, flag.Name)
 		}
@@ -84,7 +86,7 @@ func (f *Flags) Comparing(except ...string) []string {
 	return names
 }
 
-// define defines the flags, in the order in which the hint to approve repeats them.
+// define adds all flags to fs. The suggested approve command repeats them in this order.
 func (f *Flags) define(fs *pflag.FlagSet) {
 	f.Input.AddFlags(fs)
 	f.Input.SelectionOptions.AddFlags(fs)
@@ -94,7 +96,7 @@ func (f *Flags) define(fs *pflag.FlagSet) {
 	fs.BoolVar(&f.schemas.ServerDryRun, "server-dry-run", false, "send changed objects to the API server as a dry run, so that its webhooks decide; needs a live base")
 	f.defineRendering(fs)
 	f.Output.AddFlags(fs)
-	f.defineJudging(fs)
+	f.defineEvaluation(fs)
 }
 
 func (f *Flags) defineRendering(fs *pflag.FlagSet) {
@@ -111,13 +113,13 @@ func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 	fs.BoolVar(&f.rendering.ChangedOnly, "changed-only", false, "render and report only what the change can affect")
 }
 
-func (f *Flags) defineJudging(fs *pflag.FlagSet) {
-	fs.StringSliceVar(&f.groups, "checks", nil, "more groups of checks to run: render (version bumps), lint (pool modules), explain (the state of pools); topology, machinepool and nodepool always run")
-	cli.Offer(fs, "checks", checkrun.GroupNames...)
+func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {
+	fs.StringSliceVar(&f.checkGroups, "checks", nil, "more groups of checks to run: render (version bumps), lint (pool modules), explain (the state of pools); topology, machinepool and nodepool always run")
+	cli.SetCompletions(fs, "checks", checkrun.GroupNames...)
 	fs.StringVar(&f.options.Profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", ")+"; a controller or CRD without pins overrides it")
 	fs.StringVar(&f.options.FeatureGates, "feature-gates", "", "feature gates of the Cluster API controllers, as Name=true|false[,...]")
-	cli.Offer(fs, "profile", topology.Profiles()...)
-	cli.Offer(fs, "feature-gates", cli.Keys([]string{topology.PinningGate, topology.TopologyGate, topology.PreflightGate})...)
+	cli.SetCompletions(fs, "profile", topology.Profiles()...)
+	cli.SetCompletions(fs, "feature-gates", cli.KeyPrefixes([]string{topology.PinningGate, topology.TopologyGate, topology.PreflightGate})...)
 	fs.IntVar(&f.maxMinorSkew, "max-minor-skew", 0, "maximum number of minor versions between a pin and the topology version (default: none)")
 	fs.BoolVar(&f.options.Limits.NoRollout, "no-rollout", false, "fail if the change may replace or delete machines, unless it is approved or annotated with "+gate.AllowAnnotation+": REASON")
 	fs.BoolVar(&f.affected, "affected", true, "also report Clusters outside the input whose ClusterClass or templates change")

@@ -17,13 +17,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// Complete resolves the flags, and takes from the settings what no flag says.
+// Complete resolves the flags, and takes from the settings each value whose flag was not given.
 func (f *Flags) Complete() error {
 	if f.Base.Ref != "" && !f.Input.FromFiles() {
-		root, _ := workdir.RepositoryRoot() // outside a repository, reading the base says so
+		root, _ := workdir.RepositoryRoot() // Outside a repository, reading the base fails later.
 		f.Input.Filenames = []string{root}
 	}
-	if err := errors.Join(f.Input.Complete(), f.Input.ReadVariables(), f.completeBase(), f.validateGroups()); err != nil {
+	if err := errors.Join(f.Input.Complete(), f.Input.ReadVariables(), f.completeBase(), f.validateCheckGroups()); err != nil {
 		return err
 	}
 
@@ -31,15 +31,15 @@ func (f *Flags) Complete() error {
 	if f.options, err = f.Options().WithSettings(f.Input.Loaded); err != nil {
 		return err
 	}
-	f.selects, err = f.selection()
+	f.isSelected, err = f.selectionPredicate()
 	return err
 }
 
-func (f *Flags) validateGroups() error {
-	if f.all.Changed("checks") && len(f.groups) == 0 {
+func (f *Flags) validateCheckGroups() error {
+	if f.allFlags.Changed("checks") && len(f.checkGroups) == 0 {
 		return errors.New("--checks is empty: name groups, such as render,lint")
 	}
-	for _, group := range f.groups {
+	for _, group := range f.checkGroups {
 		if !slices.Contains(checkrun.GroupNames, group) {
 			return fmt.Errorf("--checks %q: use %s", group, strings.Join(checkrun.GroupNames, ", "))
 		}
@@ -47,12 +47,13 @@ func (f *Flags) validateGroups() error {
 	return nil
 }
 
+// completeBase takes the base from the settings if no flag names one.
 func (f *Flags) completeBase() error {
 	s, err := f.Input.Settings()
 	if err != nil {
 		return err
 	}
-	given := f.all.Changed("base") || f.all.Changed("base-ref")
+	given := f.allFlags.Changed("base") || f.allFlags.Changed("base-ref")
 	if given || s.Base == nil {
 		return nil
 	}
@@ -66,8 +67,8 @@ func (f *Flags) completeBase() error {
 	return nil
 }
 
-// selection decides which clusters are reported.
-func (f *Flags) selection() (func(*model.Object) bool, error) {
+// selectionPredicate combines the namespace and the selectors that choose the clusters to report.
+func (f *Flags) selectionPredicate() (func(*model.Object) bool, error) {
 	namespace := f.Input.SelectedNamespace()
 	matches, err := f.Input.Matcher()
 	return func(obj *model.Object) bool {
@@ -102,7 +103,8 @@ func (f *Flags) validateSchemas() error {
 	return nil
 }
 
-// Options are the choices of the flags and, after Complete and Validate, of the current settings.
+// Options returns the values of the flags. After Complete and Validate, they include the current
+// settings.
 func (f *Flags) Options() checkrun.Options {
 	o := f.options
 	o.Inputs = f.Input.Filenames
@@ -115,7 +117,7 @@ func (f *Flags) Options() checkrun.Options {
 	o.RequireComplete = f.Output.RequireComplete
 
 	o.Given = map[string]bool{}
-	f.all.VisitAll(func(flag *pflag.Flag) { o.Given[flag.Name] = flag.Changed })
+	f.allFlags.VisitAll(func(flag *pflag.Flag) { o.Given[flag.Name] = flag.Changed })
 	if o.Given["max-minor-skew"] {
 		o.Topology.MaxMinorSkew = &f.maxMinorSkew
 	}
@@ -125,7 +127,7 @@ func (f *Flags) Options() checkrun.Options {
 	return o
 }
 
-// splitGlobs cuts at each comma that is no part of a glob's syntax.
+// splitGlobs splits text at commas, except for those that are escaped or inside {} or [].
 func splitGlobs(text string) []string {
 	var globs []string
 	start := 0
@@ -150,49 +152,51 @@ func splitGlobs(text string) []string {
 	return lists.Filter(globs, func(glob string) bool { return glob != "" })
 }
 
-// freeStdin is nil if a side of the change comes from standard input.
-func (f *Flags) freeStdin() io.Reader {
+// unusedStdin returns standard input, or nil if the input or the base is read from it.
+func (f *Flags) unusedStdin() io.Reader {
 	if slices.Contains(slices.Concat(f.Input.Filenames, f.Base.Bases), "-") {
 		return nil
 	}
 	return f.Input.In
 }
 
-// warnOfChecksSetting tells a user who expects the setting to add groups to a gate.
+// warnOfChecksSetting warns if the setting "checks" lists groups that --checks does not. Only `fn`
+// reads that setting.
 func (f *Flags) warnOfChecksSetting() {
 	listed := f.Input.Loaded.Checks
-	if f.command.Lookup("checks") == nil || len(listed) == 0 {
+	if f.commandFlags.Lookup("checks") == nil || len(listed) == 0 {
 		return
 	}
-	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.groups, group) }) {
-		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass --checks %s\n", strings.Join(lists.Distinct(slices.Concat(f.groups, listed)), ","))
+	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.checkGroups, group) }) {
+		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass --checks %s\n", strings.Join(lists.Distinct(slices.Concat(f.checkGroups, listed)), ","))
 	}
 }
 
-// FindRevision resolves --base-ref. It comes before a request that compares with that revision.
-func (f *Flags) FindRevision(ctx context.Context) error { return f.Base.FindRevision(ctx, &f.Input) }
+// ResolveRef resolves a range in --base-ref to its merge base. Call it before Request.
+func (f *Flags) ResolveRef(ctx context.Context) error { return f.Base.ResolveRef(ctx, &f.Input) }
 
-// Request is that of a gate with these options.
+// Request builds the request for a gate, a run that passes or fails the change.
 func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
 	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
 	f.warnOfChecksSetting()
 	policy, err := checkrun.NewPolicy(ctx, options, f.Input.SettingsRevisions(), f.Base.Ref)
-	req := f.request(ctx, policy)
+	req := f.newRequest(ctx, policy)
 	if err == nil && len(f.workloads) > 0 {
-		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.freeStdin())
+		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.unusedStdin())
 	}
 	return req, err
 }
 
-// UngatedRequest is that of a command that lets no change pass or fail.
+// UngatedRequest builds the request for a command that only needs to know which pools roll, and does
+// not pass or fail the change.
 func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
 	policy, err := checkrun.NewUngatedPolicy(ctx, f.Options(), f.Input.SettingsRevisions(), f.Base.Ref)
-	req := f.request(ctx, policy)
+	req := f.newRequest(ctx, policy)
 	req.VerdictsOnly = true
 	return req, err
 }
 
-func (f *Flags) request(ctx context.Context, policy checkrun.Policy) checkrun.Request {
+func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun.Request {
 	input := f.rendering
 	input.Files = f.Input.FileOptions()
 	input.Placeholders = f.Input.Placeholders
@@ -201,11 +205,11 @@ func (f *Flags) request(ctx context.Context, policy checkrun.Policy) checkrun.Re
 
 	return checkrun.Request{
 		Policy:       policy,
-		Source:       f.source(ctx),
+		Source:       f.baseSource(ctx),
 		Input:        input,
-		Checks:       f.groups,
+		Checks:       f.checkGroups,
 		Schemas:      f.schemas,
-		Selects:      f.selects,
+		Selects:      f.isSelected,
 		Selectors:    f.selectors(),
 		Affected:     f.affected,
 		Now:          f.Input.Clock,
@@ -217,7 +221,7 @@ func (f *Flags) request(ctx context.Context, policy checkrun.Policy) checkrun.Re
 	}
 }
 
-func (f *Flags) source(ctx context.Context) checkrun.Source {
+func (f *Flags) baseSource(ctx context.Context) checkrun.Source {
 	switch f.Base.Kind() {
 	case cli.BaseRef:
 		return checkrun.Revisions{}

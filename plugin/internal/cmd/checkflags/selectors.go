@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 )
 
-// selectors lists the given flags of the selection, which Complete has validated.
+// selectors returns one Selector for each selection flag that was given. Complete has validated them.
 func (f *Flags) selectors() []checkrun.Selector {
 	var out []checkrun.Selector
 	if namespace := f.Input.SelectedNamespace(); namespace != "" {
@@ -25,8 +25,9 @@ func (f *Flags) selectors() []checkrun.Selector {
 	return out
 }
 
-// namespacesOf are those that an object shows to exist. An object without one is given that of
-// --namespace, however it is spelt, so of these only pools and Clusters count.
+// namespacesOf returns the namespace whose existence an object proves, if any. An object without
+// metadata.namespace inherits --namespace even if that is misspelt, so it counts only if it is a pool
+// or Cluster.
 func namespacesOf(o *model.Object) []string {
 	switch {
 	case manifest.IsNamespace(o.GroupKind()):

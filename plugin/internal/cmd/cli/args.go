@@ -15,24 +15,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
-// TakesNone refuses arguments and names the flag that was probably meant, if there
-// is one.
-func TakesNone(flag string) cobra.PositionalArgs {
+// NoArgs returns a validator that refuses all arguments. If suggestedFlag is not empty, the error
+// proposes it, as in "did you mean --filename app.yaml?".
+func NoArgs(suggestedFlag string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch {
 		case len(args) == 0:
 			return nil
 		case args[0] == "help":
 			return fmt.Errorf("see '%s --help'", cmd.CommandPath())
-		case flag == "":
+		case suggestedFlag == "":
 			return fmt.Errorf("'%s' takes no arguments, got %q", cmd.CommandPath(), args[0])
 		}
-		return fmt.Errorf("'%s' takes no arguments: %s", cmd.CommandPath(), flagsFor(cmd, flag, args))
+		return fmt.Errorf("'%s' takes no arguments: %s", cmd.CommandPath(), suggestFlags(cmd, suggestedFlag, args))
 	}
 }
 
-// flagsFor gives each argument the flag that fits what it is: a revision, a folder or anything else.
-func flagsFor(cmd *cobra.Command, usual string, args []string) string {
+// suggestFlags advises how to pass args as flags: --base-ref for a git revision, and defaultFlag for
+// anything else.
+func suggestFlags(cmd *cobra.Command, defaultFlag string, args []string) string {
 	var words []string
 	for _, arg := range args {
 		info, err := os.Stat(arg)
@@ -40,16 +41,16 @@ func flagsFor(cmd *cobra.Command, usual string, args []string) string {
 		switch {
 		case err != nil && isBaseRef(cmd, arg):
 			words = append(words, "--base-ref", withThreeDots(arg))
-		case isFolder && usual == "pin-file":
+		case isFolder && defaultFlag == "pin-file":
 			return "run it in " + arg + ", or name the RenderPin there with --pin-file"
 		default:
-			words = append(words, "--"+usual, arg)
+			words = append(words, "--"+defaultFlag, arg)
 		}
 	}
 	return "did you mean " + strings.Join(words, " ") + "?"
 }
 
-// withThreeDots gives a range the only form that --base-ref takes.
+// withThreeDots turns the range A..B into A...B, the only range that --base-ref accepts.
 func withThreeDots(ref string) string {
 	if strings.Contains(ref, "...") {
 		return ref
@@ -65,8 +66,8 @@ func isBaseRef(cmd *cobra.Command, arg string) bool {
 	return (git.Repository{}).Commit(cmd.Context(), ref) != ""
 }
 
-// Validated runs a command whose flags fit together.
-func Validated(o interface {
+// ValidateAndRun returns a RunE function that calls o.Validate and then o.Run.
+func ValidateAndRun(o interface {
 	Validate() error
 	Run(context.Context) error
 },
@@ -79,22 +80,22 @@ func Validated(o interface {
 	}
 }
 
-// Group makes a command whose work is done by its subcommands: alone it helps, and
-// an unknown subcommand is an error.
+// Group turns cmd into a parent of subcommands. It prints its help when run without arguments, and
+// fails on an unknown subcommand.
 func Group(cmd *cobra.Command) *cobra.Command {
-	cmd.Args, cmd.DisableFlagsInUseLine = cobra.ArbitraryArgs, true
+	cmd.Args = cobra.ArbitraryArgs
+	cmd.DisableFlagsInUseLine = true
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return cmd.Help()
 		}
-		return unknownCommand(cmd, args[0])
+		return unknownCommandError(cmd, args[0])
 	}
 	return cmd
 }
 
-// unknownCommand names the subcommand that was probably meant: one that is like the
-// word, or that does what other programs call so.
-func unknownCommand(cmd *cobra.Command, word string) error {
+// unknownCommandError returns the error for an unknown subcommand, with a guess at what the user meant.
+func unknownCommandError(cmd *cobra.Command, word string) error {
 	text := fmt.Sprintf("unknown command %q: ", word)
 	if advice, known := Advice(cmd, word); known {
 		return errors.New(text + advice)
@@ -115,7 +116,7 @@ func unknownCommand(cmd *cobra.Command, word string) error {
 	return fmt.Errorf("%ssee '%s --help'", text, cmd.CommandPath())
 }
 
-// expectedValues describe the types of flags.
+// expectedValues describes the accepted values for each pflag type.
 var expectedValues = map[string]string{
 	"int":      "a whole number",
 	"int64":    "a whole number",
@@ -124,8 +125,9 @@ var expectedValues = map[string]string{
 	"duration": "a duration with its unit, such as 90s, 30m or 24h",
 }
 
-// invalidValue says what a flag takes, instead of the error of Go's parser.
-func invalidValue(err error) error {
+// explainInvalidValue replaces the parser's error about a flag value with one that says what the flag
+// accepts.
+func explainInvalidValue(err error) error {
 	var invalid *pflag.InvalidValueError
 	if !errors.As(err, &invalid) {
 		return err
@@ -138,16 +140,17 @@ func invalidValue(err error) error {
 	return fmt.Errorf("--%s %q: give %s", invalid.GetFlag().Name, invalid.GetValue(), expected)
 }
 
-// UnknownFlag names a flag that is like an unknown one, or the command that it
-// belongs behind.
-func UnknownFlag(cmd *cobra.Command, err error) error {
+// ExplainFlagError is the FlagErrorFunc of the root command. For an unknown flag, it suggests a similar
+// flag or the subcommand that has the flag.
+func ExplainFlagError(cmd *cobra.Command, err error) error {
 	if words := cmd.Flags().Args(); cmd.HasAvailableSubCommands() && len(words) > 0 {
-		return unknownCommand(cmd, words[0]) // its flags are unknown, too
+		return unknownCommandError(cmd, words[0]) // The flag is only unknown because the subcommand is.
 	}
 	var unknown *pflag.NotExistError
 	if !errors.As(err, &unknown) {
-		return invalidValue(err)
+		return explainInvalidValue(err)
 	}
+
 	name := unknown.GetSpecifiedName()
 	for _, c := range cmd.Commands() {
 		if c.Name() == name {
@@ -157,13 +160,15 @@ func UnknownFlag(cmd *cobra.Command, err error) error {
 			return fmt.Errorf("%w: put the flag after its command, such as '%s'", err, c.CommandPath())
 		}
 	}
+
 	typed := "--" + name
 	if len(name) == 1 {
 		typed = "-" + name
 	}
-	if way, ok := Advice(cmd, typed); ok {
-		return fmt.Errorf("%w: %s", err, way)
+	if advice, ok := Advice(cmd, typed); ok {
+		return fmt.Errorf("%w: %s", err, advice)
 	}
+
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
 	if near, ok := model.Nearest(name, names); ok && len(name) > 1 {

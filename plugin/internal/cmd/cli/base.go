@@ -15,28 +15,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// baseKind says what stands on the other side of a comparison.
+// baseKind is the source of the base, the state that a change is compared with.
 type baseKind int
 
 const (
-	// BaseNone means that nothing exists yet, said explicitly with --base none.
+	// BaseNone means that nothing exists yet (--base none).
 	BaseNone baseKind = iota
-	// BaseFiles is what --base names, declared to be the persisted state.
+	// BaseFiles means the files that --base names.
 	BaseFiles
-	// BaseRef is the input's own paths at a git revision.
+	// BaseRef means the input paths at the git revision of --base-ref.
 	BaseRef
-	// BaseLive is the cluster of the current context.
+	// BaseLive means the cluster of the current context.
 	BaseLive
 )
 
-// Base is the other side of a comparison.
+// Base is the state that a change is compared with.
 type Base struct {
 	Kind baseKind
 	// Snapshot is nil for BaseNone.
 	Snapshot *model.Snapshot
 }
 
-// BaseOptions are the flags that say what the other side is.
+// BaseOptions holds --base and --base-ref.
 type BaseOptions struct {
 	Bases []string
 	Ref   string
@@ -50,7 +50,7 @@ func (o *BaseOptions) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.Ref, "base-ref", "", "git revision to compare with; main...HEAD is the merge base")
 }
 
-// Kind tells what the flags ask for; without a flag it is the live cluster.
+// Kind returns the kind of base that the flags ask for. The default is the live cluster.
 func (o *BaseOptions) Kind() baseKind {
 	switch {
 	case o.Ref != "":
@@ -63,15 +63,15 @@ func (o *BaseOptions) Kind() baseKind {
 	return BaseFiles
 }
 
-// Validate checks that the flags fit together and to the input.
+// Validate checks the flags against each other and against the input.
 func (o *BaseOptions) Validate(in *InputOptions) error {
-	word := slices.Contains(o.Bases, "live") || slices.Contains(o.Bases, "none")
+	hasKeyword := slices.Contains(o.Bases, "live") || slices.Contains(o.Bases, "none")
 	switch {
 	case o.Ref == "" && o.Flags != nil && o.Flags.Changed("base-ref"):
 		return errors.New("--base-ref is empty: name a revision, such as origin/main")
 	case o.Ref != "" && len(o.Bases) > 0:
 		return errors.New("--base and --base-ref cannot be used together")
-	case word && len(o.Bases) > 1:
+	case hasKeyword && len(o.Bases) > 1:
 		return errors.New("--base live and --base none cannot be combined with another --base")
 	case o.Ref != "" && !in.FromFiles():
 		return errors.New("--base-ref needs paths to compare: name them with --filename or --kustomize")
@@ -83,22 +83,25 @@ func (o *BaseOptions) Validate(in *InputOptions) error {
 	return nil
 }
 
-// Load reads the other side of the desired objects. The options are those of the
-// input; what they name is replaced.
+// Load reads the base. opts are the options that the input was read with, and Load points them at the
+// base. desired decides which objects are read from a live cluster.
 func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Options, desired *model.Snapshot) (Base, error) {
 	b := Base{Kind: o.Kind()}
 	var err error
 	switch b.Kind {
 	case BaseFiles:
-		opts.Filenames, opts.Kustomize, opts.Follow = o.Bases, "", false
+		opts.Filenames = o.Bases
+		opts.Kustomize = ""
+		opts.Follow = false
 		b.Snapshot, err = source.Load(ctx, opts)
 		err = o.SuggestRef(ctx, err)
 	case BaseRef:
-		if err = o.FindRevision(ctx, in); err != nil {
+		if err = o.ResolveRef(ctx, in); err != nil {
 			return b, err
 		}
-		// A change that repairs a file must be able to pass.
-		opts.Revision, opts.Tolerant = o.Ref, true
+		opts.Revision = o.Ref
+		// Tolerate broken files in the base, so that a change that repairs them can pass.
+		opts.Tolerant = true
 		if opts.Variables, err = in.Placeholders.ValuesAt(ctx, in.SettingsRevisions(), o.Ref, in.Variables); err == nil {
 			b.Snapshot, err = source.Load(ctx, opts)
 		}
@@ -109,7 +112,7 @@ func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Op
 	return b, err
 }
 
-// SuggestRef adds a hint to the error about a --base that is no file but a revision.
+// SuggestRef adds a hint to err if the value of --base is a git revision instead of a file.
 func (o *BaseOptions) SuggestRef(ctx context.Context, err error) error {
 	if len(o.Bases) == 1 && errors.Is(err, fs.ErrNotExist) && (git.Repository{}).Commit(ctx, o.Bases[0]) != "" {
 		return fmt.Errorf("%w, but it is a git revision: did you mean --base-ref %s?", err, o.Bases[0])
@@ -117,39 +120,41 @@ func (o *BaseOptions) SuggestRef(ctx context.Context, err error) error {
 	return err
 }
 
-// FindRevision resolves where a branch began. A revision that went on since is told: what
-// others changed there would look as if this change took it back.
-func (o *BaseOptions) FindRevision(ctx context.Context, in *InputOptions) (err error) {
+// ResolveRef replaces a range A...B in o.Ref with its merge base. It warns if the revision has commits
+// that HEAD lacks, because the change would appear to revert them.
+func (o *BaseOptions) ResolveRef(ctx context.Context, in *InputOptions) (err error) {
 	if o.Ref == "" {
 		return nil
 	}
-	near := append(slices.Clone(in.Filenames), in.Kustomize)[0]
-	if o.Ref, err = source.MergeBase(ctx, near, o.Ref); err != nil {
+	firstInput := append(slices.Clone(in.Filenames), in.Kustomize)[0]
+	if o.Ref, err = source.MergeBase(ctx, firstInput, o.Ref); err != nil {
 		return fmt.Errorf("--base-ref: %w", err)
 	}
-	if source.Ahead(ctx, near, o.Ref) {
+	if source.Ahead(ctx, firstInput, o.Ref) {
 		fmt.Fprintf(in.ErrOut, "%[1]s has commits that are not in HEAD, which appear as reverted; --base-ref %[1]s...HEAD compares with the merge base.\n", o.Ref)
 	}
 	return nil
 }
 
-// SuggestOffline adds the alternatives to an error about the live base, if no flag asked for that base.
+// SuggestOffline adds the ways to compare without a cluster to an error from reading the live base. It
+// does so only if the live base was used by default.
 func (o *BaseOptions) SuggestOffline(ctx context.Context, in *InputOptions, err error) error {
 	if err == nil || len(o.Bases) > 0 {
 		return err
 	}
-	ways := "--base FILE, or --base none if nothing exists yet"
-	if ref := usualBase(ctx, in); ref != "" {
-		ways = "--base-ref " + ref + ", " + ways
+	alternatives := "--base FILE, or --base none if nothing exists yet"
+	if ref := defaultBaseRef(ctx, in); ref != "" {
+		alternatives = "--base-ref " + ref + ", " + alternatives
 	}
 	if errors.Is(err, live.ErrNoCluster) {
-		return fmt.Errorf("there is no cluster to compare with: use %s", ways)
+		return fmt.Errorf("there is no cluster to compare with: use %s", alternatives)
 	}
-	return fmt.Errorf("%w\nto compare without a cluster, use %s", err, ways)
+	return fmt.Errorf("%w\nto compare without a cluster, use %s", err, alternatives)
 }
 
-// usualBase names the revision that the input is usually compared with, "" if it has none.
-func usualBase(ctx context.Context, in *InputOptions) string {
+// defaultBaseRef returns the default branch of the input's repository, or else HEAD. It returns "" if
+// the input has no revisions.
+func defaultBaseRef(ctx context.Context, in *InputOptions) string {
 	if slices.Contains(in.Filenames, "-") {
 		return ""
 	}

@@ -10,7 +10,7 @@ const (
 	ExitIncomplete = 3
 )
 
-// ExitError carries an exit code whose reason is already on the screen.
+// ExitError sets the exit code of a command that has already printed the reason.
 type ExitError struct{ Code int }
 
 func (e ExitError) Error() string { return fmt.Sprintf("exit code %d", e.Code) }

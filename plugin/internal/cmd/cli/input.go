@@ -16,16 +16,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// InputOptions are the flags that say where objects come from.
+// InputOptions holds the flags that name the objects to read.
 type InputOptions struct {
 	*Shared
 	Filenames    []string
 	Kustomize    string
 	Recursive    bool
 	Ignore       []string
-	Now          string
+	Now          string // The text of --now.
 	Placeholders settings.Placeholders
-	Clock        time.Time
+	Clock        time.Time // Now as parsed by Complete, or the current time.
 
 	SelectionOptions
 }
@@ -39,13 +39,13 @@ func (o *InputOptions) AddFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.Now, "now", "", "time used for ages and expiry, RFC 3339 (default: the current time; for a dump give its time)")
 }
 
-// AddVariableFlags adds the flags with the values of placeholders.
+// AddVariableFlags adds the flags that give values to variables such as ${NAME}.
 func (o *InputOptions) AddVariableFlags(fs *pflag.FlagSet) {
 	fs.StringArrayVar(&o.Placeholders.Set, "set", nil, "value of a placeholder such as ${NAME}, as NAME=VALUE; repeatable")
 	fs.StringArrayVar(&o.Placeholders.SetFrom, "set-from", nil, "file of placeholder values: NAME=VALUE lines, a ConfigMap, a Secret or a Flux Kustomization; repeatable")
 }
 
-// Complete resolves the clock and checks that the flags fit together.
+// Complete validates the flags, adds the ignored paths of the settings, and sets Clock.
 func (o *InputOptions) Complete() error {
 	if o.Kustomize != "" && len(o.Filenames) > 0 {
 		return errors.New("--filename and --kustomize cannot be used together: pipe the rendered stream to -f - instead")
@@ -53,11 +53,13 @@ func (o *InputOptions) Complete() error {
 	if err := o.completePaths(); err != nil {
 		return err
 	}
-	current, err := o.Settings()
+
+	loaded, err := o.Settings()
 	if err != nil {
 		return err
 	}
-	o.Ignore = append(o.Ignore, current.IgnorePaths...)
+	o.Ignore = append(o.Ignore, loaded.IgnorePaths...)
+
 	o.Clock = time.Now().UTC()
 	if o.Now == "" {
 		return nil
@@ -70,8 +72,8 @@ func (o *InputOptions) Complete() error {
 	return nil
 }
 
-// completePaths takes paths as kubectl and kustomize do: several with commas between
-// them, and the file of a kustomization for its folder.
+// completePaths normalizes the paths as kubectl and kustomize do. It splits a comma-separated
+// --filename, and replaces a kustomization file with its folder.
 func (o *InputOptions) completePaths() error {
 	var names []string
 	for _, name := range o.Filenames {
@@ -85,7 +87,10 @@ func (o *InputOptions) completePaths() error {
 		}
 	}
 	o.Filenames = names
-	if info, err := os.Stat(o.Kustomize); err == nil && info.Mode().IsRegular() && strings.HasPrefix(strings.ToLower(filepath.Base(o.Kustomize)), "kustomization") {
+
+	info, err := os.Stat(o.Kustomize)
+	isFile := err == nil && info.Mode().IsRegular()
+	if isFile && strings.HasPrefix(strings.ToLower(filepath.Base(o.Kustomize)), "kustomization") {
 		o.Kustomize = filepath.Dir(o.Kustomize)
 	}
 	return nil
@@ -94,8 +99,7 @@ func (o *InputOptions) completePaths() error {
 // FromFiles reports whether the input is files rather than the live cluster.
 func (o *InputOptions) FromFiles() bool { return len(o.Filenames) > 0 || o.Kustomize != "" }
 
-// FileOptions are the options to read this input with; callers set Kinds and
-// Tolerant.
+// FileOptions returns the options for reading the input. The caller sets Kinds and Tolerant.
 func (o *InputOptions) FileOptions() source.Options {
 	return source.Options{
 		Filenames: o.Filenames, Kustomize: o.Kustomize, Recursive: o.Recursive,
@@ -103,7 +107,7 @@ func (o *InputOptions) FileOptions() source.Options {
 	}
 }
 
-// Namespace is the one that objects without a namespace belong to.
+// Namespace returns the namespace for objects that have none.
 func (o *InputOptions) Namespace() string {
 	if o.Config.Namespace != nil && *o.Config.Namespace != "" {
 		return *o.Config.Namespace
@@ -111,7 +115,7 @@ func (o *InputOptions) Namespace() string {
 	return "default"
 }
 
-// ReadVariables collects the values of placeholders.
+// ReadVariables fills o.Variables from the settings, --set and --set-from.
 func (o *InputOptions) ReadVariables() error {
 	s, err := o.Settings()
 	if err != nil {
@@ -121,9 +125,10 @@ func (o *InputOptions) ReadVariables() error {
 	return err
 }
 
-// WarnOfLost names the inputs that gave no object, for a command whose output has no place for them.
-func (o *InputOptions) WarnOfLost(lost coverage.Inputs) {
-	for _, note := range lost.Notes() {
+// WarnOfSkippedInputs prints a warning for each input that yielded no object. It is for commands that
+// have no report to list them in.
+func (o *InputOptions) WarnOfSkippedInputs(skipped coverage.Inputs) {
+	for _, note := range skipped.Notes() {
 		fmt.Fprintln(o.ErrOut, report.Clean("warning: "+note.Because+"; "+note.How))
 	}
 }

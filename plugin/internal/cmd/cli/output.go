@@ -20,8 +20,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// OutputOptions are the flags that say where reports go and what exit code
-// they lead to.
+// OutputOptions holds the flags that choose the reports to write and decide the exit code.
 type OutputOptions struct {
 	*Shared
 	Command         string
@@ -35,11 +34,11 @@ type OutputOptions struct {
 	Flags           *pflag.FlagSet
 	SuppressOptions
 
-	Targets []Target
+	Destinations []Destination
 }
 
-// Target is one report to write.
-type Target struct {
+// Destination is the format and the file of one report.
+type Destination struct {
 	Format report.Format
 	File   string // "-" is standard output
 }
@@ -50,7 +49,7 @@ func (o *OutputOptions) AddFlags(fs *pflag.FlagSet) {
 	o.SuppressOptions.addFlags(fs)
 }
 
-// AddReportFlags adds the flags of a command that only reports.
+// AddReportFlags adds the flags for reports, without those for suppressions.
 func (o *OutputOptions) AddReportFlags(fs *pflag.FlagSet) {
 	o.Flags = fs
 	AddOutputFlag(fs, &o.Format, "table", FormatNames(o.Command)...)
@@ -60,9 +59,9 @@ func (o *OutputOptions) AddReportFlags(fs *pflag.FlagSet) {
 	fs.IntVar(&o.Limit, "limit", DefaultLimit, "maximum objects to list for a grouped finding or note; 0 for all")
 	fs.BoolVar(&o.compact, "compact", false, "in JSON and YAML, group findings and notes that differ only in their object")
 	fs.StringVar(&o.Color, "color", "auto", "colour of tables: auto, always, never")
-	Offer(fs, "report", Keys(FormatNames(o.Command))...)
-	Offer(fs, "fail-on", failOnLevels...)
-	Offer(fs, "color", colorModes...)
+	SetCompletions(fs, "report", KeyPrefixes(FormatNames(o.Command))...)
+	SetCompletions(fs, "fail-on", failOnLevels...)
+	SetCompletions(fs, "color", colorModes...)
 }
 
 var (
@@ -70,7 +69,7 @@ var (
 	colorModes   = []string{"auto", "always", "never"}
 )
 
-// DefaultLimit is how many objects are named where one text is true of many.
+// DefaultLimit is the default number of objects that a grouped finding lists.
 const DefaultLimit = 5
 
 // FormatNames lists the report formats of a command.
@@ -95,33 +94,34 @@ func (o *OutputOptions) Validate() error {
 	if o.Limit < 0 {
 		return fmt.Errorf("--limit %d: give 0 or more", o.Limit)
 	}
-	return o.chooseTargets()
+	return o.chooseDestinations()
 }
 
-// ApplySettings takes from the settings what no flag says.
+// ApplySettings takes from the settings each value whose flag was not given.
 func (o *OutputOptions) ApplySettings(settings *config.Loaded) {
-	if settings.FailOn != "" && !o.given("fail-on") {
+	if settings.FailOn != "" && !o.flagGiven("fail-on") {
 		o.FailOn = settings.FailOn
 	}
-	if settings.RequireComplete != nil && !o.given("require-complete") {
+	if settings.RequireComplete != nil && !o.flagGiven("require-complete") {
 		o.RequireComplete = *settings.RequireComplete
 	}
-	if !o.given("baseline") {
+	if !o.flagGiven("baseline") {
 		o.baseline = settings.Path(settings.Baseline)
 	}
 }
 
-func (o *OutputOptions) given(flag string) bool { return o.Flags != nil && o.Flags.Changed(flag) }
+func (o *OutputOptions) flagGiven(flag string) bool { return o.Flags != nil && o.Flags.Changed(flag) }
 
-// chooseTargets decides what is written where. Standard output holds one
-// report: a --report to it takes the place of the default table.
-func (o *OutputOptions) chooseTargets() error {
-	main, err := o.mainFormat()
+// chooseDestinations fills o.Destinations from --output and --report. Standard output can hold only one
+// report, so --report FORMAT=- replaces the default table.
+func (o *OutputOptions) chooseDestinations() error {
+	outputFormat, err := o.parseOutputFlag()
 	if err != nil {
 		return err
 	}
-	o.Targets = nil
-	used := map[string]string{}
+
+	o.Destinations = nil
+	formatByFile := map[string]string{}
 	for _, spec := range o.Reports {
 		name, file, ok := strings.Cut(spec, "=")
 		if !ok || file == "" {
@@ -131,24 +131,24 @@ func (o *OutputOptions) chooseTargets() error {
 		if err != nil {
 			return fmt.Errorf("--report: %w", err)
 		}
-		if other, twice := used[file]; twice {
+		if other, twice := formatByFile[file]; twice {
 			return fmt.Errorf("--report %s=%s: the %s report already uses that file", name, file, other)
 		}
-		used[file] = name
-		o.Targets = append(o.Targets, Target{format, file})
+		formatByFile[file] = name
+		o.Destinations = append(o.Destinations, Destination{format, file})
 	}
-	other, taken := used["-"]
+
+	other, stdoutTaken := formatByFile["-"]
 	switch {
-	case !taken:
-		o.Targets = append([]Target{{main, "-"}}, o.Targets...)
+	case !stdoutTaken:
+		o.Destinations = append([]Destination{{outputFormat, "-"}}, o.Destinations...)
 	case o.Flags.Changed("output"):
 		return fmt.Errorf("--report %s=- and -o %s: standard output holds one report, write the other one to a file", other, o.Format)
 	}
 	return nil
 }
 
-// mainFormat is that of --output.
-func (o *OutputOptions) mainFormat() (report.Format, error) {
+func (o *OutputOptions) parseOutputFlag() (report.Format, error) {
 	t, err := report.NewTemplate(o.Format)
 	if t != nil || err != nil {
 		return report.Format{Name: "template", Report: t.Report}, err
@@ -161,50 +161,55 @@ func (o *OutputOptions) mainFormat() (report.Format, error) {
 	return report.Lookup(o.Format, o.Command)
 }
 
-// AddOutputFlag adds --output with some formats and those that take a template, in the words of kubectl.
-func AddOutputFlag(fs *pflag.FlagSet, format *string, byDefault string, formats ...string) {
+// AddOutputFlag adds --output, which accepts the given formats and the template formats. Its help is
+// worded like kubectl's.
+func AddOutputFlag(fs *pflag.FlagSet, format *string, defaultFormat string, formats ...string) {
 	templates := report.TemplateFormats()
-	fs.StringVarP(format, "output", "o", byDefault, "Output format. One of: ("+strings.Join(slices.Concat(formats, templates), ", ")+").")
-	Offer(fs, "output", slices.Concat(formats, Keys(templates))...)
+	fs.StringVarP(format, "output", "o", defaultFormat, "Output format. One of: ("+strings.Join(slices.Concat(formats, templates), ", ")+").")
+	SetCompletions(fs, "output", slices.Concat(formats, KeyPrefixes(templates))...)
 }
 
-// Finish marks what is suppressed, writes every report and turns the document
-// into an exit code. A summary for people goes to standard error.
-func (o *OutputOptions) Finish(doc report.Document, j suppression.Judged) error {
-	if err := o.Suppress(doc, j); err != nil {
+// SuppressAndWrite marks the suppressed findings of doc, and then calls WriteReports.
+func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression.Judged) error {
+	if err := o.Suppress(doc, inputs); err != nil {
 		return err
 	}
-	return o.Conclude(doc)
+	return o.WriteReports(doc)
 }
 
-// Conclude is finish without suppressions.
-func (o *OutputOptions) Conclude(doc report.Document) error {
+// WriteReports writes doc to every destination, and a summary to standard error. It returns an
+// ExitError if doc calls for an exit code other than 0.
+func (o *OutputOptions) WriteReports(doc report.Document) error {
 	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
 		check.Mask(o.Variables.Mask)
 	}
 	doc.Seal()
-	for _, t := range o.Targets {
-		if err := o.write(t, doc); err != nil {
+	for _, t := range o.Destinations {
+		if err := o.writeReport(t, doc); err != nil {
 			return err
 		}
 	}
-	o.summarize(doc)
+	o.printSummary(doc)
 	if code := o.ExitCode(doc); code != ExitOK {
 		return ExitError{code}
 	}
 	return nil
 }
 
-// summarize tells people what was looked at; programs read their report.
-func (o *OutputOptions) summarize(doc report.Document) {
+// printSummary prints the summary line to standard error, if standard output gets a format that people
+// read.
+func (o *OutputOptions) printSummary(doc report.Document) {
 	if check, ok := doc.(*report.Check); ok {
-		// On one terminal the verdict is already in view. A log may have only one of the streams.
+		// On a terminal, the user has just seen the verdict. A log may capture only one of the streams,
+		// so there the summary repeats it.
 		check.VerdictShown = isTerminal(o.Out) && isTerminal(o.ErrOut)
 	}
+
 	s, ok := doc.(interface{ SummaryLine() string })
-	if ok && slices.ContainsFunc(o.Targets, func(t Target) bool {
-		return t.File == "-" && slices.Contains([]string{"table", "wide", "github"}, t.Format.Name)
-	}) {
+	isForPeople := func(d Destination) bool {
+		return d.File == "-" && slices.Contains([]string{"table", "wide", "github"}, d.Format.Name)
+	}
+	if ok && slices.ContainsFunc(o.Destinations, isForPeople) {
 		summary := o.Variables.Mask(s.SummaryLine())
 		if isTerminal(o.Out) && isTerminal(o.ErrOut) {
 			lines := lists.Map(strings.Split(summary, "\n"), func(line string) string { return o.Style().Wrap(line, "", "  ") })
@@ -215,7 +220,8 @@ func (o *OutputOptions) summarize(doc report.Document) {
 	}
 }
 
-// warnOfAssumption is for the log of a GitHub job, whose annotations have no place for it.
+// warnOfAssumption prints what the verdict assumes. Only -o github needs this, because GitHub
+// annotations have no place for it.
 func (o *OutputOptions) warnOfAssumption(doc report.Document) {
 	check, ok := doc.(*report.Check)
 	if !ok || o.Format != "github" {
@@ -226,19 +232,22 @@ func (o *OutputOptions) warnOfAssumption(doc report.Document) {
 	}
 }
 
-func (o *OutputOptions) write(t Target, doc report.Document) error {
-	c := o.Context()
-	if t.File == "-" {
+func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error {
+	c := o.ReportContext()
+	if dest.File == "-" {
 		c.Style = o.Style()
 	}
-	c.Style.Limit, c.Style.Complete = o.Limit, o.RequireComplete
+	c.Style.Limit = o.Limit
+	c.Style.Complete = o.RequireComplete
+
 	write := func(w io.Writer) error {
-		if err := t.Format.Report(w, doc, c); err != nil {
-			return fmt.Errorf("write %s report: %w", t.Format.Name, err)
+		if err := dest.Format.Report(w, doc, c); err != nil {
+			return fmt.Errorf("write %s report: %w", dest.Format.Name, err)
 		}
 		return nil
 	}
 	if o.Variables.Secret() {
+		// Render into memory first, so that the secret values can be masked.
 		var buf bytes.Buffer
 		if err := write(&buf); err != nil {
 			return err
@@ -248,14 +257,14 @@ func (o *OutputOptions) write(t Target, doc report.Document) error {
 			return err
 		}
 	}
-	if t.File == "-" {
+	if dest.File == "-" {
 		return workdir.Buffered(o.Out, write)
 	}
-	return workdir.StreamFile(t.File, write)
+	return workdir.StreamFile(dest.File, write)
 }
 
-// Context is what a report format needs beside the document.
-func (o *OutputOptions) Context() report.Context {
+// ReportContext returns what a report format needs in addition to the document.
+func (o *OutputOptions) ReportContext() report.Context {
 	c := report.Context{
 		Rules: catalog.Rules(), Version: o.Build.Version, FailOn: o.FailOn, Compact: o.compact,
 		Owner: report.Owner{Name: os.Getenv("JOB_NAME"), UID: os.Getenv("JOB_UID")},
@@ -266,7 +275,8 @@ func (o *OutputOptions) Context() report.Context {
 	return c
 }
 
-// Style asks the terminal; NO_COLOR and TERM=dumb switch colour off.
+// Style returns the width and colour for standard output. With --color auto, NO_COLOR and TERM=dumb
+// switch colour off.
 func (o *OutputOptions) Style() report.Style {
 	style := report.Style{Color: o.Color == "always"}
 	file, ok := o.Out.(*os.File)
@@ -282,13 +292,13 @@ func (o *OutputOptions) Style() report.Style {
 	return style
 }
 
-// Outcome says what becomes of the run.
+// Outcome applies --fail-on and --require-complete to doc.
 func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
 	policy := coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
 	return policy.Judge(doc.Findings(), doc.NotEvaluated())
 }
 
-// ExitCode is that of the outcome.
+// ExitCode returns the exit code for the outcome of doc.
 func (o *OutputOptions) ExitCode(doc report.Document) int {
 	switch o.Outcome(doc).Status {
 	case coverage.Passed:

@@ -12,36 +12,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// SelectionOptions are the flags that say which objects are reported, those of
-// `kubectl get`. Live, -n also limits what is read.
+// SelectionOptions holds the flags that select the objects to report, as in `kubectl get`. With a live
+// cluster, -n also limits what is read.
 type SelectionOptions struct {
 	AllNamespaces bool
-	labels        string
-	fields        string
+	labelSelector string
+	fieldSelector string
 }
 
 // AddFlags adds the selectors.
 func (o *SelectionOptions) AddFlags(fs *pflag.FlagSet) {
 	fs.BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "report objects of all namespaces; the default with files")
-	fs.StringVarP(&o.labels, "selector", "l", "", "report only objects whose labels match this selector")
-	fs.StringVar(&o.fields, "field-selector", "", "report only objects with these fields: "+strings.Join(selectableFields, ", "))
+	fs.StringVarP(&o.labelSelector, "selector", "l", "", "report only objects whose labels match this selector")
+	fs.StringVar(&o.fieldSelector, "field-selector", "", "report only objects with these fields: "+strings.Join(selectableFields, ", "))
 }
 
-// selectableFields are those that an API server selects custom resources by.
+// selectableFields are the fields by which an API server can select custom resources.
 var selectableFields = []string{"metadata.name", "metadata.namespace"}
 
-// Matcher applies both selectors, nil when there are none.
+// Matcher returns a predicate that applies both selectors, or nil if neither is set.
 func (o *SelectionOptions) Matcher() (func(*model.Object) bool, error) {
-	if o.labels == "" && o.fields == "" {
+	if o.labelSelector == "" && o.fieldSelector == "" {
 		return nil, nil
 	}
-	byLabel, err := labels.Parse(o.labels)
+	byLabel, err := labels.Parse(o.labelSelector)
 	if err != nil {
-		return nil, fmt.Errorf("--selector %q: %w", o.labels, err)
+		return nil, fmt.Errorf("--selector %q: %w", o.labelSelector, err)
 	}
-	byField, err := fields.ParseSelector(o.fields)
+	byField, err := fields.ParseSelector(o.fieldSelector)
 	if err != nil {
-		return nil, fmt.Errorf("--field-selector %q: %w", o.fields, err)
+		return nil, fmt.Errorf("--field-selector %q: %w", o.fieldSelector, err)
 	}
 	for _, r := range byField.Requirements() {
 		if !slices.Contains(selectableFields, r.Field) {
@@ -53,16 +53,17 @@ func (o *SelectionOptions) Matcher() (func(*model.Object) bool, error) {
 	}, nil
 }
 
-// ByLabel is --selector alone, after Matcher has accepted it. Without the flag, matches is nil.
+// ByLabel returns --selector and its predicate, which is nil without the flag. Matcher must have
+// validated the flag.
 func (o *SelectionOptions) ByLabel() (text string, matches func(*model.Object) bool) {
-	matches, _ = (&SelectionOptions{labels: o.labels}).Matcher()
-	return o.labels, matches
+	matches, _ = (&SelectionOptions{labelSelector: o.labelSelector}).Matcher()
+	return o.labelSelector, matches
 }
 
-// ByField is ByLabel for --field-selector.
+// ByField is like ByLabel, for --field-selector.
 func (o *SelectionOptions) ByField() (text string, matches func(*model.Object) bool) {
-	matches, _ = (&SelectionOptions{fields: o.fields}).Matcher()
-	return o.fields, matches
+	matches, _ = (&SelectionOptions{fieldSelector: o.fieldSelector}).Matcher()
+	return o.fieldSelector, matches
 }
 
 func labelsOf(o *model.Object) labels.Set {
@@ -73,8 +74,7 @@ func labelsOf(o *model.Object) labels.Set {
 	return out
 }
 
-// SelectedNamespace is the namespace that the report is limited to, "" for all:
-// with files only -n limits it, live it is the namespace of the context.
+// SelectedNamespace returns the namespace of -n. It returns "" with -A or without -n.
 func (o *InputOptions) SelectedNamespace() string {
 	if o.AllNamespaces || o.Config.Namespace == nil {
 		return ""

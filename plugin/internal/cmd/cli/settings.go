@@ -14,12 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// AddSettingsFlag offers --config to every command.
+// AddSettingsFlag adds --config.
 func (sh *Shared) AddSettingsFlag(fs *pflag.FlagSet) {
 	fs.StringVar(&sh.settingsFile, "config", "", "settings file (default: "+config.FileName+" in the working directory or a parent up to the root of the repository)")
 }
 
-// Settings reads the settings once. Without a file they are all unset.
+// Settings loads the settings file on the first call. Without a file, all settings are unset.
 func (sh *Shared) Settings() (*config.Loaded, error) {
 	if sh.Loaded != nil {
 		return sh.Loaded, nil
@@ -31,33 +31,38 @@ func (sh *Shared) Settings() (*config.Loaded, error) {
 	if sh.Loaded, err = config.Load(sh.settingsFile, dir); err != nil {
 		return nil, err
 	}
-	if used := sh.Loaded.File; sh.settingsFile == "" && filepath.Base(used) == settings.FileNames[0] {
-		if other := filepath.Join(filepath.Dir(used), settings.FileNames[1]); workdir.IsRegularFile(other) {
+
+	used := sh.Loaded.File
+	if sh.settingsFile == "" && filepath.Base(used) == settings.FileNames[0] {
+		// A .yaml file takes precedence over a .yml file in the same folder.
+		other := filepath.Join(filepath.Dir(used), settings.FileNames[1])
+		if workdir.IsRegularFile(other) {
 			fmt.Fprintf(sh.ErrOut, "warning: %s is not read, because %s is beside it: merge the two files\n", other, used)
 		}
 	}
 	return sh.Loaded, nil
 }
 
-// WarnOfUnusedSettings warns of inputs that have settings of their own. Settings are found
-// from the working directory, so a gate that those turn on would be off without a word.
+// WarnOfUnusedSettings warns if an input has a settings file other than the one in use. Settings are
+// searched from the working directory, so a gate that the input's own file enables would silently be
+// off.
 func (sh *Shared) WarnOfUnusedSettings(inputs []string) {
 	if sh.settingsFile != "" {
 		return
 	}
-	used, _ := os.Stat(sh.Loaded.File) // nil without settings, which is the same as no file
+	used, _ := os.Stat(sh.Loaded.File) // It is nil without settings, and then SameFile is false.
 	inputs = lists.Filter(inputs, func(input string) bool { return input != "" && input != "-" })
-	for _, name := range lists.Distinct(lists.Map(inputs, settingsOf)) {
-		if own, err := os.Stat(name); err == nil && !os.SameFile(own, used) {
+	for _, name := range lists.Distinct(lists.Map(inputs, nearestSettingsFile)) {
+		if info, err := os.Stat(name); err == nil && !os.SameFile(info, used) {
 			fmt.Fprintln(sh.ErrOut, report.Clean(fmt.Sprintf(
 				"warning: the settings in %s are not in use: run the command in %s, or pass --config %s", name, filepath.Dir(name), workdir.ShellWord(name))))
 		}
 	}
 }
 
-// settingsOf finds the settings nearest to an input, "" if there are none. Outside of a
-// repository only those in the input's own folder count.
-func settingsOf(input string) string {
+// nearestSettingsFile searches from an input up to the root of its repository, and returns the first
+// settings file or "". Outside a repository, only the input's own folder counts.
+func nearestSettingsFile(input string) string {
 	dir, err := filepath.Abs(input)
 	if err != nil {
 		return ""
@@ -65,26 +70,28 @@ func settingsOf(input string) string {
 	if workdir.IsRegularFile(dir) {
 		dir = filepath.Dir(dir)
 	}
-	nearest, own := "", ""
-	for at := dir; ; at = filepath.Dir(at) {
+
+	nearest, inInputDir := "", ""
+	for current := dir; ; current = filepath.Dir(current) {
 		for _, base := range settings.FileNames {
-			if name := filepath.Join(at, base); nearest == "" && workdir.IsRegularFile(name) {
+			if name := filepath.Join(current, base); nearest == "" && workdir.IsRegularFile(name) {
 				nearest = workdir.RelativePath(name)
 			}
 		}
-		if at == dir {
-			own = nearest
+		if current == dir {
+			inInputDir = nearest
 		}
-		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
+		if _, err := os.Lstat(filepath.Join(current, ".git")); err == nil {
 			return nearest
 		}
-		if at == filepath.Dir(at) {
-			return own
+		if current == filepath.Dir(current) {
+			return inInputDir
 		}
 	}
 }
 
-// SettingsRevisions gives the settings of any revision. Settings must have succeeded.
+// SettingsRevisions returns a reader for the settings at any git revision. Settings must have
+// succeeded.
 func (sh *Shared) SettingsRevisions() *settings.Revisions {
 	return &settings.Revisions{Current: sh.Loaded, Named: sh.settingsFile != "", Log: sh.ErrOut}
 }

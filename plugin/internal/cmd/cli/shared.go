@@ -15,25 +15,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Shared is what every command gets: where to write and how to reach a cluster.
+// Shared holds what every command needs: the streams, the kubeconfig flags and the settings.
 type Shared struct {
 	genericiooptions.IOStreams
 	Config *genericclioptions.ConfigFlags
 	Build  Build
 
-	settingsFile string
-	Loaded       *config.Loaded
+	settingsFile string         // The value of --config.
+	Loaded       *config.Loaded // The cached result of Settings.
 
-	// Variables are the values of placeholders, nil for commands that fill none in.
+	// Variables holds the values for ${NAME} in the input. It is nil for commands that substitute none.
 	Variables *source.Variables
-	// template is that of --output, for commands without a report.
+	// template is set by ChooseOutput if --output is yaml or a template.
 	template *report.Template
 }
 
-// ChooseOutput checks the --output of a command without a report. YAML and formats
-// with a template print what json has.
-func (sh *Shared) ChooseOutput(format *string, known ...string) error {
-	if slices.Contains(known, *format) {
+// ChooseOutput validates --output for a command that writes no report. For yaml or a template that is
+// not among nativeFormats, it changes *format to "json", and JSON then converts the output.
+func (sh *Shared) ChooseOutput(format *string, nativeFormats ...string) error {
+	if slices.Contains(nativeFormats, *format) {
 		return nil
 	}
 	t, err := report.NewTemplate(*format)
@@ -43,13 +43,14 @@ func (sh *Shared) ChooseOutput(format *string, known ...string) error {
 	case *format == "yaml":
 		t = report.YAML()
 	case t == nil:
-		return report.UnknownFormat(*format, append(known, "yaml"))
+		return report.UnknownFormat(*format, append(nativeFormats, "yaml"))
 	}
-	sh.template, *format = t, "json"
+	sh.template = t
+	*format = "json"
 	return nil
 }
 
-// JSON prints a value as --output wants it.
+// JSON prints v as JSON, or through the template that ChooseOutput selected.
 func (sh *Shared) JSON(v any) error {
 	if sh.template != nil {
 		return sh.template.Print(sh.Out, v)
@@ -68,5 +69,5 @@ type Build struct {
 	Repository, Image string
 }
 
-// Connection is that to the cluster of the flags.
+// Connection returns a connection to the cluster that the flags select.
 func (sh *Shared) Connection() *live.Connection { return live.NewConnection(sh.Config, sh.ErrOut) }

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Sanitized keeps secrets and CI commands out of standard error, whichever command or
-// library writes to it. A terminal is left as it is, so that progress bars can detect it.
+// Sanitized wraps standard error so that no command or library can print secrets or CI workflow
+// commands to it. A terminal outside CI is not wrapped, so that progress bars can detect it.
 func Sanitized(w io.Writer) io.Writer {
 	if file, ok := w.(*os.File); ok && term.IsTerminal(int(file.Fd())) && os.Getenv("CI") == "" {
 		return w
@@ -21,7 +21,7 @@ func Sanitized(w io.Writer) io.Writer {
 
 type sanitizingWriter struct{ out io.Writer }
 
-// Write takes one whole message.
+// Write expects a whole message in each call.
 func (w sanitizingWriter) Write(message []byte) (int, error) {
 	if _, err := io.WriteString(w.out, report.Sanitize(string(message))); err != nil {
 		return 0, err
@@ -34,9 +34,9 @@ func isTerminal(w io.Writer) bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// EscapeLines makes control characters in names harmless on a terminal; line
-// breaks stay, since errors may list several files.
-func EscapeLines(s string) string {
+// EscapeControlChars replaces control characters, which could manipulate a terminal. It keeps tabs and
+// line breaks, because an error may list several files.
+func EscapeControlChars(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '\n' || r == '\t' {
 			return r

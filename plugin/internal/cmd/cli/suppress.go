@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// SuppressOptions are the flags about findings that somebody accepted.
+// SuppressOptions holds the flags that suppress accepted findings.
 type SuppressOptions struct {
 	baseline       string
 	WriteBaseline  string
@@ -23,7 +23,7 @@ func (o *SuppressOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.noSuppressions, "no-suppressions", false, "ignore suppressions in annotations, comments and settings")
 }
 
-// Suppressions resolves the flags. Settings must have succeeded.
+// Suppressions returns the suppression options of the flags and settings. Settings must have succeeded.
 func (o *OutputOptions) Suppressions() suppression.Options {
 	return suppression.Options{
 		Baseline: o.baseline, WriteBaseline: o.WriteBaseline, BaselineOnly: o.noSuppressions,
@@ -31,23 +31,23 @@ func (o *OutputOptions) Suppressions() suppression.Options {
 	}
 }
 
-// Suppress marks what was accepted, and hides secrets.
-func (o *OutputOptions) Suppress(doc report.Document, j suppression.Judged) error {
+// Suppress marks the suppressed findings of doc, and masks secrets.
+func (o *OutputOptions) Suppress(doc report.Document, inputs suppression.Judged) error {
 	if _, err := o.Settings(); err != nil {
 		return err
 	}
-	return o.Suppressions().Apply(doc, j)
+	return o.Suppressions().Apply(doc, inputs)
 }
 
-// Suppressor knows everything that accepts findings of a run.
-func (o *OutputOptions) Suppressor(command string, j suppression.Judged) (suppress.Suppressor, error) {
+// Suppressor returns the suppressor for a run of command.
+func (o *OutputOptions) Suppressor(command string, inputs suppression.Judged) (suppress.Suppressor, error) {
 	if _, err := o.Settings(); err != nil {
 		return suppress.Suppressor{}, err
 	}
-	return o.Suppressions().Suppressor(command, j)
+	return o.Suppressions().Suppressor(command, inputs)
 }
 
-// SecretsOf finds the secret values of the input.
+// SecretsOf returns the secret values in the snapshots and variables.
 func (sh *Shared) SecretsOf(snapshots ...*model.Snapshot) *mask.Secrets {
 	return suppression.SecretsOf(sh.Variables, snapshots...)
 }

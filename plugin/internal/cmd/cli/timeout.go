@@ -11,8 +11,8 @@ import (
 
 // AddClusterFlags adds kubectl's flags that choose a cluster.
 //
-// It takes --request-timeout away from cli-runtime, which would make it an override of the
-// kubeconfig. With any such override, client-go no longer uses the configuration of a pod.
+// It applies --request-timeout itself, because cli-runtime would turn it into a kubeconfig override.
+// With any such override, client-go no longer uses the in-cluster configuration.
 func AddClusterFlags(flags *genericclioptions.ConfigFlags, fs *pflag.FlagSet) {
 	flags.AddFlags(fs)
 	timeout := flags.Timeout
@@ -20,12 +20,12 @@ func AddClusterFlags(flags *genericclioptions.ConfigFlags, fs *pflag.FlagSet) {
 	flag := fs.Lookup("request-timeout")
 	flag.Value = timeoutValue{flag.Value}
 	flags.WrapConfigFn = func(cfg *rest.Config) *rest.Config {
-		cfg.Timeout, _ = clientcmd.ParseTimeout(*timeout) // timeoutValue has accepted it
+		cfg.Timeout, _ = clientcmd.ParseTimeout(*timeout) // timeoutValue has validated it.
 		return cfg
 	}
 }
 
-// timeoutValue refuses what is no timeout.
+// timeoutValue is a flag value that accepts only valid timeouts.
 type timeoutValue struct{ pflag.Value }
 
 func (v timeoutValue) Set(text string) error {

@@ -1,4 +1,5 @@
-// Package completion is the `completion` command, and offers the names of a cluster to a shell.
+// Package completion is the `completion` command. It also completes flag values and object names for
+// the shell.
 package completion
 
 import (
@@ -17,17 +18,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// pluginName is the program that every way to install puts into PATH.
+// pluginName is the name of the plugin's executable in PATH.
 const pluginName = "kubectl-rollout_pin"
 
-// ProgramName is the program that kubectl asks for completions of the
-// plugin. Krew links one file a plugin, so somebody has to put it there.
+// ProgramName is the executable that kubectl runs to complete the plugin's arguments. Krew links only
+// one file for each plugin, so `completion install` creates this one.
 const ProgramName = "kubectl_complete-rollout_pin"
 
-// shimMark tells our own file from a foreign one of the same name.
-const shimMark = "# Written by `kubectl rollout-pin completion install`."
+// shimMarker identifies a file that this command wrote and may overwrite.
+const shimMarker = "# Written by `kubectl rollout-pin completion install`."
 
-const shim = "#!/bin/sh\n" + shimMark + "\n# kubectl runs it with the words typed so far and reads completions from it.\nexec kubectl-rollout_pin __complete \"$@\"\n"
+const shim = "#!/bin/sh\n" + shimMarker + "\n# kubectl runs it with the words typed so far and reads completions from it.\nexec kubectl-rollout_pin __complete \"$@\"\n"
 
 // Add adds the command, and lets all commands complete the values of their flags.
 func Add(root *cobra.Command, sh *cli.Shared) {
@@ -42,7 +43,8 @@ of the shells complete the program when you run it as ` + pluginName + `.`,
 		cmd.AddCommand(s.command(installedName(root)))
 	}
 	root.AddCommand(cmd)
-	// Cobra keeps completion functions for the life of the process, and with them all options.
+	// Register completion functions only on demand: cobra keeps them, and the options that they
+	// reference, for the life of the process.
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
 		if cmd.Name() == cobra.ShellCompRequestCmd {
 			completer{sh}.register(root)
@@ -63,36 +65,40 @@ func newCompletionInstallCommand(sh *cli.Shared) *cobra.Command {
 		Long: `Write ` + ProgramName + ` beside the plugin. kubectl runs it to complete
 "kubectl rollout-pin ..." in any shell that has kubectl completion. An existing
 file is replaced only if this command wrote it.`,
-		Args: cli.TakesNone("dir"),
+		Args: cli.NoArgs("dir"),
 		RunE: func(*cobra.Command, []string) error { return o.Run() },
 	}
 	cmd.Flags().StringVar(&o.dir, "dir", "", "folder to write to, which must be in PATH (default: the folder of the plugin)")
 	return cmd
 }
 
-// Run writes the file unless it is there already.
+// Run writes the completion executable, unless it is up to date.
 func (o *completionInstallOptions) Run() error {
-	dir, err := o.folder()
+	dir, err := o.installDir()
 	if err != nil {
 		return err
 	}
-	content, name := []byte(shim), filepath.Join(dir, ProgramName)
+	content := []byte(shim)
+	name := filepath.Join(dir, ProgramName)
 	if runtime.GOOS == "windows" {
-		// A copy of the program that acts by its name: Windows runs no scripts here.
+		// Windows cannot run the script. A copy of the plugin works too, because the plugin checks the
+		// name that it runs under.
 		name += ".exe"
-		if content, err = ownProgram(); err != nil {
+		if content, err = readOwnExecutable(); err != nil {
 			return err
 		}
 	}
+
 	switch old, err := os.ReadFile(name); {
 	case err == nil && bytes.Equal(old, content):
 		fmt.Fprintf(o.Out, "%s is up to date\n", name)
 		return nil
-	case err == nil && !bytes.Contains(old, []byte(shimMark)):
+	case err == nil && !bytes.Contains(old, []byte(shimMarker)):
 		return fmt.Errorf("%s exists and was not written by this command: remove it first, or choose another folder with --dir", name)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("read the present completion: %w", err)
 	}
+
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the folder: %w", err)
 	}
@@ -106,9 +112,9 @@ func (o *completionInstallOptions) Run() error {
 	return nil
 }
 
-// folder is where kubectl found the plugin: the link, not what it points to,
-// because only the link's folder is in PATH.
-func (o *completionInstallOptions) folder() (string, error) {
+// installDir returns --dir, or else the plugin's folder in PATH. It does not follow a symbolic link,
+// because the link's target may be outside PATH.
+func (o *completionInstallOptions) installDir() (string, error) {
 	if o.dir != "" {
 		return o.dir, nil
 	}
@@ -119,7 +125,7 @@ func (o *completionInstallOptions) folder() (string, error) {
 	return filepath.Dir(path), nil
 }
 
-func ownProgram() ([]byte, error) {
+func readOwnExecutable() ([]byte, error) {
 	path, err := os.Executable()
 	if err != nil {
 		return nil, fmt.Errorf("find the plugin itself: %w", err)

@@ -9,14 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
-// shell is one for which cobra writes a completion script.
+// shell describes a shell for which cobra can write a completion script.
 type shell struct {
 	name string
-	// load is the command that loads the script of a program, and startup the file that it belongs in.
-	load, startup string
-	// needs is what must be set up before.
-	needs string
-	write func(program *cobra.Command, w io.Writer, descriptions bool) error
+	// loadCommand loads the script, and belongs in startupFile. Its %s is the program name.
+	loadCommand, startupFile string
+	prerequisite             string
+	writeScript              func(program *cobra.Command, w io.Writer, descriptions bool) error
 }
 
 func shells() []shell {
@@ -42,7 +41,8 @@ func writePowerShell(program *cobra.Command, w io.Writer, descriptions bool) err
 	return program.GenPowerShellCompletion(w)
 }
 
-// installedName is the word that a script completes. A copy called rollout-pin keeps that name.
+// installedName returns the program name that a script completes. That is pluginName, unless the
+// program runs as a standalone copy named rollout-pin.
 func installedName(root *cobra.Command) string {
 	if root.DisplayName() == root.Name() {
 		return root.Name()
@@ -50,19 +50,20 @@ func installedName(root *cobra.Command) string {
 	return pluginName
 }
 
-// command prints the script. Cobra's own would complete the name of the root command, which is not the program's.
+// command returns the subcommand that prints the shell's script. Cobra's built-in one would complete
+// the root command's name, which differs from the program's.
 func (s shell) command(program string) *cobra.Command {
 	var noDescriptions bool
 	cmd := &cobra.Command{
 		Use:   s.name,
 		Short: "Print the completion script for " + s.name,
 		Long: fmt.Sprintf("Print a script that completes %s in %s. To load it in every shell, add the example to %s. %s\n\n"+
-			`To complete "kubectl rollout-pin", use "completion install" instead.`, program, s.name, s.startup, s.needs),
-		Example:           "  " + fmt.Sprintf(s.load, program),
-		Args:              cli.TakesNone(""),
+			`To complete "kubectl rollout-pin", use "completion install" instead.`, program, s.name, s.startupFile, s.prerequisite),
+		Example:           "  " + fmt.Sprintf(s.loadCommand, program),
+		Args:              cli.NoArgs(""),
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return s.write(&cobra.Command{Use: program}, cmd.OutOrStdout(), !noDescriptions)
+			return s.writeScript(&cobra.Command{Use: program}, cmd.OutOrStdout(), !noDescriptions)
 		},
 	}
 	cmd.Flags().BoolVar(&noDescriptions, "no-descriptions", false, "complete without descriptions")

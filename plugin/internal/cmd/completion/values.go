@@ -22,21 +22,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
-// Timeout bounds what a press of the tab key may cost.
+// Timeout limits how long a completion may take.
 const Timeout = 2 * time.Second
 
-// completionLimit bounds how many names are asked for.
+// completionLimit is the most names that are requested from a cluster.
 const completionLimit = 500
 
-// completer offers names. Every failure is silent: a completion that prints
-// errors into the command line is worse than none.
+// completer completes flag values. It ignores all errors, because they would be printed into the user's
+// command line.
 type completer struct{ *cli.Shared }
 
-// register gives a completion to every flag of a command and its subcommands that has one.
+// register installs the completion functions for the flags of cmd and its subcommands.
 func (c completer) register(cmd *cobra.Command) {
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if complete := c.of(cmd, f); complete != nil {
-			_ = cmd.RegisterFlagCompletionFunc(f.Name, complete) // fails for a flag that has one already
+		if complete := c.forFlag(cmd, f); complete != nil {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, complete) // It fails only if the flag already has one.
 		}
 	})
 	for _, sub := range cmd.Commands() {
@@ -44,68 +44,68 @@ func (c completer) register(cmd *cobra.Command) {
 	}
 }
 
-// of is nil for a flag that is left to the shell, which offers files.
-func (c completer) of(cmd *cobra.Command, f *pflag.Flag) cobra.CompletionFunc {
-	if values := cli.Offered(f); len(values) > 0 {
-		return among(f, func(*cobra.Command) []string { return values })
+// forFlag returns the completion function of a flag, or nil to let the shell offer files.
+func (c completer) forFlag(cmd *cobra.Command, f *pflag.Flag) cobra.CompletionFunc {
+	if values := cli.Completions(f); len(values) > 0 {
+		return completeFrom(f, func(*cobra.Command) []string { return values })
 	}
 	if !cmd.HasParent() {
-		return c.ofRoot(f)
+		return c.forKubectlFlag(f)
 	}
 	switch f.Name {
 	case "contexts":
-		return among(f, c.contexts)
+		return completeFrom(f, c.contexts)
 	case "cluster":
-		return among(f, namesOf("cluster"))
+		return completeFrom(f, objectNames("cluster"))
 	case "hosted-cluster":
-		return among(f, namesOf("hostedcluster"))
+		return completeFrom(f, objectNames("hostedcluster"))
 	case "configmap-namespace", "flux-namespace", "argocd-namespace":
-		return among(f, c.namespaces)
+		return completeFrom(f, c.namespaces)
 	case "base-ref":
-		return among(f, revisions)
+		return completeFrom(f, gitRefs)
 	case "upgrade":
-		return among(f, components)
+		return completeFrom(f, controllerNames)
 	case "allow-warning":
-		return among(f, lintRules)
+		return completeFrom(f, lintRules)
 	case "kustomize", "dir", "chart":
 		return cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs)
 	}
 	return nil
 }
 
-// ofRoot completes the flags of kubectl.
-func (c completer) ofRoot(f *pflag.Flag) cobra.CompletionFunc {
+func (c completer) forKubectlFlag(f *pflag.Flag) cobra.CompletionFunc {
 	switch f.Name {
 	case "namespace":
-		return among(f, c.namespaces)
+		return completeFrom(f, c.namespaces)
 	case "context":
-		return among(f, c.contexts)
+		return completeFrom(f, c.contexts)
 	case "cluster":
-		return among(f, func(*cobra.Command) []string { return slices.Sorted(maps.Keys(c.kubeconfig().Clusters)) })
+		return completeFrom(f, func(*cobra.Command) []string { return slices.Sorted(maps.Keys(c.kubeconfig().Clusters)) })
 	case "user":
-		return among(f, func(*cobra.Command) []string { return slices.Sorted(maps.Keys(c.kubeconfig().AuthInfos)) })
+		return completeFrom(f, func(*cobra.Command) []string { return slices.Sorted(maps.Keys(c.kubeconfig().AuthInfos)) })
 	}
 	return nil
 }
 
-// among offers the values that begin with what is typed; in a list, after its last comma.
-func among(f *pflag.Flag, values func(*cobra.Command) []string) cobra.CompletionFunc {
+// completeFrom returns a function that offers the values that start with the typed text. For a list
+// flag, it completes the item after the last comma.
+func completeFrom(f *pflag.Flag, values func(*cobra.Command) []string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if strings.Contains(typed, "=") { // as in sarif=FILE
 			return nil, cobra.ShellCompDirectiveDefault
 		}
-		before := ""
+		earlierItems := ""
 		if f.Value.Type() == "stringSlice" {
-			before = typed[:strings.LastIndex(typed, ",")+1]
+			earlierItems = typed[:strings.LastIndex(typed, ",")+1]
 		}
-		given := strings.Split(before, ",")
+		given := strings.Split(earlierItems, ",")
 		directive := cobra.ShellCompDirectiveNoFileComp
 		var out []string
 		for _, value := range values(cmd) {
-			if slices.Contains(given, value) || !strings.HasPrefix(before+value, typed) {
+			if slices.Contains(given, value) || !strings.HasPrefix(earlierItems+value, typed) {
 				continue
 			}
-			out = append(out, before+value)
+			out = append(out, earlierItems+value)
 			if strings.HasSuffix(value, "=") {
 				directive |= cobra.ShellCompDirectiveNoSpace
 			}
@@ -114,8 +114,8 @@ func among(f *pflag.Flag, values func(*cobra.Command) []string) cobra.Completion
 	}
 }
 
-// namesOf asks the command, which completes names behind their kind.
-func namesOf(kind string) func(*cobra.Command) []string {
+// objectNames lists the names of a kind by asking the command to complete the arguments "KIND <tab>".
+func objectNames(kind string) func(*cobra.Command) []string {
 	return func(cmd *cobra.Command) []string {
 		if cmd.ValidArgsFunction == nil {
 			return nil
@@ -138,8 +138,8 @@ func (c completer) namespaces(cmd *cobra.Command) []string {
 	return LiveNames(cmd.Context(), c.Config, schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, "")
 }
 
-// revisions are the branches and tags of the working directory's repository.
-func revisions(cmd *cobra.Command) []string {
+// gitRefs returns the branches and tags of the working directory's repository.
+func gitRefs(cmd *cobra.Command) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), Timeout)
 	defer cancel()
 	names, err := git.Run(ctx, ".", "for-each-ref", "--format=%(refname:short)", "refs/heads", "refs/remotes", "refs/tags")
@@ -149,8 +149,8 @@ func revisions(cmd *cobra.Command) []string {
 	return append(strings.Fields(names), "HEAD")
 }
 
-func components(*cobra.Command) []string {
-	return cli.Keys(lists.Map(provider.Controllers(), func(c *provider.Controller) string { return c.Name }))
+func controllerNames(*cobra.Command) []string {
+	return cli.KeyPrefixes(lists.Map(provider.Controllers(), func(c *provider.Controller) string { return c.Name }))
 }
 
 func lintRules(*cobra.Command) []string {
@@ -163,7 +163,8 @@ func lintRules(*cobra.Command) []string {
 	return out
 }
 
-// LiveNames lists names of a resource, as metadata only.
+// LiveNames returns the sorted names of a resource in the cluster. It fetches only metadata, and
+// ignores errors.
 func LiveNames(ctx context.Context, flags *genericclioptions.ConfigFlags, resource schema.GroupVersionResource, namespace string) []string {
 	if ctx == nil {
 		ctx = context.Background()

@@ -29,8 +29,8 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 	show := &cobra.Command{
 		Use:   "print",
 		Short: "Print the effective settings and the source of each",
-		Args:  cli.TakesNone(""),
-		RunE:  cli.Validated(o),
+		Args:  cli.NoArgs(""),
+		RunE:  cli.ValidateAndRun(o),
 	}
 	cli.AddOutputFlag(show.Flags(), &o.output, "table", "table", "json", "yaml")
 	cmd.AddCommand(show)
@@ -61,10 +61,10 @@ func (o *configPrintOptions) Run(context.Context) error {
 		_, err = o.Out.Write(data)
 		return err
 	}
-	return o.table(s)
+	return o.printTable(s)
 }
 
-func (o *configPrintOptions) table(s *config.Loaded) error {
+func (o *configPrintOptions) printTable(s *config.Loaded) error {
 	w := printers.GetNewTabWriter(o.Out)
 	fmt.Fprintln(w, "SETTING\tVALUE\tORIGIN")
 	for _, r := range s.Effective() {

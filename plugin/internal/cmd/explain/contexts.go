@@ -13,11 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// liveOptions are the flags of explain that are about clusters only.
+// liveOptions are the flags of explain that apply only to live clusters.
 type liveOptions struct {
 	contexts []string
-	// several tells that contexts were named; a shard may have none of them.
-	several bool
+	// multiContext is true if --contexts was given, even if this shard gets none of them.
+	multiContext bool
 	watchOptions
 }
 
@@ -26,29 +26,27 @@ func (o *liveOptions) addFlags(fs *pflag.FlagSet) {
 	o.watchOptions.addFlags(fs)
 }
 
-// validate checks that the flags fit to the rest.
 func (o *liveOptions) validate(e *Options) error {
-	o.several = len(o.contexts) > 0
+	o.multiContext = len(o.contexts) > 0
 	switch {
-	case o.several && !e.Live():
+	case o.multiContext && !e.Live():
 		return errors.New("--contexts cannot be used with --filename, --kustomize or --demo")
-	case o.several && e.InputOptions.Config.Context != nil && *e.InputOptions.Config.Context != "":
+	case o.multiContext && e.InputOptions.Config.Context != nil && *e.InputOptions.Config.Context != "":
 		return errors.New("--contexts and --context cannot be used together")
-	case o.several && e.WriteBaseline != "":
+	case o.multiContext && e.WriteBaseline != "":
 		return errors.New("--write-baseline accepts findings of one cluster: use --context")
-	case o.several && o.watch:
+	case o.multiContext && o.watch:
 		return errors.New("--watch follows one cluster: use --context")
 	}
 	o.contexts = lists.Set(o.contexts)
-	if o.several && e.shard != nil {
-		o.contexts = dealt(o.contexts, *e.shard)
+	if o.multiContext && e.shard != nil {
+		o.contexts = contextsOfShard(o.contexts, *e.shard)
 	}
 	return o.watchOptions.validate(e)
 }
 
-// dealt are the contexts of a shard: every N-th, so that no shard has two more than
-// another.
-func dealt(contexts []string, s report.Shard) []string {
+// contextsOfShard distributes the contexts round-robin, and returns the share of one shard.
+func contextsOfShard(contexts []string, s report.Shard) []string {
 	var out []string
 	for i := s.Index - 1; i < len(contexts); i += s.Of {
 		out = append(out, contexts[i])
@@ -56,19 +54,19 @@ func dealt(contexts []string, s report.Shard) []string {
 	return out
 }
 
-// explainContexts makes one report of several clusters. One that cannot be read
-// does not spoil the others; the exit code tells of it all the same.
+// explainContexts writes one report for several clusters. A cluster that cannot be read does not stop
+// the others, but sets the exit code.
 func (o *Options) explainContexts(ctx context.Context) error {
-	all, failures, err := explainrun.Contexts(ctx, o.request(), o.contexts)
+	all, failures, err := explainrun.Contexts(ctx, o.buildRequest(), o.contexts)
 	if err != nil {
 		return err
 	}
 	for _, failure := range failures {
-		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", report.Clean(failure.Context), cli.EscapeLines(failure.Err.Error()))
+		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", report.Clean(failure.Context), cli.EscapeControlChars(failure.Err.Error()))
 	}
 
-	err = o.Conclude(all)
-	// The report of a shard is handed on, and whoever merges the shards fails.
+	err = o.WriteReports(all)
+	// A shard does not fail here. Its report records the failure, and `report merge` fails.
 	if o.shard == nil && len(failures) > 0 {
 		return cli.ExitError{Code: cli.ExitFailed}
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestContextsAreDealt(t *testing.T) {
 	contexts := []string{"a", "b", "c", "d", "e"}
-	assert.Equal(t, []string{"a", "d"}, dealt(contexts, report.Shard{Index: 1, Of: 3}))
-	assert.Equal(t, []string{"c"}, dealt(contexts, report.Shard{Index: 3, Of: 3}))
-	assert.Empty(t, dealt(contexts, report.Shard{Index: 7, Of: 7}))
+	assert.Equal(t, []string{"a", "d"}, contextsOfShard(contexts, report.Shard{Index: 1, Of: 3}))
+	assert.Equal(t, []string{"c"}, contextsOfShard(contexts, report.Shard{Index: 3, Of: 3}))
+	assert.Empty(t, contextsOfShard(contexts, report.Shard{Index: 7, Of: 7}))
 }

@@ -121,8 +121,8 @@ secret/NAME says whose a Secret is, what boots from it, and whether it is safe t
 	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "sort the table by "+strings.Join(report.SortKeys(), ", ")+", or a field such as .metadata.name")
 	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print only the table rows")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
-	cli.Offer(fs, "operator-generation", explainflags.Generations()...)
-	cli.Offer(fs, "sort-by", report.SortKeys()...)
+	cli.SetCompletions(fs, "operator-generation", explainflags.Generations()...)
+	cli.SetCompletions(fs, "sort-by", report.SortKeys()...)
 	return cmd
 }
 
@@ -148,11 +148,10 @@ func (o *Options) Validate() error {
 	if _, err := version.ParseTolerant(o.controllers); o.controllers != "" && err != nil {
 		return fmt.Errorf("--controllers %q: %w: give a release such as v1.11.2", o.controllers, err)
 	}
-	return errors.Join(validateFilter(o.filter), o.liveOptions.validate(o), o.validatePast(), o.validateWorkload(), o.OutputOptions.Validate())
+	return errors.Join(validateFilter(o.filter), o.liveOptions.validate(o), o.validateSinceAndHistory(), o.validateWorkload(), o.OutputOptions.Validate())
 }
 
-// validatePast checks the flags that look back.
-func (o *Options) validatePast() error {
+func (o *Options) validateSinceAndHistory() error {
 	switch {
 	case len(o.since) == 0 && !o.history:
 		return nil
@@ -184,17 +183,17 @@ func (o *Options) validateWorkload() error {
 func (o *Options) Run(ctx context.Context) error {
 	switch {
 	case o.watch:
-		return o.follow(ctx)
-	case o.several:
+		return o.runWatch(ctx)
+	case o.multiContext:
 		return o.explainContexts(ctx)
 	}
 
-	answer, err := explainrun.Run(ctx, o.request())
+	answer, err := explainrun.Run(ctx, o.buildRequest())
 	if err != nil {
 		return err
 	}
 	if len(answer.Report.Secrets) > 0 {
-		return o.concludeSecrets(answer.Report)
+		return o.writeSecretReport(answer.Report)
 	}
 	if answer.Report.Count() == 0 {
 		fmt.Fprintln(o.InputOptions.ErrOut, answer.WhyEmpty)
@@ -205,14 +204,14 @@ func (o *Options) Run(ctx context.Context) error {
 	if answer.OnlyManifests {
 		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(manifestsHint, "", ""))
 	}
-	return o.Conclude(answer.Report)
+	return o.WriteReports(answer.Report)
 }
 
-// secretFormats are those that have a form for the answer about a Secret.
+// secretFormats are the formats that can show the result of `explain secret/NAME`.
 var secretFormats = []string{"table", "wide", "json", "yaml", "template"}
 
-func (o *Options) concludeSecrets(doc *report.Explain) error {
-	for _, target := range o.Targets {
+func (o *Options) writeSecretReport(doc *report.Explain) error {
+	for _, target := range o.Destinations {
 		if !slices.Contains(secretFormats, target.Format.Name) {
 			return fmt.Errorf("the format %s cannot show the answer about a Secret: use table, json or yaml", target.Format.Name)
 		}
@@ -220,7 +219,7 @@ func (o *Options) concludeSecrets(doc *report.Explain) error {
 	if o.Demo {
 		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(demoHint, "", ""))
 	}
-	return o.Conclude(doc)
+	return o.WriteReports(doc)
 }
 
 const demoHint = "The sample assumes hashes that no object records, so it tells secret states apart that a real cluster may not."
@@ -228,8 +227,7 @@ const demoHint = "The sample assumes hashes that no object records, so it tells 
 const manifestsHint = "The input has manifests, which do not show the state of a pool. " +
 	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
 
-// request is what the validated flags ask for.
-func (o *Options) request() explainrun.Request {
+func (o *Options) buildRequest() explainrun.Request {
 	req := o.Request()
 	req.Controllers = o.controllers
 	req.Since = o.since
@@ -239,17 +237,17 @@ func (o *Options) request() explainrun.Request {
 	req.Filter = o.filter
 	req.Shard = o.shard
 	req.Table = o.table
-	req.Detail = o.detail()
-	req.Wide = slices.ContainsFunc(o.Targets, func(t cli.Target) bool { return t.Format.Name == "wide" }) && !o.watch && !o.table.NoHeaders
+	req.Detail = o.neededDetail()
+	req.Wide = slices.ContainsFunc(o.Destinations, func(t cli.Destination) bool { return t.Format.Name == "wide" }) && !o.watch && !o.table.NoHeaders
 	req.Suppressions = o.Suppressions()
 	req.Log = o.InputOptions.ErrOut
 	return req
 }
 
-// detail is the most that any of the reports shows of several pools.
-func (o *Options) detail() explainrun.Detail {
+// neededDetail returns the highest level of detail that any of the report formats shows.
+func (o *Options) neededDetail() explainrun.Detail {
 	detail := explainrun.Rows
-	for _, target := range o.Targets {
+	for _, target := range o.Destinations {
 		if !target.Format.Rows {
 			return explainrun.Pages
 		}

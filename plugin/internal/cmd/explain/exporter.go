@@ -13,11 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// exporter serves the gauges of the latest reading.
+// exporter serves Prometheus metrics for the latest reading (poll) of the cluster.
 type exporter struct {
 	server  *http.Server
 	address net.Addr
-	// reading is nil until the first one has ended.
+	// reading is nil until the first poll has ended.
 	reading  atomic.Pointer[metrics.Reading]
 	lastRead time.Time
 }
@@ -31,15 +31,15 @@ func startExporter(address string) (*exporter, error) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /metrics", e.serveMetrics)
 	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
-	// It stays ready while the cluster cannot be read, so that Prometheus learns of that.
-	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) { e.current(w) })
+	// Stay ready while the cluster cannot be read, so that Prometheus can scrape that fact.
+	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) { e.readingOrError(w) })
 	e.server = &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second, WriteTimeout: time.Minute, IdleTimeout: 5 * time.Minute}
-	go func() { _ = e.server.Serve(listener) }() // it returns when the server is closed
+	go func() { _ = e.server.Serve(listener) }() // Serve returns when the server is closed.
 	return e, nil
 }
 
-// current is the reading. Without one, it answers the request with an error.
-func (e *exporter) current(w http.ResponseWriter) *metrics.Reading {
+// readingOrError returns the latest reading. If there is none, it answers 503 and returns nil.
+func (e *exporter) readingOrError(w http.ResponseWriter) *metrics.Reading {
 	reading := e.reading.Load()
 	if reading == nil {
 		http.Error(w, "the first read of the cluster has not ended", http.StatusServiceUnavailable)
@@ -48,7 +48,7 @@ func (e *exporter) current(w http.ResponseWriter) *metrics.Reading {
 }
 
 func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
-	reading := e.current(w)
+	reading := e.readingOrError(w)
 	if reading == nil {
 		return
 	}
@@ -58,7 +58,7 @@ func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", metrics.ContentType())
-	_, _ = w.Write(page.Bytes()) // the client notices
+	_, _ = w.Write(page.Bytes()) // The client notices a failed write.
 }
 
 func (e *exporter) publish(reading explainrun.Reading) {
@@ -70,7 +70,7 @@ func (e *exporter) publish(reading explainrun.Reading) {
 		if !p.Shown {
 			continue
 		}
-		p.Context, p.Cluster = report.Clean(p.Context), report.Clean(p.Cluster) // the server checks the other names
+		p.Context, p.Cluster = report.Clean(p.Context), report.Clean(p.Cluster) // The API server validates the other names.
 		r.Pools = append(r.Pools, p.Status)
 		for _, f := range p.Findings {
 			r.Findings[f]++
@@ -80,7 +80,7 @@ func (e *exporter) publish(reading explainrun.Reading) {
 	e.reading.Store(r)
 }
 
-// publishFailure withdraws the series of the pools, which are no longer known to be true.
+// publishFailure withdraws the pools' series, because they may be out of date.
 func (e *exporter) publishFailure() {
 	e.reading.Store(&metrics.Reading{Failed: true, At: e.lastRead})
 }

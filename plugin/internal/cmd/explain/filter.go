@@ -21,9 +21,9 @@ func addFilterFlags(f *explainrun.Filter, fs *pflag.FlagSet) {
 	fs.StringSliceVar(&f.Healths, "health", nil, "only pools with one of these healths, separated by commas: "+strings.Join(healthNames(), ", "))
 	fs.BoolVar(&f.Issues, "issues", false, "only pools with unsuppressed errors or warnings")
 	fs.StringSliceVar(&f.Rolls, "rolls", nil, "filter by whether machines are being or will be replaced: yes, no or unknown, separated by commas")
-	cli.Offer(fs, "state", report.States()...)
-	cli.Offer(fs, "health", healthNames()...)
-	cli.Offer(fs, "rolls", rollAnswers...)
+	cli.SetCompletions(fs, "state", report.States()...)
+	cli.SetCompletions(fs, "health", healthNames()...)
+	cli.SetCompletions(fs, "rolls", rollAnswers...)
 }
 
 func validateFilter(f explainrun.Filter) error {

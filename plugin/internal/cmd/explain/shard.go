@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// CompletionIndex is set in the pods of an Indexed Job, from 0.
+// CompletionIndex is the environment variable with a pod's 0-based index in an Indexed Job.
 const CompletionIndex = "JOB_COMPLETION_INDEX"
 
 // shardOptions say which part of a fleet is explained.
@@ -25,8 +25,7 @@ func (o *shardOptions) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.text, "shard", "", "explain shard I of N, as I/N, or as N in an Indexed Job; combine the results with \"report merge\"")
 }
 
-// complete reads the flag.
-func (o *shardOptions) complete(named bool) error {
+func (o *shardOptions) complete(hasPoolNames bool) error {
 	if o.text == "" {
 		return nil
 	}
@@ -42,7 +41,7 @@ func (o *shardOptions) complete(named bool) error {
 	switch {
 	case err != nil:
 		return fmt.Errorf("--shard %w", err)
-	case named:
+	case hasPoolNames:
 		return errors.New("--shard cannot be used with pool names")
 	}
 	o.shard = &s

@@ -60,27 +60,27 @@ func (o *watchOptions) validate(e *Options) error {
 // watcher is a run of explain --watch.
 type watcher struct {
 	*cli.Shared
-	watch    *explainrun.Watch
-	follower *follower
+	watch   *explainrun.Watch
+	printer *changePrinter
 	// exporter is nil without --metrics-address.
 	exporter *exporter
-	// unreadable are the kinds that could not be listed when the last lines were printed.
+	// unreadable are the kinds that could not be listed in the last printed poll.
 	unreadable []string
-	// failure is the error that was printed last, "" once a reading has succeeded.
-	failure string
+	// lastError is the error that was printed last. A successful poll clears it.
+	lastError string
 }
 
-// follow runs until it is interrupted, which is its regular end.
-func (o *Options) follow(ctx context.Context) error {
+// runWatch prints changes until it is interrupted, which counts as success.
+func (o *Options) runWatch(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	gctune.ExpectLongRun()
-	watch, err := explainrun.NewWatch(ctx, o.request(), explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})
+	watch, err := explainrun.NewWatch(ctx, o.buildRequest(), explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})
 	if err != nil {
 		return err
 	}
 	defer watch.Close()
-	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", limit: o.Limit}}
+	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, printer: &changePrinter{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", maxNames: o.Limit}}
 	if o.metricsAddress != "" {
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
@@ -94,17 +94,17 @@ func (o *Options) follow(ctx context.Context) error {
 	for watch.Wait(ctx) {
 		err := watch.Update(ctx)
 		if err == nil {
-			err = w.take()
+			err = w.processReading()
 		}
 		if err != nil && ctx.Err() == nil {
-			w.failed(err)
+			w.reportFailure(err)
 		}
 	}
-	w.notify(w.follower.summary())
+	w.printToStderr(w.printer.summary())
 	return nil
 }
 
-// start makes the first reading. An exporter outlives its failure, in order to report it.
+// start runs the first poll. With an exporter, a failure is not fatal, so that it can be reported.
 func (w *watcher) start(ctx context.Context) error {
 	if _, err := live.Open(w.Config); err != nil {
 		return err
@@ -113,38 +113,38 @@ func (w *watcher) start(ctx context.Context) error {
 		if w.exporter == nil || ctx.Err() != nil {
 			return err
 		}
-		w.failed(err)
+		w.reportFailure(err)
 		return nil
 	}
 	if err := w.watch.CheckNames(ctx); err != nil {
 		return err
 	}
-	return w.take()
+	return w.processReading()
 }
 
-// take publishes a reading, and prints what has changed.
-func (w *watcher) take() error {
+// processReading publishes the metrics of the latest poll, and prints what has changed.
+func (w *watcher) processReading() error {
 	reading := w.watch.Reading()
 	if w.exporter != nil {
 		w.exporter.publish(reading)
 	}
 	if note := w.watch.Note(); note != "" {
-		w.notify("warning: " + note)
+		w.printToStderr("warning: " + note)
 	}
 	for _, p := range reading.Refusals {
 		if slices.Contains(w.unreadable, p.Kind.Kind) {
 			continue
 		}
-		if w.follower.looks > 0 {
-			// A server that is starting refuses lists for a moment. Their pools are not gone.
+		if w.printer.polls > 0 {
+			// A starting API server refuses lists for a moment. Do not report their pools as gone.
 			w.printError(errors.New(p.Message))
 			return nil
 		}
-		w.notify("warning: " + report.Clean(p.Message) + ": " + p.How)
+		w.printToStderr("warning: " + report.Clean(p.Message) + ": " + p.How)
 	}
-	if w.failure != "" {
-		w.failure = ""
-		w.notify(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
+	if w.lastError != "" {
+		w.lastError = ""
+		w.printToStderr(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
 	}
 	w.unreadable = reading.Unreadable
 	all, shown := make([]pool.Status, len(reading.Pools)), make(map[pool.ID]bool, len(reading.Pools))
@@ -154,30 +154,29 @@ func (w *watcher) take() error {
 			shown[p.ID] = true
 		}
 	}
-	return w.follower.take(all, shown, w.watch.Now())
+	return w.printer.update(all, shown, w.watch.Now())
 }
 
-func (w *watcher) failed(err error) {
+func (w *watcher) reportFailure(err error) {
 	if w.exporter != nil {
 		w.exporter.publishFailure()
 	}
 	w.printError(err)
 }
 
-// printError tells an error once, however long it lasts.
+// printError prints an error, unless it repeats the previous one.
 func (w *watcher) printError(err error) {
-	if err.Error() == w.failure {
+	if err.Error() == w.lastError {
 		return
 	}
-	w.failure = err.Error()
+	w.lastError = err.Error()
 
-	if w.follower.json {
-		err = errors.Join(err, feed.WriteJSON(w.follower.out, feed.Event{Time: w.watch.Now(), Type: feed.Error, Message: err.Error()}))
+	if w.printer.json {
+		err = errors.Join(err, feed.WriteJSON(w.printer.out, feed.Event{Time: w.watch.Now(), Type: feed.Error, Message: err.Error()}))
 	}
-	w.notify(w.watch.Now().Format(time.RFC3339) + " error: " + cli.EscapeLines(err.Error()))
+	w.printToStderr(w.watch.Now().Format(time.RFC3339) + " error: " + cli.EscapeControlChars(err.Error()))
 }
 
-// notify writes a line to standard error.
-func (w *watcher) notify(text string) {
-	fmt.Fprint(w.ErrOut, feed.Line(w.ErrOut, text))
+func (w *watcher) printToStderr(text string) {
+	fmt.Fprint(w.ErrOut, feed.WrapLine(w.ErrOut, text))
 }

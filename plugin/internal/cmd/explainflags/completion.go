@@ -19,12 +19,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// completedKind is a kind whose names are offered.
+// completedKind is a kind whose object names the shell can complete.
 type completedKind struct {
 	model.GroupKind
-	// short is the name before the slash.
-	short string
-	// versions are those that servers have, the newest first.
+	// shortName is the kind's abbreviation, such as "md" in md/NAME.
+	shortName string
+	// versions are the API versions to try, newest first.
 	versions []string
 }
 
@@ -40,44 +40,48 @@ func completedKinds() []completedKind {
 	}
 }
 
-// completePools offers kinds and names as kubectl does: names of pools, "md/" and the like,
-// and after that or the word "md" the names of the kind.
+// completePools completes pool arguments as kubectl does. After a kind, as in "md/" or "md ", it offers
+// the names of that kind. Otherwise it offers the names of all pools, and prefixes such as "md/".
 func (o *Options) completePools(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	kinds, before := completedKinds(), ""
-	word, _, slash := strings.Cut(typed, "/")
-	if !slash && len(args) > 0 {
+	word, _, hasSlash := strings.Cut(typed, "/")
+	if !hasSlash && len(args) > 0 {
 		word = args[0]
 	}
-	named, ok := poolname.KindsNamed(word)
-	ok = ok && (slash || len(args) > 0)
-	if slash {
-		before = word + "/"
+	namedKinds, isKind := poolname.KindsNamed(word)
+	kindGiven := isKind && (hasSlash || len(args) > 0)
+	prefix := ""
+	if hasSlash {
+		prefix = word + "/"
 	}
-	kinds = slices.DeleteFunc(kinds, func(k completedKind) bool {
-		if ok {
-			return !slices.Contains(named, strings.ToLower(k.Kind))
+
+	kinds := slices.DeleteFunc(completedKinds(), func(k completedKind) bool {
+		if kindGiven {
+			return !slices.Contains(namedKinds, strings.ToLower(k.Kind))
 		}
-		return slash || k.GroupKind == pools.ClusterKind || k.GroupKind == nodepool.HostedClusterKind // a namespace, or names of pools
+		// Offer nothing after NAMESPACE/, and otherwise only pools.
+		return hasSlash || k.GroupKind == pools.ClusterKind || k.GroupKind == nodepool.HostedClusterKind
 	})
 	var out []string
-	for _, name := range o.completedNames(cmd.Context(), kinds) {
-		if strings.HasPrefix(before+name, typed) && !slices.Contains(args, before+name) {
-			out = append(out, before+name)
+	for _, name := range o.objectNames(cmd.Context(), kinds) {
+		if strings.HasPrefix(prefix+name, typed) && !slices.Contains(args, prefix+name) {
+			out = append(out, prefix+name)
 		}
 	}
+
 	directive := cobra.ShellCompDirectiveNoFileComp
-	if !ok && !slash {
+	if !kindGiven && !hasSlash {
 		for _, k := range completedKinds() {
-			if strings.HasPrefix(k.short, typed) {
-				out, directive = append(out, k.short+"/"), directive|cobra.ShellCompDirectiveNoSpace
+			if strings.HasPrefix(k.shortName, typed) {
+				out = append(out, k.shortName+"/")
+				directive |= cobra.ShellCompDirectiveNoSpace
 			}
 		}
 	}
 	return out, directive
 }
 
-// completedNames lists the objects of some kinds in the named files, else in the cluster.
-func (o *Options) completedNames(ctx context.Context, kinds []completedKind) []string {
+// objectNames returns the names of the objects of these kinds, from the cluster or the input files.
+func (o *Options) objectNames(ctx context.Context, kinds []completedKind) []string {
 	var out []string
 	if o.Live() {
 		found := make([][]string, len(kinds))
@@ -91,15 +95,16 @@ func (o *Options) completedNames(ctx context.Context, kinds []completedKind) []s
 		})
 		out = slices.Concat(found...)
 	} else {
-		out = o.namesOfFiles(ctx, kinds)
+		out = o.objectNamesInFiles(ctx, kinds)
 	}
 	return lists.Set(out)
 }
 
-func (o *Options) namesOfFiles(ctx context.Context, kinds []completedKind) []string {
+func (o *Options) objectNamesInFiles(ctx context.Context, kinds []completedKind) []string {
 	ctx, cancel := context.WithTimeout(ctx, completion.Timeout)
 	defer cancel()
-	opts, load := o.FileOptions(), source.Load
+	opts := o.FileOptions()
+	load := source.Load
 	if o.Demo {
 		load = explainrun.LoadDemo
 	} else if slices.Contains(opts.Filenames, "-") {

@@ -1,4 +1,4 @@
-// Package explainflags makes a request for explainrun of the flags that explain, wait and fn share.
+// Package explainflags builds an explainrun.Request from the flags that explain, wait and fn share.
 package explainflags
 
 import (
@@ -18,25 +18,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
 
-// Options are those flags. A command offers the ones that it needs.
+// Options holds the shared flags. Each command defines only those that it needs.
 type Options struct {
 	cli.InputOptions
-	Generation string
-	Assume     []string
-	Payloads   bool
-	Demo       bool
+	Generation string   // Which HyperShift operator behaviour to assume: auto, A, B or C.
+	Assume     []string // Facts about NodePools that no object records (--assume).
+	Payloads   bool     // Whether to inspect ignition payloads.
+	Demo       bool     // Whether to read the built-in sample.
 
 	selection  explainrun.Selection
 	stuckAfter string
 	parameters nodepool.Parameters
 }
 
-// New has the defaults.
+// New returns the default options.
 func New(sh *cli.Shared) Options {
 	return Options{InputOptions: cli.InputOptions{Shared: sh}, Generation: "auto"}
 }
 
-// Generations are the values of --operator-generation.
+// Generations returns the values of --operator-generation.
 func Generations() []string { return []string{"auto", "A", "B", "C"} }
 
 // AddSelectionFlags adds the arguments and flags that select pools, and --stuck-after.
@@ -67,7 +67,7 @@ func (o *Options) CompleteSelection(args []string) error {
 	return nil
 }
 
-// CompleteParameters resolves the flags that tell the rules what no object records.
+// CompleteParameters parses the flags that give the rules facts that no object records.
 func (o *Options) CompleteParameters() error {
 	o.parameters = nodepool.Parameters{Payloads: o.Payloads}
 	switch o.Generation {
@@ -83,14 +83,15 @@ func (o *Options) CompleteParameters() error {
 		if err != nil {
 			return fmt.Errorf("--assume: %w", err)
 		}
-		a.Pool = assumedPool(a.Pool)
+		a.Pool = normalizeNodePoolName(a.Pool)
 		o.parameters.Assume = append(o.parameters.Assume, a)
 	}
-	return o.completeLimits()
+	return o.completeStuckAfter()
 }
 
-// assumedPool gives the name in an assumption as the rules read it: NAME or NAMESPACE/NAME.
-func assumedPool(text string) string {
+// normalizeNodePoolName converts a reference such as np/NAME to NAME or NAMESPACE/NAME, which the rules
+// expect. Other text is returned unchanged.
+func normalizeNodePoolName(text string) string {
 	refs := poolname.Parse([]string{text})
 	if len(refs) != 1 || refs[0].Kind != "nodepool" || refs[0].Name == "" {
 		return text
@@ -98,8 +99,8 @@ func assumedPool(text string) string {
 	return path.Join(refs[0].Namespace, refs[0].Name)
 }
 
-// completeLimits takes --stuck-after from the flag, or else from the settings.
-func (o *Options) completeLimits() error {
+// completeStuckAfter takes --stuck-after from the flag, or else from the settings.
+func (o *Options) completeStuckAfter() error {
 	text := o.stuckAfter
 	if text == "" {
 		settings, err := o.Settings()
@@ -119,7 +120,7 @@ func (o *Options) completeLimits() error {
 // Live reports whether pools are read from clusters.
 func (o *Options) Live() bool { return !o.Demo && !o.FromFiles() }
 
-// Request is what the completed flags ask for.
+// Request builds the request from the completed flags.
 func (o *Options) Request() explainrun.Request {
 	return explainrun.Request{
 		Files:        o.FileOptions(),
@@ -133,7 +134,7 @@ func (o *Options) Request() explainrun.Request {
 	}
 }
 
-// ForGate returns the group explain of --checks.
+// ForGate returns the function that `check --checks explain` calls to report the state of the pools.
 func ForGate(sh *cli.Shared) checkrun.Explainer {
 	return func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
 		o := New(sh)

@@ -1,4 +1,5 @@
-// Package feed has what the commands that follow pools share: their pace, and the events that they print.
+// Package feed prints the stream of events of the commands that poll pools, and sets their polling
+// interval.
 package feed
 
 import (
@@ -18,12 +19,12 @@ type Type string
 
 // The types of events.
 const (
-	// Changed is a pool that is new to the feed, or differs from its last event.
+	// Changed reports a pool that is new or differs from its last event.
 	Changed Type = "pool"
 	Gone    Type = "gone"
-	// Revision is the progress of Flux or Argo CD.
+	// Revision reports the progress of Flux or Argo CD.
 	Revision Type = "revision"
-	// Error is a read that failed, and will be tried again.
+	// Error reports a failed read that will be retried.
 	Error Type = "error"
 	// Result is the last event of wait.
 	Result Type = "result"
@@ -40,7 +41,7 @@ type Event struct {
 	ExitCode *int
 }
 
-// eventJSON has the fields of an entry of a report's overview that show progress.
+// eventJSON is the JSON form of an Event. Its pool fields are named as in a report's overview.
 type eventJSON struct {
 	Time       time.Time     `json:"time"`
 	Type       Type          `json:"type"`

@@ -13,17 +13,17 @@ type Interval struct {
 }
 
 // AddFlag adds --interval.
-func (i *Interval) AddFlag(fs *pflag.FlagSet, usual time.Duration, usage string) {
-	fs.DurationVar(&i.Duration, "interval", usual, usage+"; unless given, it grows with the time that a poll takes")
+func (i *Interval) AddFlag(fs *pflag.FlagSet, defaultValue time.Duration, usage string) {
+	fs.DurationVar(&i.Duration, "interval", defaultValue, usage+"; unless given, it grows with the time that a poll takes")
 	i.flag = fs.Lookup("interval")
 }
 
-// After is the pause after a poll that began at some time. By default, a fleet that takes
-// long to read is read less often.
-func (i *Interval) After(begun time.Time) time.Duration {
-	const rest = 4
+// After returns the pause after a poll that began at pollStart. Unless --interval is given, a fleet
+// that takes long to read is read less often.
+func (i *Interval) After(pollStart time.Time) time.Duration {
+	const pauseToPollRatio = 4
 	if i.flag.Changed {
 		return i.Duration
 	}
-	return max(i.Duration, rest*time.Since(begun))
+	return max(i.Duration, pauseToPollRatio*time.Since(pollStart))
 }

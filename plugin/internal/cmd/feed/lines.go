@@ -6,9 +6,9 @@ import (
 	"unicode/utf8"
 )
 
-// Lines ends a text of several lines. A terminal would break those that are too long for it
-// inside a word, so they are wrapped. The others keep their spacing.
-func Lines(out io.Writer, text string) string { return wrapLong(text, terminalWidth(out)) }
+// WrapLines wraps the lines of text that are too long for the terminal, and ends each line with a
+// newline. Shorter lines keep their spacing.
+func WrapLines(out io.Writer, text string) string { return wrapLong(text, terminalWidth(out)) }
 
 func wrapLong(text string, width int) string {
 	var b strings.Builder

@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Line ends a line of text. For a terminal it is wrapped between words, under its own
-// indentation. For anything else it stays one line, which suits logs and grep.
-func Line(out io.Writer, text string) string { return wrap(text, terminalWidth(out)) }
+// WrapLine appends a newline to text. For a terminal it also wraps the text and keeps its indentation.
+// Otherwise the text stays one line, which suits logs and grep.
+func WrapLine(out io.Writer, text string) string { return wrap(text, terminalWidth(out)) }
 
 func wrap(text string, width int) string {
 	if width <= 0 {
@@ -24,7 +24,7 @@ func wrap(text string, width int) string {
 	return report.Style{Width: width}.Wrap(words, indent, indent+"  ") + "\n"
 }
 
-// terminalWidth is 0 for what is no terminal.
+// terminalWidth returns 0 if out is not a terminal.
 func terminalWidth(out io.Writer) int {
 	file, ok := out.(interface{ Fd() uintptr })
 	if !ok {
@@ -37,8 +37,8 @@ func terminalWidth(out io.Writer) int {
 	return width
 }
 
-// Machines gives the counts of a pool. It is empty if nothing is counted.
-func Machines(s pool.Status) string {
+// MachineCounts formats the known counts of a pool, such as "2 up to date, 3 desired".
+func MachineCounts(s pool.Status) string {
 	var parts []string
 	if s.UpToDate != nil {
 		parts = append(parts, fmt.Sprintf("%d up to date", *s.UpToDate))

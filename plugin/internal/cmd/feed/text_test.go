@@ -12,7 +12,7 @@ import (
 func TestLinesWrapBetweenWordsOnlyOnATerminal(t *testing.T) {
 	const text = "  NodePool clusters/workers is Stuck for a reason"
 	assert.Equal(t, "  NodePool\n    clusters/workers is\n    Stuck for a reason\n", wrap(text, 24))
-	assert.Equal(t, text+"\n", Line(&bytes.Buffer{}, text))
+	assert.Equal(t, text+"\n", WrapLine(&bytes.Buffer{}, text))
 }
 
 func TestOnlyLongLinesAreWrapped(t *testing.T) {

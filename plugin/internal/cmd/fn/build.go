@@ -27,17 +27,17 @@ const (
 	localConfigKey   = "config.kubernetes.io/local-config"
 )
 
-// indexKey carries an item's position through the rest of the build.
+// indexKey is the annotation that carries an item's index through the rest of the build.
 const indexKey = "config.k8s.io/rollout-pin-index"
 
-// builtItem is an object as the build will print it, and the item that it comes from.
+// builtItem is an object as the build will print it, and the input item that it comes from.
 type builtItem struct {
 	model.Value
-	given model.Value
+	original model.Value
 }
 
-// unfinished reports whether kustomize will still rename or drop an item, or update references to it.
-func unfinished(item model.Value) bool {
+// needsFinishing reports whether kustomize will still rename or drop an item.
+func needsFinishing(item model.Value) bool {
 	annotations := item.Get("metadata", "annotations")
 	if annotations.Get(previousNamesKey).Exists() || annotations.Get(needsHashKey).Exists() {
 		return true
@@ -45,11 +45,11 @@ func unfinished(item model.Value) bool {
 	return annotations.Get(kustomizeIDKey).Exists() && annotations.Get(localConfigKey).Exists()
 }
 
-// finishBuild does what kustomize does only after the last function: it adds hash suffixes,
-// updates name references and drops local configuration. The items carry kustomize's
-// state, so its own code can take over. It returns the ResourceList with the built items.
-func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
-	if !slices.ContainsFunc(c.items, unfinished) {
+// finishBuild does what kustomize does only after the last function: it adds hash suffixes, updates
+// name references and drops local configuration. It runs kustomize on the items, whose annotations
+// carry the state of the build. It fills c.built, and returns the built items as YAML.
+func (c *invocation) finishBuild(resourceList []byte) ([]byte, error) {
+	if !slices.ContainsFunc(c.items, needsFinishing) {
 		for _, item := range c.items {
 			c.built = append(c.built, builtItem{item, item})
 		}
@@ -57,8 +57,8 @@ func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
 	}
 	config := readBuildConfig(".")
 	if config.incomplete {
-		c.assumedReferences = slices.ContainsFunc(c.items, renamed)
-		config.configurations = append(config.configurations, usualReferences(c.items))
+		c.assumedReferences = slices.ContainsFunc(c.items, isRenamed)
+		config.configurations = append(config.configurations, assumedReferenceConfig(c.items))
 	}
 	built, err := runKustomize(c.nodes, config)
 	if err != nil && len(config.vars) > 0 {
@@ -67,7 +67,7 @@ func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
 		built, err = runKustomize(c.nodes, config)
 	}
 	if err != nil {
-		// The message of kustomize quotes whole objects, and those may be Secrets.
+		// Omit kustomize's message: it quotes whole objects, which may be Secrets.
 		return nil, errors.New("kustomize cannot resolve the names of the items: build without the function to see why")
 	}
 	items := make([]*yaml.Node, 0, built.Size())
@@ -81,7 +81,7 @@ func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
 	return resourceList, c.readBuilt(resourceList)
 }
 
-func renamed(item model.Value) bool {
+func isRenamed(item model.Value) bool {
 	annotations := item.Get("metadata", "annotations")
 	if annotations.Get(needsHashKey).Exists() {
 		return true
@@ -90,7 +90,7 @@ func renamed(item model.Value) bool {
 	return original != "" && original != item.Get("metadata", "name").Text()
 }
 
-func (c *fnCall) readBuilt(resourceList []byte) error {
+func (c *invocation) readBuilt(resourceList []byte) error {
 	docs, err := source.ParseDocuments("<stdin>", resourceList, source.Limits{})
 	if err != nil {
 		return err

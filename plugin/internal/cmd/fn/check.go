@@ -15,13 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// manifestGroups are the groups that judge the items as manifests. Check evaluates all but
-// render, for which it still reports how the items are written, such as repeated keys.
+// manifestGroups are the groups of checks that `check` runs on the items. For "render", it reports only
+// how the items are written, such as repeated keys.
 var manifestGroups = []string{"topology", "machinepool", "nodepool", "render"}
 
-// newRequest is that of `check -f -` with the functionConfig as its settings. A function never
-// reads a cluster.
-func (o *fnOptions) newRequest(ctx context.Context, call *fnCall) (*checkrun.Request, error) {
+// newRequest builds the request of `check -f -`, with the functionConfig as its settings.
+func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun.Request, error) {
 	input := cli.InputOptions{Shared: o.Shared, Filenames: []string{"-"}, Recursive: true, Now: o.now}
 	if err := errors.Join(input.Complete(), input.ReadVariables()); err != nil {
 		return nil, err
@@ -59,8 +58,8 @@ func (o *fnOptions) newRequest(ctx context.Context, call *fnCall) (*checkrun.Req
 	}, nil
 }
 
-// judgeChange evaluates the items as a change of the base.
-func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*report.Check, error) {
+// checkChange compares the items with the base, the previous state that the functionConfig names.
+func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
 	// A gate needs the verdict of every pool, whichever groups are listed.
 	if !req.Policy.Gates() {
 		req.PoolsOptional = call.poolsOptional()
@@ -76,11 +75,11 @@ func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*repo
 	return result.Report, nil
 }
 
-// poolsOptional reports whether the function is there for something else than pools.
-func (c *fnCall) poolsOptional() bool {
+// poolsOptional reports whether the function is configured for something other than pools.
+func (c *invocation) poolsOptional() bool {
 	switch {
 	case len(c.settings.Checks) > 0:
-		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.lists)
+		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.listsGroup)
 	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
 		return true
 	}

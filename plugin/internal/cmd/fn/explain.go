@@ -21,10 +21,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// judgePools explains the pools of the items and the base. Of an object that both have,
-// the copy from a cluster counts, because only that one has a status.
-func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *fnCall) (model.Result, error) {
-	entry := call.record.Open(coverage.PoolStates, model.NotEvaluated{
+// explainPools explains the pools of the items and the base (the previous state). If both have an
+// object, the copy from a cluster is used, because only that has a status.
+func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call *invocation) (model.Result, error) {
+	coverageEntry := call.coverage.Open(coverage.PoolStates, model.NotEvaluated{
 		ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
 	})
 
@@ -36,7 +36,7 @@ func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *f
 	for _, f := range doc.Findings() {
 		result.Findings = append(result.Findings, *f)
 	}
-	entry.Examined(doc.Count())
+	coverageEntry.Examined(doc.Count())
 	for _, p := range doc.Pools {
 		state := newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates)
 		// kustomize shows only the message, not the tags.
@@ -54,7 +54,7 @@ func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *f
 }
 
 // explainReport runs `explain -f - -f BASE`.
-func (o *fnOptions) explainReport(ctx context.Context, call *fnCall) (*report.Explain, error) {
+func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*report.Explain, error) {
 	baseNames, baseObjects, err := call.baseInput()
 	if err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (o *fnOptions) explainReport(ctx context.Context, call *fnCall) (*report.Ex
 	sh := *o.Shared
 	sh.In = bytes.NewReader(slices.Concat(call.manifests, []byte("\n---\n"), baseObjects))
 	if len(call.settings.Set)+len(call.settings.SetFrom) == 0 {
-		sh.Variables = nil // as in the command, which fills in no placeholders
+		sh.Variables = nil // Like the explain command, do not substitute variables.
 	}
 	explain := &o.explain
 	explain.InputOptions = cli.InputOptions{Shared: &sh, Filenames: lists.Distinct(append([]string{"-"}, baseNames...)), Recursive: true, Now: o.now}
@@ -80,11 +80,11 @@ func (o *fnOptions) explainReport(ctx context.Context, call *fnCall) (*report.Ex
 	return answer.Report, err
 }
 
-// poolState is what a result says about a pool, or about one of its Secrets.
+// poolState is an informational result about a pool or one of its Secrets.
 type poolState struct {
 	pool *model.ObjectRef
-	// about is "state" or "secret".
-	about   string
+	// topic is "state" or "secret".
+	topic   string
 	message string
 	tags    map[string]string
 }
@@ -92,7 +92,7 @@ type poolState struct {
 func newPoolState[State ~string](o *model.Object, status pool.Status, candidates []State) poolState {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
 	s := poolState{
-		pool: o.Ref(), about: "state", message: string(status.Health) + ": " + status.Summary,
+		pool: o.Ref(), topic: "state", message: string(status.Health) + ": " + status.Summary,
 		tags: map[string]string{"health": string(status.Health), "state": status.State, "candidates": strings.Join(names, ",")},
 	}
 	if cause := status.Cause; cause != nil && cause.Reason != health.Manifest {
@@ -104,7 +104,7 @@ func newPoolState[State ~string](o *model.Object, status pool.Status, candidates
 
 func newSecretState(o *model.Object, secret nodepool.Verdict) poolState {
 	s := poolState{
-		pool: o.Ref(), about: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),
+		pool: o.Ref(), topic: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),
 		tags: map[string]string{"secret": secret.Name, "verdict": string(secret.Fate)},
 	}
 	if secret.At != "" {
@@ -118,5 +118,5 @@ func (s poolState) result() *framework.Result {
 }
 
 func (s poolState) line() string {
-	return s.about + " " + s.pool.Kind + " " + s.pool.Namespace + "/" + s.pool.Name + ": " + s.message
+	return s.topic + " " + s.pool.Kind + " " + s.pool.Namespace + "/" + s.pool.Name + ": " + s.message
 }

@@ -1,4 +1,4 @@
-// Package fn is the `fn` command. It is the KRM function, and calls the other commands.
+// Package fn is the `fn` command, a KRM function that runs the checks of the other commands.
 package fn
 
 import (
@@ -19,12 +19,12 @@ import (
 
 // What a function may do with its items.
 const (
+	// The values of --emit.
 	emitItems = "items"
 	emitNone  = "none"
 )
 
-// fnOptions are the flags of `fn`. A function is configured by its
-// functionConfig; flags only help where there is none, and describe a dump in the base.
+// fnOptions are the flags of `fn`. Most configuration comes from the functionConfig instead.
 type fnOptions struct {
 	*cli.Shared
 	emit  string
@@ -54,16 +54,16 @@ pools, or Terraform modules in ConfigMaps.
 In kustomize, list the function under validators with "emit: none". A validator that
 returns its items always fails, and a transformer is silently skipped without
 --enable-exec.`,
-		Args: cli.TakesNone(""),
-		RunE: cli.Validated(o),
+		Args: cli.NoArgs(""),
+		RunE: cli.ValidateAndRun(o),
 	}
 	cmd.Flags().StringVar(&o.emit, "emit", "", "what to return: items or none (default: emit of the functionConfig, else items)")
 	cmd.Flags().BoolVar(&o.force, "force", false, "allow --emit none for items with file paths, although kpt then deletes those files")
 	cmd.Flags().StringVar(&o.now, "now", "", "time used for ages and expiry, RFC 3339 (default: the current time)")
 	cmd.Flags().StringArrayVar(&o.explain.Assume, "assume", nil, "for the explain group: supply a value that no object records, as [POOL:]KEY=VALUE; repeatable")
 	cmd.Flags().StringVar(&o.explain.Generation, "operator-generation", "auto", "for the explain group: HyperShift operator design: auto, A, B or C")
-	cli.Offer(cmd.Flags(), "emit", "items", "none")
-	cli.Offer(cmd.Flags(), "operator-generation", explainflags.Generations()...)
+	cli.SetCompletions(cmd.Flags(), "emit", "items", "none")
+	cli.SetCompletions(cmd.Flags(), "operator-generation", explainflags.Generations()...)
 	cmd.Flags().BoolVar(&o.explain.Payloads, "payloads", false, "for the explain group: compare the ignition payloads in NodePool Secrets; secret values are never shown")
 	return cmd
 }
@@ -76,19 +76,19 @@ func (o *fnOptions) Validate() error {
 	return nil
 }
 
-// Run reads, judges and writes. Nothing is written when something could not be
-// done: half a ResourceList would be taken for a whole one.
+// Run evaluates the ResourceList on standard input. After a failure it writes no ResourceList, because
+// a partial one could be mistaken for a complete one.
 func (o *fnOptions) Run(ctx context.Context) error {
-	call, err := o.read()
+	call, err := o.readInvocation()
 	if err != nil {
 		return err
 	}
-	doc, code, err := o.judge(ctx, call)
+	doc, code, err := o.runChecks(ctx, call)
 	if err != nil {
 		return err
 	}
 	doc.Mask(o.Variables.Mask)
-	lines := o.Variables.Mask(call.lines(doc))
+	lines := o.Variables.Mask(call.textReport(doc))
 	if code != cli.ExitFailed {
 		if err := call.write(o.Out, o.Variables.Mask, doc, code == cli.ExitOK); err != nil {
 			return err
@@ -103,38 +103,37 @@ func (o *fnOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-// judge runs the selected groups of checks over the items.
-func (o *fnOptions) judge(ctx context.Context, call *fnCall) (*report.Check, int, error) {
+// runChecks runs the selected groups of checks, and returns the report and the exit code.
+func (o *fnOptions) runChecks(ctx context.Context, call *invocation) (*report.Check, int, error) {
 	req, err := o.newRequest(ctx, call)
 	if err != nil {
 		return nil, 0, err
 	}
-	doc, err := judgeChange(ctx, *req, call)
+	doc, err := checkChange(ctx, *req, call)
 	if err != nil {
 		return nil, 0, err
 	}
 	// Each group applies suppressions as its command does.
 	for _, group := range []struct {
-		name  string
-		judge func(context.Context, *checkrun.Request, *fnCall) (model.Result, error)
-	}{{"render", o.judgeRender}, {"explain", o.judgePools}, {"lint", o.judgeModules}} {
+		name string
+		run  func(context.Context, *checkrun.Request, *invocation) (model.Result, error)
+	}{{"render", o.checkRenderVersions}, {"explain", o.explainPools}, {"lint", o.lintModules}} {
 		if !call.settings.Evaluates(group.name) {
 			continue
 		}
-		result, err := group.judge(ctx, req, call)
+		result, err := group.run(ctx, req, call)
 		if err != nil {
 			return nil, 0, req.MaskError(err)
 		}
 		doc.Merge(result)
 	}
-	call.record.Close(doc, &doc.Result)
+	call.coverage.Close(doc, &doc.Result)
 	doc.Seal()
 	return doc, o.output.ExitCode(doc), nil
 }
 
-// write encodes the ResourceList: the items as they came or none, and results, whose
-// text is masked.
-func (c *fnCall) write(w io.Writer, conceal func(string) string, doc *report.Check, passed bool) error {
+// write prints the ResourceList, with the masked results and, unless emit is none, the items.
+func (c *invocation) write(w io.Writer, mask func(string) string, doc *report.Check, passed bool) error {
 	nodes := c.nodes
 	switch {
 	case c.emit == emitNone:
@@ -153,7 +152,7 @@ func (c *fnCall) write(w io.Writer, conceal func(string) string, doc *report.Che
 		if c.rw.Results, err = kyaml.Parse(string(text)); err != nil {
 			return fmt.Errorf("encode results: %w", err)
 		}
-		sanitizeStrings(c.rw.Results.YNode(), conceal)
+		sanitizeStrings(c.rw.Results.YNode(), mask)
 	}
 	var buf bytes.Buffer
 	c.rw.Writer = &buf
@@ -164,12 +163,11 @@ func (c *fnCall) write(w io.Writer, conceal func(string) string, doc *report.Che
 	return err
 }
 
-// StampKey marks objects that the function has seen, so that a later step can
-// tell that the gate ran: kustomize skips a function in silence when its flags
-// are missing. The value is fixed, so a second run changes nothing.
+// StampKey is the annotation that proves that the function ran, because kustomize silently skips it
+// without the right flags. The value is fixed, so a second run changes nothing.
 const StampKey = "rollout-pin.dev/checked"
 
-func (c *fnCall) stamp() error {
+func (c *invocation) stamp() error {
 	for i, n := range c.nodes {
 		if i >= len(c.items) || !checkrun.Reads(model.NewObject(c.items[i].Node(), model.Origin{}).GroupKind()) {
 			continue

@@ -23,33 +23,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// fnCall is one call of the function.
-type fnCall struct {
-	// record has the coverage of the groups that the function runs itself.
-	record coverage.Record
+// invocation holds the input and the state of one call of the function.
+type invocation struct {
+	// coverage records what was evaluated by the groups of checks that do not run through `check`.
+	coverage coverage.Record
 
 	settings *config.Loaded
 	emit     string
-	// items are prepared trees for the rules, nodes the same items for the echo.
+	// items are the input objects for the rules. nodes are the same objects, for the output.
 	items []model.Value
 	nodes []*kyaml.RNode
 	rw    *kio.ByteReadWriter
-	// built are the items as the build will print them: with their final names, and
-	// without local configuration.
+	// built are the items with their final names, and without local configuration.
 	built []builtItem
-	// assumedReferences is set if the final names rest on the usual references.
+	// assumedReferences is true if the name references had to be guessed.
 	assumedReferences bool
-	// manifests are the built items as one List, without what the orchestrator added to them.
+	// manifests are the built items as one List, without the annotations of kustomize and kpt.
 	manifests []byte
 	// modules maps the name of each module tree to the ConfigMap that holds it.
 	modules map[string]*model.Object
-	// states are the results of the explain group that are no findings.
+	// states are the informational results of the explain group.
 	states []poolState
 }
 
-// read parses the input twice: first within budgets and into trees that rules
-// can walk, then by kyaml for an echo that keeps comments and style.
-func (o *fnOptions) read() (*fnCall, error) {
+// readInvocation parses the input twice: with size limits for the rules, and with kyaml for the output,
+// which keeps comments and style.
+func (o *fnOptions) readInvocation() (*invocation, error) {
 	data, err := io.ReadAll(o.In)
 	if err != nil {
 		return nil, fmt.Errorf("read standard input: %w", err)
@@ -65,20 +64,22 @@ func (o *fnOptions) read() (*fnCall, error) {
 		return nil, fmt.Errorf("standard input is not a %s: functions are called by kustomize or kpt; for a plain stream use check -f -", kio.ResourceListKind)
 	}
 	root := docs[0].Value
-	if err := validList(root); err != nil {
+	if err := validateResourceList(root); err != nil {
 		return nil, err
 	}
-	call := &fnCall{items: root.Get("items").Items()}
+
+	call := &invocation{items: root.Get("items").Items()}
 	if call.settings, err = functionSettings(root.Get("functionConfig")); err != nil {
 		return nil, err
 	}
 	o.Loaded = call.settings
 	call.emit = cmp.Or(o.emit, call.settings.Emit, emitItems)
 	if call.emit == emitNone && !o.force {
-		if err := call.guard(); err != nil {
+		if err := call.refuseItemsWithPaths(); err != nil {
 			return nil, err
 		}
 	}
+
 	call.rw = &kio.ByteReadWriter{Reader: bytes.NewReader(data), OmitReaderAnnotations: true, KeepReaderAnnotations: true}
 	if call.nodes, err = call.rw.Read(); err != nil {
 		return nil, errors.New("<stdin>: not a valid ResourceList")
@@ -90,8 +91,7 @@ func (o *fnOptions) read() (*fnCall, error) {
 	return call, err
 }
 
-// orchestratorPrefixes begin the annotations that kustomize and kpt put on items while
-// functions run. They never reach a cluster.
+// orchestratorPrefixes start the temporary annotations of the orchestrator, kustomize or kpt.
 var orchestratorPrefixes = []string{"config.kubernetes.io/", "internal.config.kubernetes.io/", "config.k8s.io/", "kustomize.config.k8s.io/"}
 
 // manifestList turns a ResourceList into a List that the commands read like any other
@@ -129,20 +129,19 @@ func dropOrchestratorAnnotations(item *kyaml.RNode) {
 		}
 	}
 	if len(kept) == 0 && len(node.Content) > 0 {
-		_, _ = metadata.Value.Pipe(kyaml.Clear("annotations")) // metadata is a mapping
+		_, _ = metadata.Value.Pipe(kyaml.Clear("annotations")) // This cannot fail on a mapping.
 	}
 	node.Content = kept
 }
 
 // hasBase reports whether the functionConfig gives the previous state.
-func (c *fnCall) hasBase() bool {
+func (c *invocation) hasBase() bool {
 	base := c.settings.Base
 	return base != nil && len(base.Objects)+len(base.Files) > 0
 }
 
-// baseInput returns the file names of the base. Objects in the functionConfig take the
-// place of files: the name is then "-", and stdin holds them.
-func (c *fnCall) baseInput() (names []string, stdin []byte, err error) {
+// baseInput returns the files of the base. For inline objects, it returns "-" and their YAML.
+func (c *invocation) baseInput() (names []string, stdin []byte, err error) {
 	if !c.hasBase() {
 		return nil, nil, nil
 	}
@@ -157,9 +156,8 @@ func (c *fnCall) baseInput() (names []string, stdin []byte, err error) {
 	return []string{"-"}, stdin, nil
 }
 
-// validList refuses a ResourceList whose items are not plainly there: what is not
-// judged must not pass.
-func validList(root model.Value) error {
+// validateResourceList rejects ambiguous or malformed items, which might otherwise pass unchecked.
+func validateResourceList(root model.Value) error {
 	for _, d := range model.RepeatedKeys(root, model.Origin{File: "<stdin>"}) {
 		if !strings.ContainsAny(d.Path, ".[") {
 			return fmt.Errorf("<stdin>:%d: key %s appears twice, first in line %d", d.Second.Line, d.Path, d.First.Line)
@@ -177,9 +175,8 @@ func validList(root model.Value) error {
 	return nil
 }
 
-// guard refuses to return no items when they name files: kpt and kustomize cfg
-// would delete those.
-func (c *fnCall) guard() error {
+// refuseItemsWithPaths guards "emit: none", with which kpt would delete the items' files.
+func (c *invocation) refuseItemsWithPaths() error {
 	for _, item := range c.items {
 		a := item.Get("metadata", "annotations")
 		for _, key := range []string{"internal.config.kubernetes.io/path", "config.kubernetes.io/path"} {

@@ -14,10 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
 
-// judgeModules lints the folders that the functionConfig names, and the ConfigMaps among
-// the items that hold module files.
-func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call *fnCall) (model.Result, error) {
-	entry := call.record.Open(coverage.Modules, model.NotEvaluated{
+// lintModules lints the Terraform modules in the functionConfig's folders and in ConfigMap items.
+func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
+	coverageEntry := call.coverage.Open(coverage.Modules, model.NotEvaluated{
 		ID: "input", Because: "there is no pool module to lint", How: "list its folder under spec.modules, or add a ConfigMap of its .tf files to the items",
 	})
 
@@ -28,7 +27,7 @@ func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call 
 	}
 
 	items := lists.Map(call.items, func(item model.Value) *model.Object { return model.NewObject(item.Node(), model.Origin{}) })
-	inItems, others, err := linter.ConfigMaps(items)
+	inItems, nonPoolModules, err := linter.ConfigMaps(items)
 	if err != nil {
 		return model.Result{}, err
 	}
@@ -39,9 +38,9 @@ func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call 
 
 	modules := slices.Concat(inFolders, inItems)
 	doc := modulelint.Report(modules)
-	entry.Examined(len(modules))
-	for _, m := range others {
-		entry.Missed(model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
+	coverageEntry.Examined(len(modules))
+	for _, m := range nonPoolModules {
+		coverageEntry.Missed(model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
 	}
 	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	return doc.Result, err

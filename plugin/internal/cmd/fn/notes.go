@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// noteLines say what was not evaluated. A function has no -o wide, so the line for the routine
-// notes gives their ids. The results have them all in full.
+// noteLines lists the checks that were not evaluated. Routine notes share one line with only their ids,
+// because a function has no -o wide. The results have all notes in full.
 func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	if doc.RequireComplete {
 		return groupedNotes(notes)
@@ -28,11 +28,11 @@ func noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	return append(lines, report.Clean(routineText(routine))+"; see `kubectl rollout-pin rules explain ID`")
 }
 
-// groupedNotes has one line for the notes that differ only in their object.
+// groupedNotes returns one line for each group of notes that differ only in their object.
 func groupedNotes(notes []model.NotEvaluated) []string {
 	var lines []string
 	for _, same := range lists.Groups(notes, func(n model.NotEvaluated) [2]string { return [2]string{n.ID, n.Because} }) {
-		lines = append(lines, report.Clean("not evaluated "+same[0].ID+objectsOf(same)+": "+same[0].Because))
+		lines = append(lines, report.Clean("not evaluated "+same[0].ID+objectList(same)+": "+same[0].Because))
 	}
 	return lines
 }
@@ -45,19 +45,18 @@ func routineText(notes []model.NotEvaluated) string {
 
 	byID := lists.Groups(notes, func(n model.NotEvaluated) string { return n.ID })
 	var parts []string
-	for _, group := range lists.Groups(byID, objectsOf) {
+	for _, group := range lists.Groups(byID, objectList) {
 		ids := lists.Set(lists.Map(group, func(same []model.NotEvaluated) string { return same[0].ID }))
-		parts = append(parts, strings.Join(ids, ", ")+objectsOf(group[0]))
+		parts = append(parts, strings.Join(ids, ", ")+objectList(group[0]))
 	}
 	slices.Sort(parts)
 	return "not evaluated for lack of input: " + strings.Join(parts, " and ")
 }
 
-// namedObjects is how many objects of a group of notes are named.
-const namedObjects = 3
+const maxNamedObjects = 3
 
-// objectsOf names them in parentheses. It is empty for notes about the whole build.
-func objectsOf(notes []model.NotEvaluated) string {
+// objectList names the notes' objects in parentheses, or returns "" if they have none.
+func objectList(notes []model.NotEvaluated) string {
 	var names []string
 	for _, n := range notes {
 		if n.Object != nil {
@@ -67,10 +66,10 @@ func objectsOf(notes []model.NotEvaluated) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return " (" + lists.Few(lists.Set(names), namedObjects) + ")"
+	return " (" + lists.Few(lists.Set(names), maxNamedObjects) + ")"
 }
 
-// helpLines send an author whom the gate blocks to the guide.
+// helpLines returns a link to the guide if the gate blocks the change.
 func helpLines(doc *report.Check) []string {
 	blocks := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }
 	if doc.FailOn == "never" || !slices.ContainsFunc(doc.Findings(), blocks) {

@@ -13,14 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// buildConfig is what the kustomizations of a build say about references. Kustomize does
-// not pass it to a function, but runs an exec function in the kustomization's folder.
+// buildConfig is what the kustomizations of a build declare about name references. Kustomize does not
+// pass it to a function, so it is read from the working directory.
 type buildConfig struct {
 	// configurations and crds are the contents of the files that those fields name.
 	configurations, crds [][]byte
 	vars                 []types.Var
-	// incomplete is set if a kustomization cannot be read: it is remote, or the function
-	// runs in a container.
+	// incomplete is true if a kustomization cannot be read, as when it is remote.
 	incomplete bool
 }
 
@@ -52,7 +51,7 @@ func (c *buildConfig) read(dir string, visited map[string]bool) {
 		case err == nil && info.IsDir():
 			c.read(name, visited)
 		case err != nil && !slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(entry)):
-			c.incomplete = true // a remote base
+			c.incomplete = true // The entry is a remote base.
 		}
 	}
 	c.configurations = append(c.configurations, c.readFiles(resolved, k.Configurations)...)
@@ -84,8 +83,7 @@ func readKustomization(dir string) (k types.Kustomization, ok bool) {
 	return k, false
 }
 
-// untypedReferences gives the kind behind the references of Cluster API and HyperShift
-// that do not state it, by the end of their path.
+// untypedReferences maps the path suffix of a reference that has no kind field to its kind.
 var untypedReferences = []struct{ suffix, kind string }{
 	{"/clusterName", "Cluster"},
 	{"/clusterName", "HostedCluster"},
@@ -107,9 +105,9 @@ type nameReference struct {
 	FieldSpecs []types.FieldSpec `json:"fieldSpecs"`
 }
 
-// usualReferences is a kustomize configuration under which every reference of the Cluster
-// API and HyperShift objects among the items follows its target.
-func usualReferences(items []model.Value) []byte {
+// assumedReferenceConfig returns a kustomize configuration that declares every reference in the Cluster
+// API and HyperShift items, so that references follow renamed objects.
+func assumedReferenceConfig(items []model.Value) []byte {
 	var references []nameReference
 	for _, item := range items {
 		group := model.GroupOf(item.Get("apiVersion").Text())
@@ -126,7 +124,7 @@ func usualReferences(items []model.Value) []byte {
 			}
 		}
 	}
-	text, _ := json.Marshal(map[string][]nameReference{"nameReference": references}) // strings always encode
+	text, _ := json.Marshal(map[string][]nameReference{"nameReference": references}) // Strings always encode.
 	return text
 }
 

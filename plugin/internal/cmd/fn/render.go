@@ -22,8 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// orchestratorFields are the orchestrator's annotations and the function's stamp, which
-// are no output of a renderer.
+// orchestratorFields match the annotations of kustomize, kpt and this function, which are ignored.
 var orchestratorFields = render.Globs(append(lists.Map(orchestratorPrefixes, func(prefix string) string {
 	return "/metadata/annotations/" + strings.ReplaceAll(prefix, "/", "~1") + "*"
 }), "/metadata/annotations/rollout-pin.dev~1checked"))
@@ -35,10 +34,10 @@ var noRenderPin = model.NotEvaluated{
 	How:     "give spec.renderPin in the functionConfig, or a RenderPin among the items",
 }
 
-// judgeRender compares the items with a RenderPin, and those that carry a render version
-// with the base.
-func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call *fnCall) (model.Result, error) {
-	pin, name, err := o.renderPin(ctx, call)
+// checkRenderVersions reports output that changed without a version bump. It compares the items with a
+// RenderPin (a stored fingerprint), and versioned items with the base (the previous build).
+func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Request, call *invocation) (model.Result, error) {
+	pin, name, err := o.findRenderPin(ctx, call)
 	if err != nil {
 		return model.Result{}, err
 	}
@@ -48,22 +47,22 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 		return model.Result{}, err
 	}
 
-	entry := call.record.Open(coverage.RenderVersions, noRenderPin)
+	coverageEntry := call.coverage.Open(coverage.RenderVersions, noRenderPin)
 	switch {
 	case pin != nil:
 		found.Subjects++
-		base, _ := readBase() // no objects do not match the pin
+		base, _ := readBase() // After an error the base is empty, so it will not match the pin.
 		if err := call.compareWithPin(ctx, pin, name, base, &found.Result); err != nil {
 			return model.Result{}, err
 		}
 	case found.Subjects > 0 && !call.hasBase():
 		found.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
 		found.Subjects = 0
-	case !call.lists("render"):
-		entry.NotNeeded() // a group that runs by default needs no subject
+	case !call.listsGroup("render"):
+		coverageEntry.NotNeeded() // The group ran only by default, so it may have nothing to check.
 	}
-	entry.Examined(found.Subjects)
-	entry.Missed(found.NotEvaluated...)
+	coverageEntry.Examined(found.Subjects)
+	coverageEntry.Missed(found.NotEvaluated...)
 
 	doc := &report.Render{}
 	doc.Name = "fn"
@@ -76,23 +75,23 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 	return doc.Result, err
 }
 
-// lists reports whether the functionConfig names a group, rather than leaving it to the default.
-func (c *fnCall) lists(group string) bool { return slices.Contains(c.settings.Checks, group) }
+// listsGroup reports whether the functionConfig names a group of checks explicitly.
+func (c *invocation) listsGroup(group string) bool { return slices.Contains(c.settings.Checks, group) }
 
 func renderNotCompared(object *model.ObjectRef, because, how string) model.Result {
 	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
 
-// compareVersions gives the items and the base to the gate's render check.
-func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*model.Object, error), namespace string) (rendercheck.Result, error) {
+// compareVersions compares the items that have a render version with the base.
+func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*model.Object, error), namespace string) (rendercheck.Result, error) {
 	var out rendercheck.Result
 	versioned := slices.ContainsFunc(c.items, rendercheck.HasVersion)
 	base, err := readBase()
 	switch {
 	case err != nil && versioned:
 		return out, err
-	case err != nil && c.lists("render"):
-		// The other groups take a base that must be rendered first, such as a chart.
+	case err != nil && c.listsGroup("render"):
+		// Do not fail: the other groups accept a base that must be rendered first, such as a chart.
 		out.Merge(renderNotCompared(nil, "the base is not plain manifests, so the removal of a render version would go unnoticed", "give the previous build as the base"))
 	}
 	if !versioned && !slices.ContainsFunc(base, hasVersion) {
@@ -104,8 +103,8 @@ func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*model.
 		return out, err
 	}
 	alignNamespaces(base, head, cmp.Or(namespace, "default"))
-	if !c.lists("render") {
-		base = withoutStored(base, &out.Result)
+	if !c.listsGroup("render") {
+		base = withoutLiveObjects(base, &out.Result)
 	}
 
 	bases := byOccurrence(base)
@@ -122,7 +121,8 @@ func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*model.
 
 func hasVersion(o *model.Object) bool { return rendercheck.HasVersion(o.Value) }
 
-// alignNamespaces spells the default namespace in the base as the items do, whose spelling is in stored baselines.
+// alignNamespaces makes the base write or omit the default namespace as head does. Stored baselines
+// depend on the form in head.
 func alignNamespaces(base, head []*model.Object, namespace string) {
 	resolved := func(o *model.Object) model.Reference {
 		ref := o.Reference()
@@ -141,8 +141,8 @@ func alignNamespaces(base, head []*model.Object, namespace string) {
 	}
 }
 
-// withoutStored leaves out the versioned objects of a cluster, whose defaults may look like changed output.
-func withoutStored(base []*model.Object, out *model.Result) []*model.Object {
+// withoutLiveObjects drops versioned objects from a cluster, whose defaults would look like changes.
+func withoutLiveObjects(base []*model.Object, out *model.Result) []*model.Object {
 	var rendered []*model.Object
 	for _, o := range base {
 		if hasVersion(o) && !o.Rendered() {
@@ -155,7 +155,7 @@ func withoutStored(base []*model.Object, out *model.Result) []*model.Object {
 	return rendered
 }
 
-// byOccurrence has the first object of each name under 0, the second under 1, and so on. The folders of a kpt package may repeat a name.
+// byOccurrence puts the nth object of each name under key n. A kpt package may repeat a name.
 func byOccurrence(objects []*model.Object) map[int][]*model.Object {
 	out := map[int][]*model.Object{}
 	seen := map[model.Reference]int{}
@@ -167,7 +167,7 @@ func byOccurrence(objects []*model.Object) map[int][]*model.Object {
 	return out
 }
 
-func (c *fnCall) baseObjects(ctx context.Context) ([]*model.Object, error) {
+func (c *invocation) baseObjects(ctx context.Context) ([]*model.Object, error) {
 	names, stdin, err := c.baseInput()
 	if err != nil || len(names) == 0 {
 		return nil, err
@@ -175,7 +175,7 @@ func (c *fnCall) baseObjects(ctx context.Context) ([]*model.Object, error) {
 	return readObjects(ctx, names, stdin)
 }
 
-// readObjects reads whole objects of any kind, also those in a List. The items are in no file of the user, so none has an origin.
+// readObjects reads objects of any kind, and unpacks Lists. The objects get no origin.
 func readObjects(ctx context.Context, names []string, stdin []byte) ([]*model.Object, error) {
 	docs, err := source.Documents(ctx, source.Options{Filenames: names, Recursive: true, Stdin: bytes.NewReader(stdin)})
 	if err != nil {
@@ -194,7 +194,7 @@ func readObjects(ctx context.Context, names []string, stdin []byte) ([]*model.Ob
 	return out, nil
 }
 
-func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*model.Object, out *model.Result) error {
+func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*model.Object, out *model.Result) error {
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
@@ -211,7 +211,7 @@ func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name strin
 	return nil
 }
 
-// pinnedBase is the base if that is the pinned output, and else nil. Unlike the pin, it can name the changed fields.
+// pinnedBase returns the base if it matches the pin, or else nil. It shows which fields changed.
 func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
 	values := lists.Map(objects, func(o *model.Object) model.Value { return o.Value })
 	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
@@ -221,18 +221,18 @@ func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
 	return base
 }
 
-// pinnedOutput is a build without the pin, as the pin's only case.
+// pinnedOutput converts a build, without the RenderPin itself, into the output of the pin's case.
 func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
 	docs := lists.Pick(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
 	opts := pin.Options()
 	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
 
 	output := render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{docs}}.Merge(opts)
-	output.Single = false // a function cannot be given the second render that the warning asks for
+	output.Single = false // Suppress the warning that asks for a second render: a function gets only one.
 	return []render.Output{output}
 }
 
-func (o *fnOptions) renderPin(ctx context.Context, call *fnCall) (pin *render.Pin, name string, err error) {
+func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *render.Pin, name string, err error) {
 	node := call.settings.RenderPin
 	if node != nil && node.Kind == yaml.ScalarNode {
 		text, err := source.ReadFile(ctx, "", node.Value)

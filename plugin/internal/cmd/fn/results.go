@@ -17,11 +17,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// results are the findings in the wire format of functions. Values of fields
-// are left out: they could be secret.
-func (c *fnCall) results(doc *report.Check) framework.Results {
-	open := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
-	return slices.Concat(lists.Map(open, c.result), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
+// results converts the report to KRM function results. It omits field values, which may be secret.
+func (c *invocation) results(doc *report.Check) framework.Results {
+	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
+	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
 }
 
 func notEvaluatedResult(n model.NotEvaluated) *framework.Result {
@@ -31,7 +30,7 @@ func notEvaluatedResult(n model.NotEvaluated) *framework.Result {
 	}
 }
 
-func (c *fnCall) result(f *model.Finding) *framework.Result {
+func (c *invocation) findingResult(f *model.Finding) *framework.Result {
 	r := &framework.Result{
 		Message: f.Message, Severity: framework.Severity(f.Severity), ResourceRef: resourceRef(f.Object),
 		Tags: map[string]string{"rule": f.Rule},
@@ -49,13 +48,13 @@ func (c *fnCall) result(f *model.Finding) *framework.Result {
 	if f.Field != "" {
 		r.Field = &framework.Field{Path: f.Field}
 	}
-	r.File = c.file(f.Object)
+	r.File = c.sourceFile(f.Object)
 	return r
 }
 
-// modulePosition is the place of a finding in a module file, "" for any other finding.
+// modulePosition returns the position of a finding in a Terraform module, or "" for other findings.
 func modulePosition(f *model.Finding) string {
-	inModule := module.IsModuleFile(f.File) || len(f.Path) > 0 // a data flow may begin in a template
+	inModule := module.IsModuleFile(f.File) || len(f.Path) > 0 // A data flow path may start in a template file.
 	if f.Object != nil || !inModule {
 		return ""
 	}
@@ -63,7 +62,7 @@ func modulePosition(f *model.Finding) string {
 }
 
 // locateInModule points a result at its module file, or at the key of the ConfigMap that holds the file.
-func (c *fnCall) locateInModule(r *framework.Result, f *model.Finding) {
+func (c *invocation) locateInModule(r *framework.Result, f *model.Finding) {
 	position := modulePosition(f)
 	if position == "" {
 		return
@@ -80,13 +79,13 @@ func (c *fnCall) locateInModule(r *framework.Result, f *model.Finding) {
 }
 
 // sanitizeStrings removes secrets and CI commands from results, which kpt prints as they are.
-func sanitizeStrings(n *kyaml.Node, conceal func(string) string) {
+func sanitizeStrings(n *kyaml.Node, mask func(string) string) {
 	if n.ShortTag() == kyaml.NodeTagString {
-		n.Value = report.Sanitize(conceal(n.Value))
+		n.Value = report.Sanitize(mask(n.Value))
 	}
 	for i, child := range n.Content {
 		if n.Kind != kyaml.MappingNode || i%2 == 1 {
-			sanitizeStrings(child, conceal)
+			sanitizeStrings(child, mask)
 		}
 	}
 }
@@ -101,15 +100,14 @@ func resourceRef(o *model.ObjectRef) *kyaml.ResourceIdentifier {
 	}
 }
 
-// file is where the orchestrator says that an object came from: kustomize does
-// with buildMetadata originAnnotations, kpt always.
-func (c *fnCall) file(ref *model.ObjectRef) *framework.File {
+// sourceFile returns an object's file. kpt records it always, kustomize with originAnnotations.
+func (c *invocation) sourceFile(ref *model.ObjectRef) *framework.File {
 	for _, item := range c.built {
 		o := model.NewObject(item.Node(), model.Origin{})
 		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
 			continue
 		}
-		return itemFile(model.NewObject(item.given.Node(), model.Origin{}))
+		return itemFile(model.NewObject(item.original.Node(), model.Origin{}))
 	}
 	return nil
 }

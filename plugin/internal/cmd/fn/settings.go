@@ -11,8 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
-// functionSettings reads the functionConfig: our own kind (strict), a ConfigMap
-// with flat keys as kpt passes arguments, a RenderPin, or none.
+// functionSettings reads a functionConfig: a RolloutPin, a ConfigMap with flat keys, or a RenderPin.
 func functionSettings(v model.Value) (*config.Loaded, error) {
 	const name = "functionConfig"
 	switch kind := v.Get("kind").Text(); {

@@ -19,19 +19,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// fixModules applies the mechanical fixes in memory first, then writes them. The
-// answer is the modules as they are then; with --diff nothing is written and the
-// answer is the modules as they were.
+// fixModules applies the automatic fixes, and returns the fixed modules. With --diff it prints the
+// fixes instead, and returns the modules unchanged.
 func (o *Options) fixModules(trees []*module.Tree, modules []*modulelint.Module) ([]*modulelint.Module, error) {
 	original := map[string]*module.Tree{}
 	for _, t := range trees {
 		original[t.Name] = t
 	}
-	accepted, err := o.Suppressor("lint", suppression.Judged{Clock: o.Clock})
+	suppressor, err := o.Suppressor("lint", suppression.Judged{Clock: o.Clock})
 	if err != nil {
 		return nil, err
 	}
-	fixed, refused := o.repair(modules, accepted)
+	fixed, refused := o.fixInMemory(modules, suppressor)
 	for _, r := range refused {
 		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(r))
 	}
@@ -79,21 +78,21 @@ func (o *Options) showDiff(files []fixedFile) error {
 	return err
 }
 
-// writeFixes writes each file as a whole, if it still is what was checked.
+// writeFixes writes the fixed files. It fails if a file changed after it was checked.
 func (o *Options) writeFixes(files []fixedFile) error {
 	for _, f := range files {
 		info, err := os.Stat(f.name)
 		if err != nil {
 			return fmt.Errorf("fix: %w", err)
 		}
-		now, err := os.ReadFile(f.name)
+		current, err := os.ReadFile(f.name)
 		if err != nil {
 			return fmt.Errorf("fix: %w", err)
 		}
-		if bytes.Equal(now, f.after) {
-			continue // read as part of two directories
+		if bytes.Equal(current, f.after) {
+			continue // The file belongs to two directories, and is already fixed.
 		}
-		if !bytes.Equal(now, f.before) {
+		if !bytes.Equal(current, f.before) {
 			return fmt.Errorf("fix %s: the file changed while it was being checked", f.name)
 		}
 		if err := errors.Join(workdir.WriteFile(f.name, f.after), os.Chmod(f.name, info.Mode().Perm())); err != nil {

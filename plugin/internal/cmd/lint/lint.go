@@ -108,9 +108,9 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of tfcapi-lint, for one module")
 	fs.BoolVar(&o.fix, "fix", false, "apply automatic fixes")
 	fs.BoolVar(&o.diff, "diff", false, "with --fix: show what would change, and write nothing")
-	cli.Offer(fs, "role", o.role)
-	cli.Offer(fs, "contract", o.contract)
-	cli.Offer(fs, "runtime", string(module.Terraform), string(module.OpenTofu))
+	cli.SetCompletions(fs, "role", o.role)
+	cli.SetCompletions(fs, "contract", o.contract)
+	cli.SetCompletions(fs, "runtime", string(module.Terraform), string(module.OpenTofu))
 }
 
 // Complete resolves arguments and flags.
@@ -124,7 +124,7 @@ func (o *Options) Complete(args []string) error {
 	return errors.Join(o.InputOptions.Complete(), o.ReadVariables())
 }
 
-// moduleFolder is the folder of a module's file. Any other argument stays as it is.
+// moduleFolder returns the folder of a Terraform file, and any other argument unchanged.
 func moduleFolder(argument string) string {
 	info, err := os.Stat(argument)
 	if err != nil || info.IsDir() || !module.IsModuleFile(filepath.Base(argument)) {
@@ -146,11 +146,11 @@ func (o *Options) Validate() error {
 	case o.strict && o.Flags.Changed("fail-on") && o.FailOn != "warning" && o.FailOn != "info":
 		return fmt.Errorf("--strict and --fail-on %s contradict each other", o.FailOn)
 	}
-	return errors.Join(o.validateCompatible(), o.validateFix(), o.validatePlans(), o.OutputOptions.Validate())
+	return errors.Join(o.validateJSONFlag(), o.validateFix(), o.validatePlans(), o.OutputOptions.Validate())
 }
 
-// validateCompatible checks what goes with --json.
-func (o *Options) validateCompatible() error {
+// validateJSONFlag checks --json, and selects the output format of tfcapi-lint.
+func (o *Options) validateJSONFlag() error {
 	switch {
 	case !o.compatibleJSON:
 		return nil
@@ -175,15 +175,16 @@ func (o *Options) validateFix() error {
 	return nil
 }
 
-// Run checks and writes the report.
+// Run lints and writes the report. A module that cannot be read fails the run, but not the report.
 func (o *Options) Run(ctx context.Context) error {
 	if o.strict && o.FailOn != "info" {
 		o.FailOn = "warning"
 	}
 	if o.diff {
-		o.Targets = slices.DeleteFunc(o.Targets, func(t cli.Target) bool { return t.File == "-" })
+		o.Destinations = slices.DeleteFunc(o.Destinations, func(t cli.Destination) bool { return t.File == "-" })
 	}
-	o.noteUnknownRules()
+	o.warnOfUnknownRules()
+
 	trees, failures := modulelint.ReadTrees(o.Dirs)
 	modules, err := o.linter().Modules(trees)
 	failures = errors.Join(failures, err)
@@ -192,25 +193,29 @@ func (o *Options) Run(ctx context.Context) error {
 			return errors.Join(failures, err)
 		}
 	}
+
 	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
 	doc.Name = "lint"
 	record := new(coverage.Record)
 	if len(o.Dirs) > 0 {
-		coverModules(record, trees, modules)
+		recordModuleCoverage(record, trees, modules)
 	}
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, m := range modules {
-		m.AddTo(doc, told)
+		m.AddTo(doc, reported)
 	}
-	if err := o.planned(doc, modules, record); err != nil {
+
+	if err := o.lintPlans(doc, modules, record); err != nil {
 		return errors.Join(failures, err)
 	}
-	snapshot, err := o.manifests(ctx, doc, record)
-	if failures = errors.Join(failures, err); failures != nil && len(doc.Modules) == 0 && snapshot == nil {
+	snapshot, err := o.lintManifests(ctx, doc, record)
+	failures = errors.Join(failures, err)
+	if failures != nil && len(doc.Modules) == 0 && snapshot == nil {
 		return failures
 	}
+
 	record.Close(doc, &doc.Result)
-	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
+	err = o.SuppressAndWrite(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	if failures == nil {
 		return err
 	}
@@ -221,8 +226,8 @@ func (o *Options) Run(ctx context.Context) error {
 	return failures
 }
 
-// coverModules expects a pool module in each named folder.
-func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
+// recordModuleCoverage notes each named folder in which no pool module was checked.
+func recordModuleCoverage(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
 	const how = "name a module's own folder, without --recursive"
 	entry := record.Open(coverage.Modules, model.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
 	entry.Examined(len(modules))
@@ -233,9 +238,8 @@ func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modu
 	}
 }
 
-// noteUnknownRules tells about ids of --allow-warning that no rule has; they
-// are no error, since a command line may come from another program.
-func (o *Options) noteUnknownRules() {
+// warnOfUnknownRules only warns, because the command line may have been written for another linter.
+func (o *Options) warnOfUnknownRules() {
 	for _, id := range o.allowWarnings {
 		if !slices.ContainsFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == id }) {
 			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", report.Clean(id))
@@ -245,7 +249,7 @@ func (o *Options) noteUnknownRules() {
 
 func (o *Options) linter() modulelint.Linter {
 	return modulelint.Linter{
-		Runtime: module.Runtime(o.Runtime), RuntimeGiven: o.runtimeGiven, Recursive: o.Recursive,
+		Runtime: module.Runtime(o.Runtime), RuntimeExplicit: o.runtimeGiven, Recursive: o.Recursive,
 		Ignore: o.Ignore, AllowWarnings: o.allowWarnings, Log: o.InputOptions.ErrOut,
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// manifests checks what --filename names; the snapshot is nil without it.
-func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *coverage.Record) (*model.Snapshot, error) {
+// lintManifests checks the manifests of --filename or --kustomize. Without them it returns nil.
+func (o *Options) lintManifests(ctx context.Context, doc *report.Lint, record *coverage.Record) (*model.Snapshot, error) {
 	if !o.FromFiles() {
 		return nil, nil
 	}
@@ -43,6 +43,7 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *cover
 	}
 
 	stats := snapshot.Stats()
-	doc.Summary.Read, doc.Summary.Objects = &stats, snapshot.Objects()
+	doc.Summary.Read = &stats
+	doc.Summary.Objects = snapshot.Objects()
 	return snapshot, nil
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// validatePlans checks what goes with --plan.
 func (o *Options) validatePlans() error {
 	switch {
 	case len(o.plans) > 2:
@@ -27,9 +26,8 @@ func (o *Options) validatePlans() error {
 	return nil
 }
 
-// planned adds what the plans say to the report; positions are those of the
-// modules that were read.
-func (o *Options) planned(doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
+// lintPlans evaluates the Terraform plans of --plan, and locates their findings in the modules.
+func (o *Options) lintPlans(doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
 	if len(o.plans) == 0 {
 		return nil
 	}
@@ -51,10 +49,10 @@ func (o *Options) planned(doc *report.Lint, modules []*modulelint.Module, record
 		return err
 	}
 	doc.Planned = answer
-	// What the source of the module proves already is told once.
+	// Drop the findings that linting the module's source has already reported.
 	result.Findings = slices.DeleteFunc(result.Findings, func(f model.Finding) bool {
-		return slices.ContainsFunc(doc.Result.Findings, func(told model.Finding) bool {
-			return told.Rule == f.Rule && (f.Subject == told.Subject || strings.HasSuffix(f.Subject, "."+told.Subject))
+		return slices.ContainsFunc(doc.Result.Findings, func(reported model.Finding) bool {
+			return reported.Rule == f.Rule && (f.Subject == reported.Subject || strings.HasSuffix(f.Subject, "."+reported.Subject))
 		})
 	})
 	doc.Result.Merge(model.Result{Findings: result.Findings})

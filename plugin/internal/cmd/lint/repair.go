@@ -17,13 +17,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// repair fixes modules in memory. A fix that would make them worse is left out;
-// refused tells which and why.
-func (o *Options) repair(modules []*modulelint.Module, accepted suppress.Suppressor) (fixed []*modulelint.Module, refused []string) {
-	groups := sharingFiles(modules)
-	parallel.Each(parallel.Processors, groups, func(_ int, r *repairs) {
-		r.options, r.accepted = o, accepted
-		r.try(r.flaws())
+// fixInMemory applies automatic fixes. It skips those that cause new findings, and explains in refused.
+func (o *Options) fixInMemory(modules []*modulelint.Module, suppressor suppress.Suppressor) (fixed []*modulelint.Module, refused []string) {
+	groups := groupBySharedFiles(modules)
+	parallel.Each(parallel.Processors, groups, func(_ int, r *fixGroup) {
+		r.options = o
+		r.suppressor = suppressor
+		r.tryFixes(r.initiallyFixable())
 	})
 	after := map[*modulelint.Module]*modulelint.Module{}
 	for _, r := range groups {
@@ -35,33 +35,34 @@ func (o *Options) repair(modules []*modulelint.Module, accepted suppress.Suppres
 	return lists.Map(modules, func(m *modulelint.Module) *modulelint.Module { return after[m] }), refused
 }
 
-// repairs are the fixes of modules that are read from common files.
-type repairs struct {
-	options  *Options
-	accepted suppress.Suppressor
-	// before are the modules as they were, after with the fixes that were taken.
+// fixGroup is a set of modules that share files, and so must be fixed together.
+type fixGroup struct {
+	options    *Options
+	suppressor suppress.Suppressor
+	// before are the original modules, and after the modules with the applied fixes.
 	before, after []*modulelint.Module
-	taken         []flaw
+	applied       []findingKey
 	refused       []string
 }
 
-// flaw is what a fix is for, wherever it has moved.
-type flaw struct{ rule, subject, file string }
+// findingKey identifies a finding, even after other fixes have moved it.
+type findingKey struct{ rule, subject, file string }
 
-func flawOf(f *model.Finding) flaw { return flaw{f.Rule, f.Subject, f.File} }
+func keyOf(f *model.Finding) findingKey { return findingKey{f.Rule, f.Subject, f.File} }
 
-// sharingFiles groups modules.
-func sharingFiles(modules []*modulelint.Module) []*repairs {
-	group, first := make([]int, len(modules)), map[string]int{}
+func groupBySharedFiles(modules []*modulelint.Module) []*fixGroup {
+	group := make([]int, len(modules)) // The group number of each module.
+	firstReader := map[string]int{}    // The first module that reads each file.
 	for i, m := range modules {
 		group[i] = i
 		m.Loaded.Walk(func(part *module.Module) {
 			for _, f := range part.Files {
-				other, read := first[f.Name]
-				if !read {
-					first[f.Name] = i
+				other, shared := firstReader[f.Name]
+				if !shared {
+					firstReader[f.Name] = i
 					continue
 				}
+				// Merge the group of module i into the group of the other module.
 				for k, old := 0, group[i]; k <= i; k++ {
 					if group[k] == old {
 						group[k] = group[other]
@@ -70,13 +71,15 @@ func sharingFiles(modules []*modulelint.Module) []*repairs {
 			}
 		})
 	}
-	of := map[int]*repairs{}
-	var out []*repairs
+
+	byNumber := map[int]*fixGroup{}
+	var out []*fixGroup
 	for i, m := range modules {
-		r := of[group[i]]
+		r := byNumber[group[i]]
 		if r == nil {
-			r = &repairs{}
-			of[group[i]], out = r, append(out, r)
+			r = &fixGroup{}
+			byNumber[group[i]] = r
+			out = append(out, r)
 		}
 		r.before = append(r.before, m)
 		r.after = r.before
@@ -84,41 +87,38 @@ func sharingFiles(modules []*modulelint.Module) []*repairs {
 	return out
 }
 
-// flaws lists what could be fixed at first.
-func (r *repairs) flaws() []flaw {
-	return lists.Distinct(lists.Map(r.fixable(r.before), flawOf))
+func (r *fixGroup) initiallyFixable() []findingKey {
+	return lists.Distinct(lists.Map(r.fixable(r.before), keyOf))
 }
 
-// try takes more fixes. Those that make the modules worse together are tried in
-// halves.
-func (r *repairs) try(more []flaw) {
-	if len(more) == 0 {
+// tryFixes applies more fixes. If they make the modules worse, it bisects them to find the bad ones.
+func (r *fixGroup) tryFixes(candidates []findingKey) {
+	if len(candidates) == 0 {
 		return
 	}
-	taken := slices.Concat(r.taken, more)
-	after, why := r.mend(taken)
+	taken := slices.Concat(r.applied, candidates)
+	after, regression := r.fixRepeatedly(taken)
 	switch {
-	case why == "":
-		r.taken, r.after = taken, after
-	case len(more) == 1:
-		r.refused = append(r.refused, fmt.Sprintf("%s: %s for %s is not fixed, because that would lead to %s", more[0].file, more[0].rule, more[0].subject, why))
+	case regression == "":
+		r.applied, r.after = taken, after
+	case len(candidates) == 1:
+		r.refused = append(r.refused, fmt.Sprintf("%s: %s for %s is not fixed, because that would lead to %s", candidates[0].file, candidates[0].rule, candidates[0].subject, regression))
 	default:
-		r.try(more[:len(more)/2])
-		r.try(more[len(more)/2:])
+		r.tryFixes(candidates[:len(candidates)/2])
+		r.tryFixes(candidates[len(candidates)/2:])
 	}
 }
 
-// fixRounds bounds how often fixes are applied and looked for again. Fixes that
-// touch the same text take one round each.
-const fixRounds = 20
+// maxFixRounds limits the rounds of fixing. Fixes that touch the same text take one round each.
+const maxFixRounds = 20
 
-// mend applies the fixes for some flaws, and for what only comes up behind them,
-// until none is left. why says what is worse then.
-func (r *repairs) mend(wanted []flaw) (after []*modulelint.Module, why string) {
-	refused := slices.DeleteFunc(r.flaws(), func(f flaw) bool { return slices.Contains(wanted, f) })
+// fixRepeatedly fixes the wanted findings, and any that those fixes uncover, starting from the original
+// modules. If the result is worse, regression says how.
+func (r *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Module, regression string) {
+	excluded := slices.DeleteFunc(r.initiallyFixable(), func(f findingKey) bool { return slices.Contains(wanted, f) })
 	after = r.before
-	for range fixRounds {
-		taken := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(refused, flawOf(f)) })
+	for range maxFixRounds {
+		taken := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(excluded, keyOf(f)) })
 		next, err := applyFixes(after, lists.Map(taken, func(f *model.Finding) *model.Fix { return f.Fix }))
 		if err != nil {
 			return nil, err.Error()
@@ -133,34 +133,34 @@ func (r *repairs) mend(wanted []flaw) (after []*modulelint.Module, why string) {
 		after = next
 	}
 	for i, m := range after {
-		if f := newFinding(r.before[i], m); f != nil {
+		if f := firstRegression(r.before[i], m); f != nil {
 			return nil, f.Rule + " for " + f.Subject
 		}
 	}
 	return after, ""
 }
 
-// fixable lists the findings with a fix that is proved and that nobody accepted.
-func (r *repairs) fixable(modules []*modulelint.Module) []*model.Finding {
+// fixable returns the findings that have edits, and are neither suppressed nor based on assumptions.
+func (r *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
 	return lists.Concat(modules, func(m *modulelint.Module) []*model.Finding {
-		accepted := r.accepted
-		accepted.Comments = m.Comments()
+		suppressor := r.suppressor
+		suppressor.Comments = m.Comments()
 		findings := report.Pointers(slices.Clone(m.Result.Findings))
-		accepted.Apply(findings)
+		suppressor.Apply(findings)
 		return lists.Filter(findings, func(f *model.Finding) bool {
 			return f.Fix != nil && len(f.Fix.Edits) > 0 && f.Suppressed == nil && !f.Assumed
 		})
 	})
 }
 
-// newFinding is the first finding that a module did not have, nil without one. A
-// declaration that was missing may get a milder finding in place of that.
-func newFinding(before, after *modulelint.Module) *model.Finding {
+// firstRegression returns the first new or more severe finding, or nil. A variable or output may get a
+// milder finding of another rule, as when a fix adds its missing declaration.
+func firstRegression(before, after *modulelint.Module) *model.Finding {
 	i := slices.IndexFunc(after.Result.Findings, func(f model.Finding) bool {
-		declared := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")
+		isDeclaration := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")
 		return !slices.ContainsFunc(before.Result.Findings, func(old model.Finding) bool {
-			milder := f.Severity.Rank() - old.Severity.Rank()
-			return old.Subject == f.Subject && (old.Rule == f.Rule && milder >= 0 || declared && milder > 0)
+			milderBy := f.Severity.Rank() - old.Severity.Rank()
+			return old.Subject == f.Subject && (old.Rule == f.Rule && milderBy >= 0 || isDeclaration && milderBy > 0)
 		})
 	})
 	if i < 0 {
@@ -169,8 +169,7 @@ func newFinding(before, after *modulelint.Module) *model.Finding {
 	return &after.Result.Findings[i]
 }
 
-// applyFixes returns the modules with changed files, not judged yet; nil when
-// nothing changes.
+// applyFixes returns edited, unevaluated copies of the modules, or nil if no file changes.
 func applyFixes(modules []*modulelint.Module, fixes []*model.Fix) ([]*modulelint.Module, error) {
 	edits := fix.Select(fixes)
 	changed := map[*module.Tree]*module.Tree{}

@@ -14,15 +14,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// unreadModules reports the modules in the folders of --filename, which reads manifests
-// only. It is an error if the user evidently meant them: the folder itself is a pool
-// module, or there is nothing else to check.
+// unreadModules reports Terraform modules in the folders of --filename, which reads only manifests. It
+// fails if the user evidently meant to lint them: the folder is a module, or has nothing else.
 func (o *Options) unreadModules(hasPools bool) ([]model.NotEvaluated, error) {
 	nothingElse := !hasPools && len(o.Dirs) == 0
 	var out []model.NotEvaluated
 	for _, name := range o.Filenames {
 		for _, dir := range o.moduleFolders(name) {
-			if o.checksModule(dir) {
+			if o.isLintedDir(dir) {
 				continue
 			}
 			if !nothingElse && !isPoolModule(dir) {
@@ -45,8 +44,7 @@ func (o *Options) unreadModules(hasPools bool) ([]model.NotEvaluated, error) {
 // moduleFolders lists the folders with module files at or below a path, sorted.
 func (o *Options) moduleFolders(root string) []string {
 	var out []string
-	// The separator makes the walk follow a root that is a link. What cannot be read was
-	// reported when the manifests were read.
+	// The trailing separator makes WalkDir follow a linked root. Read errors were reported earlier.
 	_ = filepath.WalkDir(root+string(filepath.Separator), func(name string, entry fs.DirEntry, err error) error {
 		relative, _ := filepath.Rel(root, name)
 		if err != nil || relative == "." {
@@ -65,9 +63,9 @@ func (o *Options) moduleFolders(root string) []string {
 	return slices.Compact(out)
 }
 
-// checksModule reports whether a folder is one of the arguments, or lies below one.
-func (o *Options) checksModule(dir string) bool {
-	target, _ := filepath.Abs(dir) // fails only without a working directory
+// isLintedDir reports whether dir is one of the arguments, or below one.
+func (o *Options) isLintedDir(dir string) bool {
+	target, _ := filepath.Abs(dir) // This fails only without a working directory.
 	return slices.ContainsFunc(o.Dirs, func(argument string) bool {
 		root, _ := filepath.Abs(argument)
 		relative, err := filepath.Rel(root, target)
@@ -75,7 +73,7 @@ func (o *Options) checksModule(dir string) bool {
 	})
 }
 
-// isPoolModule reports a folder whose module has the names of the contract.
+// isPoolModule reports whether dir holds a Terraform module that implements a MachinePool.
 func isPoolModule(dir string) bool {
 	tree, err := source.ModuleTree(dir)
 	if err != nil {

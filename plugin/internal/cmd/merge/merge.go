@@ -19,8 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// maxReport bounds the size of a report that is merged, in bytes.
-const maxReport = 256 << 20
+const maxReportBytes = 256 << 20
 
 type reportMergeOptions struct {
 	cli.OutputOptions
@@ -52,7 +51,9 @@ be read from ConfigMaps; see gitops/fleet. A missing shard is reported, with exi
   # reports that a Job stored in ConfigMaps
   kubectl rollout-pin report merge -n rollout-pin -l rollout-pin.dev/report=explain`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if (len(args) == 0) == (o.selector == "") {
+			hasFiles := len(args) > 0
+			hasSelector := o.selector != ""
+			if hasFiles == hasSelector {
 				return errors.New("name the reports as files, or their ConfigMaps with --selector")
 			}
 			if err := o.Validate(); err != nil {
@@ -72,20 +73,23 @@ type storedReport struct {
 	open func() (io.ReadCloser, error)
 }
 
-// Run merges and reports.
+// Run merges the reports and writes the result. Either all inputs are shards (parts of one `explain
+// --shard` run), or none is.
 func (o *reportMergeOptions) Run(ctx context.Context, files []string) error {
-	reports, err := o.reports(ctx, files)
+	reports, err := o.findReports(ctx, files)
 	if err != nil {
 		return err
 	}
-	shards, others := &report.Joined{}, &report.Merged{Base: report.Base{Name: o.Command}}
+
+	shards := &report.Joined{}
+	others := &report.Merged{Base: report.Base{Name: o.Command}}
 	for _, r := range reports {
 		data, err := r.read()
 		if err != nil {
 			return err
 		}
 		if report.IsShard(data) {
-			err = shards.Take(r.name, data, r.text)
+			err = shards.Take(r.name, data, r.openText)
 		} else {
 			err = others.Merge(data, r.name)
 		}
@@ -93,31 +97,37 @@ func (o *reportMergeOptions) Run(ctx context.Context, files []string) error {
 			return err
 		}
 	}
+
 	switch {
 	case shards.Len() == 0:
-		return o.Conclude(others)
+		return o.WriteReports(others)
 	case len(others.Sources) > 0:
 		return fmt.Errorf("%s is not a shard, but other inputs are: merge the shards first", report.Clean(others.Sources[0].File))
 	}
-	return o.join(shards)
+	return o.writeShards(shards)
 }
 
-// join writes the report of all shards. Without some of them it is no whole answer.
-func (o *reportMergeOptions) join(shards *report.Joined) error {
-	whole, err := shards.Join()
+// writeShards writes the joined report of the shards. If a shard is missing, the exit code is
+// ExitFailed whatever the findings are.
+func (o *reportMergeOptions) writeShards(shards *report.Joined) error {
+	complete, err := shards.Join()
 	if err != nil {
 		return err
 	}
-	if err := o.Conclude(shards); whole || err != nil && !errors.As(err, new(cli.ExitError)) {
+
+	err = o.WriteReports(shards)
+	writeFailed := err != nil && !errors.As(err, new(cli.ExitError))
+	if complete || writeFailed {
 		return err
 	}
 	return cli.ExitError{Code: cli.ExitFailed}
 }
 
-// reports are those that the arguments or the selector name.
-func (o *reportMergeOptions) reports(ctx context.Context, files []string) ([]storedReport, error) {
+// findReports returns the reports that the files or the selector name. It keeps standard input in
+// memory, so that it can be read again.
+func (o *reportMergeOptions) findReports(ctx context.Context, files []string) ([]storedReport, error) {
 	if o.selector != "" {
-		return o.configMaps(ctx)
+		return o.reportsInConfigMaps(ctx)
 	}
 	out := make([]storedReport, len(files))
 	for i, name := range files {
@@ -125,17 +135,16 @@ func (o *reportMergeOptions) reports(ctx context.Context, files []string) ([]sto
 		if name != "-" {
 			continue
 		}
-		data, err := io.ReadAll(io.LimitReader(o.In, maxReport+1))
+		data, err := io.ReadAll(io.LimitReader(o.In, maxReportBytes+1))
 		if err != nil {
 			return nil, fmt.Errorf("read report: %w", err)
 		}
-		out[i] = stored(name, data)
+		out[i] = reportFromBytes(name, data)
 	}
 	return out, nil
 }
 
-// configMaps are the reports that lie in the cluster.
-func (o *reportMergeOptions) configMaps(ctx context.Context) ([]storedReport, error) {
+func (o *reportMergeOptions) reportsInConfigMaps(ctx context.Context) ([]storedReport, error) {
 	c, err := live.Open(o.Config)
 	if err != nil {
 		return nil, err
@@ -151,7 +160,7 @@ func (o *reportMergeOptions) configMaps(ctx context.Context) ([]storedReport, er
 	var out []storedReport
 	for _, m := range found {
 		if data := m.BinaryData[report.ConfigMapKey]; data != nil {
-			out = append(out, unzipped(stored("configmap/"+m.Name, data)))
+			out = append(out, withGunzip(reportFromBytes("configmap/"+m.Name, data)))
 		}
 	}
 	if len(out) == 0 {
@@ -160,11 +169,11 @@ func (o *reportMergeOptions) configMaps(ctx context.Context) ([]storedReport, er
 	return out, nil
 }
 
-func stored(name string, data []byte) storedReport {
+func reportFromBytes(name string, data []byte) storedReport {
 	return storedReport{name, func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
 }
 
-func unzipped(r storedReport) storedReport {
+func withGunzip(r storedReport) storedReport {
 	return storedReport{r.name, func() (io.ReadCloser, error) {
 		f, err := r.open()
 		if err != nil {
@@ -174,8 +183,8 @@ func unzipped(r storedReport) storedReport {
 	}}
 }
 
-// text opens the report, and decodes it.
-func (r storedReport) text() (io.ReadCloser, error) {
+// openText opens the report and converts it to UTF-8.
+func (r storedReport) openText() (io.ReadCloser, error) {
 	f, err := r.open()
 	if err != nil {
 		return nil, err
@@ -191,12 +200,12 @@ func (r storedReport) text() (io.ReadCloser, error) {
 }
 
 func (r storedReport) read() ([]byte, error) {
-	f, err := r.text()
+	f, err := r.openText()
 	if err != nil {
 		return nil, fmt.Errorf("read report: %w", err)
 	}
 	defer f.Close()
-	data, err := workdir.ReadMost(f, maxReport)
+	data, err := workdir.ReadMost(f, maxReportBytes)
 	if err != nil {
 		return nil, fmt.Errorf("read report %s: %w", r.name, err)
 	}

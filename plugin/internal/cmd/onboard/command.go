@@ -56,7 +56,7 @@ and nothing is downloaded without --fetch.`,
 
   # write the settings and the CI job
   kubectl rollout-pin init --fetch --write`,
-		Args: cli.TakesNone("filename"),
+		Args: cli.NoArgs("filename"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := o.Validate(); err != nil {
 				return err
@@ -69,13 +69,13 @@ and nothing is downloaded without --fetch.`,
 	}
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
-	o.flags.Offer(checkflags.Remote...)
-	o.flags.Offer("ignore")
+	o.flags.Expose(checkflags.RemoteSourceFlags...)
+	o.flags.Expose("ignore")
 	fs.StringVarP(&o.folder, "filename", "f", "", "folder with the manifests (default: the root of the repository)")
 	fs.IntVar(&o.history, "history", 30, "number of commits to replay")
 	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
 	fs.StringVar(&o.ci, "ci", "", "job to write: github, gitlab or none (default: what the repository uses)")
-	cli.Offer(fs, "ci", GitHub, GitLab, NoCI)
+	cli.SetCompletions(fs, "ci", GitHub, GitLab, NoCI)
 	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the job installs the plugin (default: the origin of this binary)")
 	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the job downloads, or commit that it builds (default: that of this binary)")
 	cli.AddOutputFlag(fs, &o.output, "table", "table", "wide", "json", "yaml")
@@ -111,7 +111,7 @@ func (o *setupOptions) Complete(cmd *cobra.Command) error {
 	if text := strings.Join(o.setup.FetchAllow, " "); o.write && mask.Text(text) != text {
 		return errors.New("--fetch-allow seems to contain a credential, and would be committed: name only the host")
 	}
-	// As a flag it wins over the setting, so that only --fetch connects.
+	// Always set the flag, so that the setting "fetch" cannot cause downloads without --fetch.
 	if err := o.flags.Set("fetch", strconv.FormatBool(given.Fetch)); err != nil {
 		return err
 	}
@@ -140,15 +140,16 @@ func (o *setupOptions) findRepository(ctx context.Context) error {
 		return fmt.Errorf("--filename %s is in another repository: run init there", o.folder)
 	}
 	prefix, err := git.Run(ctx, o.folder, "rev-parse", "--show-prefix")
-	o.setup.Root, o.setup.Manifests = root, filepath.ToSlash(filepath.Clean(prefix))
+	o.setup.Root = root
+	o.setup.Manifests = filepath.ToSlash(filepath.Clean(prefix))
 	return err
 }
 
-// Run replays the history, surveys the work tree, and writes the files if it is asked to.
+// Run replays recent commits through the gate, surveys the work tree and, with --write, writes files.
 func (o *setupOptions) Run(ctx context.Context) error {
-	ctx, done := context.WithCancel(ctx) // ends the git processes
+	ctx, done := context.WithCancel(ctx) // Canceling ends the git processes.
 	defer done()
-	commits, note, err := LastCommits(ctx, o.setup.Root, o.history)
+	commits, historyNote, err := LastCommits(ctx, o.setup.Root, o.history)
 	if err != nil {
 		return err
 	}
@@ -159,32 +160,36 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	if err := r.replay(ctx, commits); err != nil {
 		return err
 	}
+
 	out := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
 	if out.Survey, err = r.survey(ctx); err != nil {
 		return err
 	}
 	out.Proposals = Propose(out.Survey, commits)
+
 	out.Notes = append(out.Notes, out.toolWarnings...)
-	if len(out.templates) > 0 {
+	if len(out.clusterctlTemplates) > 0 {
 		out.Notes = append(out.Notes, out.templatesNote())
 	}
-	o.setup.WithoutPins = r.mask(out.withoutPins())
-	if o.setup.WithoutPins != "" {
-		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so --profile released applies.")
+	o.setup.ReleaseWithoutPins = r.mask(out.releaseWithoutPins())
+	if o.setup.ReleaseWithoutPins != "" {
+		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so --profile released applies.")
 	}
-	o.setup.GuardsNothing = out.guardsNothing()
+
+	o.setup.NoPoolsFound = out.isEmpty()
 	if len(out.releases) > 0 {
 		out.Releases = out.releases
-		o.setup.Releases = lists.Map(out.releases, Release.entry)
+		o.setup.Releases = lists.Map(out.releases, Release.yamlEntry)
 		out.Notes = append(out.Notes, releasesNote(o.setup.Releases))
-	} else if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
-		o.setup.ValuesFile = likelyValues(out.unreadValues)
-		out.notesRelease = true
-		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, fewFiles)+", so an edit of such a file fails the gate. For "+
-			o.setup.ValuesFile+": "+evaluate.DeclareRelease(o.setup.ValuesFile)+".")
+	} else if o.setup.NoPoolsFound && len(out.unreadValues) > 0 {
+		o.setup.UnusedValuesFile = likelyValuesFile(out.unreadValues)
+		out.hasReleaseNote = true
+		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
+			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
 	}
-	if note != "" {
-		out.Notes = append(out.Notes, note)
+
+	if historyNote != "" {
+		out.Notes = append(out.Notes, historyNote)
 	}
 	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
 		out.Notes = append(out.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
@@ -204,7 +209,8 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	if o.write && r.request.Input.FetchStrict {
 		out.Notes = append(out.Notes, "The job does not get --fetch-strict: add it to its arguments.")
 	}
-	if err := o.finish(ctx, out); err != nil {
+
+	if err := o.writeIfAsked(ctx, out); err != nil {
 		return err
 	}
 	if o.output == "json" {
@@ -216,7 +222,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	return out.Print(o.Out, style)
 }
 
-// checksNote says why the job runs more than the replay did.
+// checksNote explains why the CI job runs more checks than the replay did.
 func checksNote(groups []string) string {
 	subjects := map[string]string{checkrun.RenderGroup: "a RenderPin", checkrun.LintGroup: "a pool module"}
 	found := lists.Map(groups, func(group string) string { return subjects[group] })
@@ -224,7 +230,7 @@ func checksNote(groups []string) string {
 	return "The repository has " + strings.Join(found, " and ") + ", so a new job gets " + flag + ". The replay ran without it: try `check --base-ref HEAD " + flag + "`."
 }
 
-// sourcesNote says what the job lacks. It gets no copy that a pull request could edit.
+// sourcesNote explains that the CI job gets no local --source copies, which a pull request could edit.
 func sourcesNote(pairs []string) string {
 	urls := lists.Map(pairs, func(pair string) string {
 		url, _, _ := strings.Cut(pair, "=")
@@ -234,12 +240,12 @@ func sourcesNote(pairs []string) string {
 		"If CI cannot reach them or needs a login, add a step for that, or one that provides the copies for --source."
 }
 
-// likelyValues picks the file to show in an entry of releases.
-func likelyValues(names []string) string {
+// likelyValuesFile returns the first file with "values" in its name, or else the first file.
+func likelyValuesFile(names []string) string {
 	return names[max(0, slices.IndexFunc(names, func(name string) bool { return strings.Contains(filepath.Base(name), "values") }))]
 }
 
-func (o *setupOptions) finish(ctx context.Context, out *Report) error {
+func (o *setupOptions) writeIfAsked(ctx context.Context, out *Report) error {
 	if !o.write {
 		out.Notes = append(out.Notes, "Nothing was written. Add --write to create the settings and the CI job.")
 		return nil
@@ -247,11 +253,13 @@ func (o *setupOptions) finish(ctx context.Context, out *Report) error {
 	o.setup.Proposals = out.Proposals
 	o.setup.Units = out.units
 	o.setup.DefaultBranch = defaultBranch(ctx, o.setup.Root)
-	if o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root)); o.setup.CI == "" {
+	o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root))
+	if o.setup.CI == "" {
 		o.setup.CI = GitHub
 		out.Notes = append(out.Notes, "Nothing shows which CI system this repository uses, so the job is for GitHub. --ci gitlab writes the other.")
 	}
 	files, steps, err := o.setup.Write()
-	out.Files, out.Notes = files, append(out.Notes, steps...)
+	out.Files = files
+	out.Notes = append(out.Notes, steps...)
 	return err
 }

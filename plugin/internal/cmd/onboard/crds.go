@@ -10,7 +10,7 @@ import (
 const saveCRDsNote = "Templates of providers are validated only against their CRDs. Save those of the management cluster with " +
 	"`kubectl get crds -l cluster.x-k8s.io/provider -o yaml > " + savedCRDs + "`, and add `crds: [" + savedCRDs + "]` to the settings."
 
-// usesProviders reports whether a pool is one of Cluster API. The schema of a NodePool is built in.
+// usesProviders reports whether any pool belongs to Cluster API. NodePools need no CRDs.
 func (s Survey) usesProviders() bool {
 	for _, m := range s.ManagementClusters {
 		if slices.ContainsFunc(m.Pools, func(p Pool) bool { return p.Kind != "NodePool" }) {

@@ -28,12 +28,12 @@ const (
 	NoCI = "none"
 )
 
-// DetectCI goes by the CI files of a repository, then by its remote. It is "" without a sign of either system.
+// DetectCI guesses the CI system from a repository's files, or else its remote. It may return "".
 func DetectCI(ctx context.Context, root string) string {
 	hasGitHub, hasGitLab := exists(root, ".github/workflows"), exists(root, gitlabPipeline)
 	host := ""
 	if remotes := (git.Repository{Dir: root}).Remotes(ctx); len(remotes) > 0 {
-		url, _ := git.Run(ctx, root, "config", "--get", "remote."+remotes[0]+".url") // without one there is no host
+		url, _ := git.Run(ctx, root, "config", "--get", "remote."+remotes[0]+".url") // After an error, host stays empty.
 		host = fetch.Host(url)
 	}
 	switch {
@@ -54,27 +54,27 @@ func exists(root, name string) bool {
 	return err == nil
 }
 
-// Setup is what --write puts into a repository.
+// Setup describes the settings file and the CI job that `init --write` creates.
 type Setup struct {
-	// Root is the root of the repository, and Manifests the folder to check, as a path from it.
+	// Root is the root of the repository. Manifests is the folder to check, relative to Root.
 	Root, Manifests string
 	CI              string
 	Plugin          Plugin
 	// DefaultBranch is empty if it is unknown.
 	DefaultBranch string
-	// These settings were given as flags, so the replay had them too.
+	// These settings were given as flags of `init`.
 	Unrelated, IgnorePaths, FetchAllow []string
 	Proposals                          []Proposal
 	// Checks are the groups of --checks for which the repository has files.
 	Checks []string
-	// WithoutPins is the installed release of Cluster API, if it holds no pins.
-	WithoutPins string
-	// GuardsNothing is true if no pool was found. ValuesFile is then one that no unit reads, if there is any.
-	GuardsNothing bool
-	ValuesFile    string
-	// Releases are proposed entries of that setting.
+	// ReleaseWithoutPins is the installed Cluster API release, if it lacks worker version pins.
+	ReleaseWithoutPins string
+	// If NoPoolsFound is true, UnusedValuesFile may name a Helm values file that nothing uses.
+	NoPoolsFound     bool
+	UnusedValuesFile string
+	// Releases are proposed entries for the setting "releases".
 	Releases []string
-	// Units are all those of the repository.
+	// Units are the repository's Kustomizations, HelmReleases, Applications, charts and folders.
 	Units []*render.Unit
 }
 
@@ -87,7 +87,7 @@ type File struct {
 	text string
 }
 
-// Write creates the files that do not exist yet, either all or none. It returns what is left to do.
+// Write creates the missing files, all or none. The notes list the user's next steps.
 func (s Setup) Write() (files []File, notes []string, err error) {
 	root, err := os.OpenRoot(s.Root)
 	if err != nil {
@@ -95,32 +95,32 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 	}
 	defer root.Close()
 	pipeline := readGitLabConfig(root.FS())
-	if files, err = s.files(pipeline); err != nil {
+	if files, err = s.plannedFiles(pipeline); err != nil {
 		return nil, nil, err
 	}
 	for i := range files {
 		if exists(s.Root, files[i].Path) {
 			continue
 		}
-		if err := create(root, files[i]); err != nil {
-			return nil, nil, errors.Join(fmt.Errorf("write %s: %w", files[i].Path, err), remove(root, files))
+		if err := createFile(root, files[i]); err != nil {
+			return nil, nil, errors.Join(fmt.Errorf("write %s: %w", files[i].Path, err), removeWritten(root, files))
 		}
 		files[i].Written = true
 	}
 
 	hidden, err := hideFromFlux(root, s.Units, files)
 	if err != nil {
-		return nil, nil, errors.Join(fmt.Errorf("write %s: %w", sourceignore.IgnoreFile, err), remove(root, files))
+		return nil, nil, errors.Join(fmt.Errorf("write %s: %w", sourceignore.IgnoreFile, err), removeWritten(root, files))
 	}
 	if hidden {
 		files = append(files, File{Path: sourceignore.IgnoreFile, Written: true})
-		notes = append(notes, hiddenFromFlux)
+		notes = append(notes, hiddenFromFluxNote)
 	}
 	return files, append(notes, s.nextSteps(root, files, pipeline)...), nil
 }
 
-// files lists the settings, the job and what the job needs, in this order.
-func (s Setup) files(pipeline *gitlabConfig) (files []File, err error) {
+// plannedFiles returns the settings file, the job, and the job's other files, in this order.
+func (s Setup) plannedFiles(pipeline *gitlabConfig) (files []File, err error) {
 	switch s.CI {
 	case GitHub:
 		files, err = s.githubFiles()
@@ -131,14 +131,14 @@ func (s Setup) files(pipeline *gitlabConfig) (files []File, err error) {
 }
 
 func (s Setup) settingsFile() string {
-	// A new file would hide one with the other suffix.
+	// Keep an existing .yml file, which a new .yaml file would hide.
 	if other := strings.TrimSuffix(config.FileName, ".yaml") + ".yml"; exists(s.Root, other) && !exists(s.Root, config.FileName) {
 		return other
 	}
 	return config.FileName
 }
 
-// gateFlags are in the job, where a pull request cannot take them away by editing the settings.
+// gateFlags returns the job's flags. Unlike settings, they cannot be weakened by editing that file.
 func (s Setup) gateFlags() string {
 	if len(s.Checks) == 0 {
 		return "--require-approval"
@@ -146,13 +146,13 @@ func (s Setup) gateFlags() string {
 	return "--require-approval --checks " + strings.Join(s.Checks, ",")
 }
 
-func create(root *os.Root, file File) error {
+func createFile(root *os.Root, file File) error {
 	if err := root.MkdirAll(path.Dir(file.Path), 0o755); err != nil {
-		return pathCause(err)
+		return unwrapPathError(err)
 	}
 	f, err := root.OpenFile(file.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
-		return pathCause(err)
+		return unwrapPathError(err)
 	}
 	_, err = f.WriteString(file.text)
 	if err = errors.Join(err, f.Close()); err != nil {
@@ -161,14 +161,14 @@ func create(root *os.Root, file File) error {
 	return nil
 }
 
-func pathCause(err error) error {
+func unwrapPathError(err error) error {
 	if cause, ok := errors.AsType[*fs.PathError](err); ok {
 		return cause.Err
 	}
 	return err
 }
 
-func remove(root *os.Root, files []File) (err error) {
+func removeWritten(root *os.Root, files []File) (err error) {
 	for _, f := range files {
 		if f.Written {
 			err = errors.Join(err, root.Remove(f.Path))
@@ -186,28 +186,28 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	newJob := s.CI != NoCI && files[1].Written
 	if newJob {
-		steps = append(steps, s.Plugin.note(s.CI, files[1].Path))
+		steps = append(steps, s.Plugin.installNote(s.CI, files[1].Path))
 	}
 	if !newJob && len(s.Checks) > 0 {
 		steps = append(steps, "Check that your job runs check with "+s.gateFlags()+".")
 	}
 	switch s.CI {
 	case GitHub:
-		steps = append(steps, s.lastStep(newJob, "make the job rollouts a required check of the default branch"))
+		steps = append(steps, s.finalStep(newJob, "make the job rollouts a required check of the default branch"))
 	case GitLab:
 		if newJob {
-			steps = append(steps, pipeline.note())
+			steps = append(steps, pipeline.placementNote())
 		}
 		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
 			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
 		}
-		steps = append(steps, s.lastStep(newJob, "switch on \"Pipelines must succeed\" for merge requests"))
+		steps = append(steps, s.finalStep(newJob, "switch on \"Pipelines must succeed\" for merge requests"))
 	}
 	return steps
 }
 
-func (s Setup) lastStep(newJob bool, enforce string) string {
-	if s.GuardsNothing {
+func (s Setup) finalStep(newJob bool, enforce string) string {
+	if s.NoPoolsFound {
 		return "The job guards no pool yet. Do not rely on it until init finds your pools."
 	}
 	if newJob && !s.Plugin.isKnown() {
@@ -226,13 +226,13 @@ noRollout: true
 # Download remote charts and sources, from the hosts that the base revision uses.
 fetch: true
 `)
-	if s.WithoutPins != "" {
-		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.WithoutPins)
+	if s.ReleaseWithoutPins != "" {
+		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.ReleaseWithoutPins)
 	}
 	if len(s.Releases) > 0 {
 		writeReleases(&b, s.Releases)
 	}
-	if s.ValuesFile != "" {
+	if s.UnusedValuesFile != "" {
 		fmt.Fprintf(&b, `
 # Helm releases that are installed by hand or by a script. Fill in an entry for each cluster.
 # releases:
@@ -242,7 +242,7 @@ fetch: true
 #   chart: CHART
 #   version: VERSION
 #   values: [%q]
-`, s.ValuesFile)
+`, s.UnusedValuesFile)
 	}
 	writeList(&b, "fetchAllow", s.FetchAllow)
 	writeList(&b, "ignorePaths", s.IgnorePaths)
@@ -258,7 +258,7 @@ fetch: true
 		b.WriteString("# unrelated:\n")
 	}
 	for _, p := range s.Proposals {
-		fmt.Fprintf(&b, "# - %s%s\n", strconv.Quote(p.Glob), p.remark())
+		fmt.Fprintf(&b, "# - %s%s\n", strconv.Quote(p.Glob), p.trailingComment())
 	}
 	return b.String()
 }
@@ -272,7 +272,7 @@ func writeList(b *strings.Builder, name string, items []string) {
 	}
 }
 
-func (p Proposal) remark() string {
+func (p Proposal) trailingComment() string {
 	var parts []string
 	if p.Blocked > 0 {
 		parts = append(parts, "blocked "+plural.Count(p.Blocked, "commit"))

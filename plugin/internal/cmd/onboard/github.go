@@ -16,7 +16,8 @@ import (
 
 const (
 	githubWorkflow = ".github/workflows/rollouts.yml"
-	// copiedAction gets the action if GitHub cannot fetch it from the plugin's repository.
+	// copiedAction is where the action is copied to if GitHub cannot fetch it from the plugin's
+	// repository.
 	copiedAction = ".github/actions/rollout-pin"
 	// everyBranch stands for an unknown default branch. The job's condition skips the others.
 	everyBranch = "**"
@@ -44,7 +45,7 @@ func (s Setup) githubFiles() ([]File, error) {
 		return nil, fmt.Errorf("workflow template: %w", err)
 	}
 	files := []File{{Path: githubWorkflow, text: workflow.String()}}
-	// A workflow that exists is kept, and does not call the copy.
+	// An existing workflow is kept, so it would not use a copy of the action.
 	if published || exists(s.Root, githubWorkflow) {
 		return files, nil
 	}
@@ -58,12 +59,12 @@ func (s Setup) githubFiles() ([]File, error) {
 	return files, nil
 }
 
-// defaultBranch is the branch that the origin's HEAD names. It does not guess, because a
-// workflow with the wrong name never fills its caches. It is "" if that is unknown.
+// defaultBranch returns the branch of origin/HEAD, or "". It does not guess, because a workflow with
+// the wrong branch never fills its caches.
 func defaultBranch(ctx context.Context, root string) string {
 	ref, err := git.Run(ctx, root, "symbolic-ref", "--quiet", "refs/remotes/origin/HEAD")
 	name := strings.TrimPrefix(strings.TrimSpace(ref), "refs/remotes/origin/")
-	// GitHub reads some other characters as a pattern.
+	// Reject characters that GitHub would read as a pattern.
 	if err != nil || !gitRevision.MatchString(name) {
 		return ""
 	}

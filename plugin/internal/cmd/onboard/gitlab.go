@@ -23,9 +23,8 @@ const (
 	gitlabInclude  = "include:\n- local: " + gitlabJob + "\n"
 )
 
-// pipelineKind is the kind of pipeline that the job must join. "Pipelines must succeed"
-// looks only at the merge request pipeline if there is one. So the job must not start one
-// beside the user's branch pipeline, nor be missing from one that the user's jobs start.
+// pipelineKind is the kind of pipeline that the job must join: the kind that the user's jobs run in. If
+// a merge request pipeline exists, "Pipelines must succeed" ignores the branch pipeline.
 type pipelineKind int
 
 const (
@@ -42,28 +41,28 @@ const (
 
 // gitlabConfig is the user's pipeline configuration, with its local includes.
 type gitlabConfig struct {
-	// stages and workflow are those of the first file that has them.
+	// stages and workflow (its rules) come from the first file that sets them.
 	stages   []string
 	workflow model.Value
 	// jobs include hidden ones, which others may extend.
 	jobs       []model.Value
-	incomplete bool
-	read       []string
+	incomplete bool // An included file could not be read.
+	visited    []string
 }
 
 func readGitLabConfig(repository fs.FS) *gitlabConfig {
-	c := &gitlabConfig{read: []string{gitlabJob}}
+	c := &gitlabConfig{visited: []string{gitlabJob}}
 	if _, err := fs.Stat(repository, gitlabPipeline); err == nil {
-		c.add(repository, gitlabPipeline)
+		c.addFile(repository, gitlabPipeline)
 	}
 	return c
 }
 
-func (c *gitlabConfig) add(repository fs.FS, name string) {
-	if slices.Contains(c.read, name) {
+func (c *gitlabConfig) addFile(repository fs.FS, name string) {
+	if slices.Contains(c.visited, name) {
 		return
 	}
-	c.read = append(c.read, name)
+	c.visited = append(c.visited, name)
 	text, err := fs.ReadFile(repository, name)
 	if err != nil {
 		c.incomplete = true
@@ -74,7 +73,7 @@ func (c *gitlabConfig) add(repository fs.FS, name string) {
 		c.incomplete = c.incomplete || err != nil
 		return
 	}
-	root := docs[len(docs)-1].Value // a header with inputs may come first
+	root := docs[len(docs)-1].Value // A header with inputs may come first.
 	if c.stages == nil && root.Get("stages").IsList() {
 		c.stages = lists.Map(root.Get("stages").Items(), model.Value.Text)
 	}
@@ -92,11 +91,11 @@ func (c *gitlabConfig) add(repository fs.FS, name string) {
 	}
 	// A later include overrides an earlier one.
 	for _, include := range slices.Backward(includes) {
-		c.include(repository, include)
+		c.addInclude(repository, include)
 	}
 }
 
-func (c *gitlabConfig) include(repository fs.FS, include model.Value) {
+func (c *gitlabConfig) addInclude(repository fs.FS, include model.Value) {
 	if include.IsMap() {
 		include = include.Get("local")
 	}
@@ -104,17 +103,17 @@ func (c *gitlabConfig) include(repository fs.FS, include model.Value) {
 	if pattern == gitlabJob {
 		return
 	}
-	names, _ := doublestar.Glob(repository, pattern, doublestar.WithFilesOnly()) // a bad pattern matches nothing
+	names, _ := doublestar.Glob(repository, pattern, doublestar.WithFilesOnly()) // A bad pattern matches nothing.
 	if len(names) == 0 {
-		c.incomplete = true // it is in another project, or a template
+		c.incomplete = true // The include is a template, or in another project.
 	}
 	for _, name := range names {
-		c.add(repository, name)
+		c.addFile(repository, name)
 	}
 }
 
-// stage is GitLab's default if the pipeline has it, and else its first. A job in .pre
-// alone would start no pipeline.
+// stage returns "test" if the pipeline has it, or else its first stage. A job in .pre starts no
+// pipeline.
 func (c *gitlabConfig) stage() string {
 	stages := lists.Filter(c.stages, func(s string) bool { return s != "" && s != ".pre" && s != ".post" })
 	if len(stages) == 0 || slices.Contains(stages, "test") {
@@ -123,9 +122,9 @@ func (c *gitlabConfig) stage() string {
 	return stages[0]
 }
 
-func (c *gitlabConfig) pipelines() pipelineKind {
+func (c *gitlabConfig) pipelineKind() pipelineKind {
 	switch {
-	case c.workflow.IsList() && matchMergeRequests(c.workflow):
+	case c.workflow.IsList() && rulesAllowMergeRequests(c.workflow):
 		return mergeRequestPipelines
 	case c.workflow.IsList():
 		return branchPipelines
@@ -144,23 +143,25 @@ func runsInMergeRequests(job model.Value) bool {
 	if slices.Contains(lists.Map(only, model.Value.Text), "merge_requests") {
 		return true
 	}
-	return matchMergeRequests(job.Get("rules"))
+	return rulesAllowMergeRequests(job.Get("rules"))
 }
 
-// matchMergeRequests finds the first rule that applies to a merge request pipeline.
-func matchMergeRequests(rules model.Value) bool {
+// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run.
+func rulesAllowMergeRequests(rules model.Value) bool {
 	for _, rule := range rules.Items() {
-		condition, never := rule.Get("if").Text(), rule.Get("when").Text() == "never"
-		names := strings.Contains(condition, "merge_request_event") || strings.Contains(condition, "CI_MERGE_REQUEST_")
+		condition := rule.Get("if").Text()
+		never := rule.Get("when").Text() == "never"
+		mentionsMergeRequests := strings.Contains(condition, "merge_request_event") || strings.Contains(condition, "CI_MERGE_REQUEST_")
+		hasOtherTerms := strings.Contains(condition, "&&") || strings.Contains(condition, "CI_MERGE_REQUEST_")
 		switch {
-		case rule.IsList(): // a !reference, or a list from an anchor
-			if matchMergeRequests(rule) {
+		case rule.IsList(): // This is a !reference, or a list from an anchor.
+			if rulesAllowMergeRequests(rule) {
 				return true
 			}
 		case !rule.IsMap(), excludesMergeRequests.MatchString(condition):
-		case never && names && !strings.Contains(condition, "&&") && !strings.Contains(condition, "CI_MERGE_REQUEST_"):
+		case never && mentionsMergeRequests && !hasOtherTerms:
 			return false
-		case !never && (names || condition == ""):
+		case !never && (mentionsMergeRequests || condition == ""):
 			return true
 		}
 	}
@@ -177,7 +178,7 @@ func (s Setup) gitlabFiles(config *gitlabConfig) ([]File, error) {
 	_, template, _ := strings.Cut(string(text), "\n.rollout-pin:\n")
 	rules := map[pipelineKind]string{
 		mergeRequestPipelines: inMergeRequests, branchPipelines: inBranches, unknownPipelines: inMergeRequests + inBranches,
-	}[config.pipelines()]
+	}[config.pipelineKind()]
 	job := `# Fails a merge request that replaces or deletes machines without an approval.
 # The limits are in .rollout-pin.yaml.
 rollout-pin:
@@ -197,10 +198,9 @@ rollout-pin:
 	return []File{{Path: gitlabJob, text: job}, {Path: gitlabPipeline, text: gitlabInclude}}, nil
 }
 
-// note says where the job runs.
-func (c *gitlabConfig) note() string {
+func (c *gitlabConfig) placementNote() string {
 	where := "The job runs in the stage " + c.stage() + " of "
-	switch c.pipelines() {
+	switch c.pipelineKind() {
 	case branchPipelines:
 		return where + "branch pipelines, like your other jobs, and compares with the default branch."
 	case unknownPipelines:

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// Result is what the gate would have said about a commit.
+// Result is the outcome of the gate (`check --require-approval`) for a past commit.
 type Result string
 
 // The results. All but Passes block the commit.
@@ -24,7 +24,7 @@ const (
 	Passes Result = "passes"
 	// Rolls means that machines are replaced or deleted, which is what the gate is for.
 	Rolls Result = "rolls"
-	// NeedsDownload means that a changed chart or source was not at hand.
+	// NeedsDownload means that a changed chart or source was not available locally.
 	NeedsDownload Result = "needs download"
 	// NotKnown means that the effect could not be determined.
 	NotKnown Result = "not known"
@@ -32,33 +32,34 @@ const (
 	Invalid Result = "invalid"
 )
 
-// Commit is a commit with the gate's answer.
+// Commit is a past commit with the result of the gate.
 type Commit struct {
 	ID      string    `json:"id"`
 	Parent  string    `json:"parent"`
 	Time    time.Time `json:"time"`
 	Subject string    `json:"subject"`
 	Result  Result    `json:"result"`
-	// Verdict is that of `check`, and Reasons are the findings that fail it.
+	// Verdict is the verdict of `check`, and Reasons are the findings that fail it.
 	Verdict string   `json:"verdict,omitempty"`
 	Reasons []string `json:"reasons,omitempty"`
-	// File is the place of the first reason, and Next what to do about a blocked commit.
+	// File is the location of the first reason. Next says what to do about a blocked commit.
 	File string `json:"file,omitempty"`
 	Next string `json:"next,omitempty"`
 	// NewHosts are the hosts that the parent did not use, and that no setting allows.
 	NewHosts []string `json:"newHosts,omitempty"`
 
-	// globs are the entries of unrelated that would excuse the units which block it.
-	globs []string
-	// needsRelease is true if Next is to declare a release for File.
+	// unrelatedGlobs are entries for the setting "unrelated" that would exempt what could not be
+	// rendered.
+	unrelatedGlobs []string
+	// needsRelease is true if Next advises to declare a Helm release for File.
 	needsRelease bool
 }
 
-// Short abbreviates the id of a commit.
-func Short(id string) string { return id[:min(len(id), 10)] }
+// ShortID abbreviates the id of a commit.
+func ShortID(id string) string { return id[:min(len(id), 10)] }
 
-// LastCommits lists up to n commits of HEAD, the newest first. A merge counts as one change, as
-// its pull request did. The note says why there are fewer, if that is the clone's fault.
+// LastCommits returns up to n commits of HEAD, newest first. A merge counts as one change, like its
+// pull request. note explains why there are fewer, as in a shallow clone.
 func LastCommits(ctx context.Context, dir string, n int) (commits []Commit, note string, err error) {
 	commits = []Commit{}
 	repository := git.Repository{Dir: dir}
@@ -77,10 +78,10 @@ func LastCommits(ctx context.Context, dir string, n int) (commits []Commit, note
 	for record := range strings.SplitSeq(log, "\x00") {
 		fields := strings.SplitN(record, "\n", 4)
 		if len(fields) < 4 || fields[1] == "" {
-			continue // the first commit has no base
+			continue // The first commit has no parent to compare with.
 		}
 		parent, _, _ := strings.Cut(fields[1], " ")
-		seconds, _ := strconv.ParseInt(fields[2], 10, 64) // a commit may lack its time
+		seconds, _ := strconv.ParseInt(fields[2], 10, 64) // A commit may lack its time.
 		commits = append(commits, Commit{ID: fields[0], Parent: parent, Time: time.Unix(seconds, 0).UTC(), Subject: fields[3]})
 	}
 	switch {
@@ -92,8 +93,8 @@ func LastCommits(ctx context.Context, dir string, n int) (commits []Commit, note
 	return commits, note, nil
 }
 
-// Answer is what `check` says about a commit.
-type Answer struct {
+// CheckOutcome is the raw result of running `check` on a commit.
+type CheckOutcome struct {
 	// Err is set if the run would have ended with exit code 2.
 	Err     error
 	Verdict string
@@ -101,8 +102,8 @@ type Answer struct {
 	Rolls bool
 	// Failing are the findings that fail the run.
 	Failing []*model.Finding
-	Gaps    []evaluate.Gap
-	// UndeclaredValues are the failing files that an entry of releases may be missing for.
+	Gaps    []evaluate.Gap // The parts that could not be rendered.
+	// UndeclaredValues are failing Helm values files that may lack an entry in the setting "releases".
 	UndeclaredValues []string
 	// Templates are the files that are templates of clusterctl.
 	Templates map[string]bool
@@ -115,37 +116,39 @@ type Answer struct {
 
 const notKnownRule = "rollout/not-known"
 
-// Record notes the answer about a commit. mask hides the values of Secrets.
-func (c *Commit) Record(a Answer, mask func(string) string) {
-	c.Result, c.Verdict, c.NewHosts = a.result(), mask(a.Verdict), lists.Map(a.NewHosts, mask)
+// Record stores the outcome in the commit. mask hides the values of Secrets.
+func (c *Commit) Record(a CheckOutcome, mask func(string) string) {
+	c.Result = a.result()
+	c.Verdict = mask(a.Verdict)
+	c.NewHosts = lists.Map(a.NewHosts, mask)
 	if a.Err != nil {
 		c.Reasons = []string{mask(a.Err.Error())}
 	}
 	if a.Incomplete {
 		c.Reasons = []string{"something was not evaluated, and the setting requireComplete is on"}
 	}
-	// What is certain comes first.
+	// List the certain findings first. Distinct removes their second copy.
 	known := lists.Filter(a.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
 	for _, f := range slices.Concat(known, a.Failing) {
-		c.Reasons = append(c.Reasons, mask(f.Rule+": "+a.withReason(f)))
+		c.Reasons = append(c.Reasons, mask(f.Rule+": "+a.messageWithReason(f)))
 	}
 	c.Reasons = lists.Distinct(c.Reasons)
 	if c.Result != Passes {
-		file, next := a.advice(slices.Concat(known, a.Failing), Short(c.Parent))
+		file, next := a.advice(slices.Concat(known, a.Failing), ShortID(c.Parent))
 		c.File, c.Next = mask(strings.TrimPrefix(file, c.Parent+":")), mask(next)
 		c.needsRelease = len(known) == 0 && a.needsRelease()
 	}
 	for _, gap := range a.Gaps {
 		if gap.Blocks() && c.Result != Passes {
-			c.globs = append(c.globs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
+			c.unrelatedGlobs = append(c.unrelatedGlobs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
 		}
 	}
 }
 
-// withReason completes the message about an unknown pool, for which `check` has a separate note.
-func (a Answer) withReason(f *model.Finding) string {
-	isUnit := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.Causes(f) })
-	if f.Rule != notKnownRule || f.Object == nil || isUnit {
+// messageWithReason returns a finding's message. For an unknown pool, it adds why that is unknown.
+func (a CheckOutcome) messageWithReason(f *model.Finding) string {
+	causedByGap := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.Causes(f) })
+	if f.Rule != notKnownRule || f.Object == nil || causedByGap {
 		return f.Message
 	}
 
@@ -154,16 +157,16 @@ func (a Answer) withReason(f *model.Finding) string {
 	})
 	switch {
 	case len(notes) == 0:
-		return f.Message + " (" + a.Verdict + ")" // the note is about something that the pool uses
+		return f.Message + " (" + a.Verdict + ")" // The note is about an object that the pool uses.
 	case slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return strings.Contains(f.Message, n.Because) }):
 		return f.Message
 	}
 	return f.Message + ": " + notes[0].Because
 }
 
-func (a Answer) result() Result {
-	certain := func(f *model.Finding) bool { return f.Rule != notKnownRule }
-	offline := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
+func (a CheckOutcome) result() Result {
+	isCertain := func(f *model.Finding) bool { return f.Rule != notKnownRule }
+	needsDownload := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
 	switch {
 	case a.Err != nil:
 		return Invalid
@@ -171,9 +174,9 @@ func (a Answer) result() Result {
 		return Passes
 	case a.Rolls:
 		return Rolls
-	case slices.ContainsFunc(a.Failing, certain):
+	case slices.ContainsFunc(a.Failing, isCertain):
 		return Invalid
-	case slices.ContainsFunc(a.Gaps, offline):
+	case slices.ContainsFunc(a.Gaps, needsDownload):
 		return NeedsDownload
 	}
 	return NotKnown

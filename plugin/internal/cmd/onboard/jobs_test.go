@@ -41,7 +41,7 @@ func TestGitLabJobJoinsThePipeline(t *testing.T) {
 			gitlabPipeline: {Data: []byte(c.config)},
 			"ci/jobs.yml":  {Data: []byte("include: .gitlab-ci.yml\nstages: [build]\nbuild: {script: a}")},
 		})
-		assert.Equal(t, c.kind, config.pipelines(), c.name)
+		assert.Equal(t, c.kind, config.pipelineKind(), c.name)
 		assert.Equal(t, c.stage, config.stage(), c.name)
 	}
 }

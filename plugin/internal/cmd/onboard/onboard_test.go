@@ -27,16 +27,16 @@ func TestResult(t *testing.T) {
 	harmless := offline
 	harmless.Disposition = evaluate.NoEffect
 	for name, test := range map[string]struct {
-		Answer
+		CheckOutcome
 		want Result
 	}{
-		"an approved rollout": {Answer{Rolls: true}, Passes},
-		"a broken build":      {Answer{Err: errors.New("broken")}, Invalid},
-		"a rollout and a gap": {Answer{Rolls: true, Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
-		"a refusal and a gap": {Answer{Failing: []*model.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
-		"a changed chart":     {Answer{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
-		"an unchanged chart":  {Answer{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
-		"incomplete evidence": {Answer{Incomplete: true}, NotKnown},
+		"an approved rollout": {CheckOutcome{Rolls: true}, Passes},
+		"a broken build":      {CheckOutcome{Err: errors.New("broken")}, Invalid},
+		"a rollout and a gap": {CheckOutcome{Rolls: true, Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
+		"a refusal and a gap": {CheckOutcome{Failing: []*model.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
+		"a changed chart":     {CheckOutcome{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
+		"an unchanged chart":  {CheckOutcome{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
+		"incomplete evidence": {CheckOutcome{Incomplete: true}, NotKnown},
 	} {
 		assert.Equal(t, test.want, test.result(), name)
 	}
@@ -83,7 +83,7 @@ func TestKustomizationOfPoolsThatDoesNotBuildIsNotProposed(t *testing.T) {
 		units := pipelinetest.Units(t, pipelinetest.Options(), kustomization+"-- site/a.yaml --\n"+head+"\nmetadata: {name: a}\n")
 		u := units[len(units)-1]
 		require.Empty(t, u.Objects, head)
-		assert.Equal(t, want, proposedGlob(u, obstacles(u)[0], units), head)
+		assert.Equal(t, want, proposedGlob(u, actionableGaps(u)[0], units), head)
 	}
 }
 
@@ -145,9 +145,9 @@ func TestEachRemedyIsPrintedOnce(t *testing.T) {
 func TestNoCommitCanRepairItsBase(t *testing.T) {
 	finding := &model.Finding{Rule: notKnownRule, Fix: &model.Fix{Description: "repair the file"}}
 	next := func(gap evaluate.Gap) string {
-		_, next := Answer{Failing: []*model.Finding{finding}, Gaps: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
+		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Gaps: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next
 	}
 	assert.Equal(t, "repair the file", next(evaluate.Gap{}))
-	assert.Contains(t, next(evaluate.Gap{InBase: true}), approveIt)
+	assert.Contains(t, next(evaluate.Gap{InBase: true}), approveAdvice)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
-// Plugin says where a CI job gets the plugin. An empty field is unknown.
+// Plugin says where a CI job gets the plugin. Empty fields are unknown.
 type Plugin struct {
 	// Repository is a git URL.
 	Repository string
@@ -27,7 +27,7 @@ var (
 	gitRevision   = regexp.MustCompile(`^\w[\w./-]*$`)
 )
 
-// complete takes from this binary what no flag gives.
+// complete fills the empty fields from this binary's build information, and validates them.
 func (p *Plugin) complete(build cli.Build) error {
 	if p.Repository == "" {
 		p.Repository = build.Repository
@@ -52,7 +52,8 @@ func (p *Plugin) complete(build cli.Build) error {
 	return nil
 }
 
-// actionRevision prefers a commit, because an organisation can forbid actions that name a tag.
+// actionRevision returns the GitHub action's ref. It prefers a commit, as organisations can forbid
+// tags.
 func (p Plugin) actionRevision() string {
 	if p.releaseCommit == "" {
 		return p.Version
@@ -66,8 +67,8 @@ func (p Plugin) FromSource() bool { return p.Version != "" && !project.IsRelease
 // isKnown reports whether a job can install the plugin.
 func (p Plugin) isKnown() bool { return p.Repository != "" && p.Version != "" }
 
-// note says what the job installs, or what it lacks for that.
-func (p Plugin) note(system, job string) string {
+// installNote says what the job installs, or which flags are missing for that.
+func (p Plugin) installNote(system, job string) string {
 	var flags []string
 	if p.Repository == "" {
 		flags = append(flags, "--plugin-repository URL")

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// logInterval is how often a log, which cannot be rewritten, gets another line.
+// logInterval is how often progress is printed when the output is not a terminal.
 const logInterval = 10 * time.Second
 
 // Progress shows how many commits are replayed: as a bar on a terminal, and as lines elsewhere.
@@ -43,7 +43,7 @@ func NewProgress(out io.Writer, total int) *Progress {
 func (p *Progress) Step() {
 	p.done++
 	if p.bar != nil {
-		_ = p.bar.Set(p.done) // nothing depends on what a terminal shows
+		_ = p.bar.Set(p.done) // Drawing errors do not matter.
 	} else if time.Since(p.logged) >= logInterval {
 		p.logged = time.Now()
 		fmt.Fprintf(p.out, "%d of %d\n", p.done, p.total)

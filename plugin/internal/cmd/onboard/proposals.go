@@ -11,11 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Proposal is a candidate for the setting unrelated. Nobody has read the unit, so only a person
-// can say that it makes no machines.
+// Proposal is a candidate for the setting "unrelated", which exempts a unit (a chart, Kustomization,
+// ...) that cannot be rendered. Only a person can confirm that the unit makes no machines.
 type Proposal struct {
 	Glob string `json:"glob"`
-	// Blocked counts the replayed commits in which it could not be rendered and failed the gate.
+	// Blocked counts the replayed commits that the unit blocked.
 	Blocked int `json:"blockedCommits"`
 	// NeedsDownload is true if downloads may make the entry unnecessary.
 	NeedsDownload bool `json:"needsDownload,omitempty"`
@@ -25,12 +25,12 @@ type Proposal struct {
 func Propose(s Survey, commits []Commit) []Proposal {
 	out := []Proposal{}
 	for _, u := range s.Unreadable {
-		if u.glob == "" || slices.ContainsFunc(out, func(p Proposal) bool { return p.Glob == u.glob }) {
+		if u.unrelatedGlob == "" || slices.ContainsFunc(out, func(p Proposal) bool { return p.Glob == u.unrelatedGlob }) {
 			continue
 		}
-		p := Proposal{Glob: u.glob, NeedsDownload: u.NeedsDownload}
+		p := Proposal{Glob: u.unrelatedGlob, NeedsDownload: u.NeedsDownload}
 		for _, c := range commits {
-			if slices.Contains(c.globs, u.glob) {
+			if slices.Contains(c.unrelatedGlobs, u.unrelatedGlob) {
 				p.Blocked++
 			}
 		}
@@ -40,22 +40,25 @@ func Propose(s Survey, commits []Commit) []Proposal {
 	return out
 }
 
-// These only keep a unit from being proposed. They never let one pass.
+// These patterns are signs of machines. A match prevents a proposal; no match proves nothing.
 var (
 	machineName   = regexp.MustCompile(`(?i)(^|[^a-z])(clusters?|cap[a-z]{1,3}|machines?|pools?|node-?pools?|hypershift|hosted\w*|kubernetes|workers?)($|[^a-z])`)
 	machineValues = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
 )
 
-// projectOwner matches the organizations of Kubernetes in a URL. Their names say nothing about machines.
-var projectOwner = regexp.MustCompile(`^(https://)?(github|raw\.githubusercontent)\.com/kubernetes(-\w+)?/`)
+// kubernetesOrgURL matches a URL prefix in which the word "kubernetes" is no sign of machines.
+var kubernetesOrgURL = regexp.MustCompile(`^(https://)?(github|raw\.githubusercontent)\.com/kubernetes(-\w+)?/`)
 
-// plainName is the name of a chart, as opposed to a path such as ".".
+// plainName matches the name of a chart, but not a path such as ".".
 var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// unrelatedGlobs lists the entries that would excuse a gap, the narrowest first. It is empty
-// if the setting is not the remedy, or if there is a sign that the unit makes machines.
+// unrelatedGlobs returns the entries that would exempt a gap (a part that was not rendered), narrowest
+// first. It returns none if the setting would not help, or the unit may make machines.
 func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.Latent || !gap.MayBeUnrelated || machineName.MatchString(u.Name+" "+projectOwner.ReplaceAllString(gap.Name, "")) {
+	if gap.Cause == render.Latent || !gap.MayBeUnrelated {
+		return nil
+	}
+	if machineName.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {
 		return nil
 	}
 	if u.Definition != nil {
@@ -69,7 +72,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 		globs = append(globs, gap.Name)
 	}
 	if render.LeadsToPools(u) {
-		return globs // the missing chart may be unrelated, but not the whole unit
+		return globs // The missing chart may be unrelated, but not the whole unit.
 	}
 	switch {
 	case u.Definition != nil:
@@ -80,7 +83,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
 }
 
-// proposedGlob is the narrowest entry that excuses a gap and matches no other unit, or "".
+// proposedGlob returns the narrowest entry that exempts a gap and matches no other unit, or "".
 func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
 	var others []*render.Unit
 	for _, other := range all {

@@ -13,16 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Release is a candidate for the setting releases.
+// Release is a proposed entry for the setting "releases", which gives a Helm chart its values.
 type Release struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
 	Chart     string `json:"chart"`
-	// Values is empty if no test or example file gives pools.
+	// Values is empty if none of the chart's test or example values renders pools.
 	Values []string `json:"values"`
 }
 
-// proposeRelease is for a chart of pools that gives none until it gets values.
+// proposeRelease proposes an entry for a chart that has pool templates, but needs values to render
+// them.
 func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
 	if u.Excluded || !needsValues(u) || !render.ShowsPools(u) {
 		return Release{}, false
@@ -31,7 +32,7 @@ func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
 	return Release{Name: mask(r.Name), Namespace: mask(r.Namespace), Chart: mask(r.Chart), Values: report.NonNil(lists.Map(r.Values, mask))}, ok
 }
 
-// addRelease keeps one entry for each chart. The settings refuse two of one name.
+// addRelease adds one entry for each chart. It numbers duplicate names, which the settings reject.
 func (s *Survey) addRelease(r Release) {
 	name := r.Name
 	for i, other := range s.releases {
@@ -45,7 +46,7 @@ func (s *Survey) addRelease(r Release) {
 	s.releases = append(s.releases, r)
 }
 
-func (r Release) entry() string {
+func (r Release) yamlEntry() string {
 	values := "VALUES_FILE"
 	if len(r.Values) > 0 {
 		values = strconv.Quote(r.Values[0])
@@ -62,7 +63,7 @@ func needsValues(u *render.Unit) bool {
 	})
 }
 
-const declareChart = "give it values with an entry of releases, as shown below"
+const declareReleaseAdvice = "give it values with an entry of releases, as shown below"
 
 func releasesNote(entries []string) string {
 	return "To render the charts of pools that need values, add `releases: [" + strings.Join(entries, ", ") + "]` to the settings. " +

@@ -16,11 +16,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// replayer runs `check --changed-only` on commits, with the settings of the work tree.
+// replayer runs `check --changed-only` on past commits, with the settings of the work tree.
 type replayer struct {
 	request checkrun.Request
 	history *checkrun.History
-	// output knows which findings fail.
+	// output decides which findings fail a commit.
 	output *cli.OutputOptions
 }
 
@@ -37,17 +37,17 @@ func newReplayer(ctx context.Context, flags *checkflags.Flags) (*replayer, error
 
 func (r *replayer) mask(text string) string { return mask.Text(r.request.Mask(text)) }
 
-// replay records the gate's answer in each commit. They are given newest first.
+// replay checks the commits from oldest to newest, and records the results. commits is newest first.
 func (r *replayer) replay(ctx context.Context, commits []Commit) error {
 	progress := NewProgress(r.request.Log, len(commits))
 	defer progress.Stop()
 	for i := range slices.Backward(commits) {
-		answer := r.judge(ctx, commits[i])
+		outcome := r.checkCommit(ctx, commits[i])
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		commits[i].Subject = r.mask(commits[i].Subject)
-		commits[i].Record(answer, r.mask)
+		commits[i].Record(outcome, r.mask)
 		if commits[i].Result != Passes && commits[i].File == "" {
 			commits[i].File = r.mask(firstChangedFile(ctx, r.request.Input.Files.Filenames[0], commits[i]))
 		}
@@ -56,14 +56,14 @@ func (r *replayer) replay(ctx context.Context, commits []Commit) error {
 	return nil
 }
 
-func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
+func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome {
 	source := &checkrun.Commit{History: r.history, ID: commit.ID, Parent: commit.Parent}
 	req := r.request
 	req.Source = source
 	req.Now = commit.Time
 	result, err := checkrun.Run(ctx, req)
 	if err != nil {
-		return Answer{Err: err}
+		return CheckOutcome{Err: err}
 	}
 
 	doc := result.Report
@@ -71,19 +71,19 @@ func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
 		doc.Mask(req.Mask)
 	}
 	doc.Seal()
-	answer := Answer{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
-	answer.UndeclaredValues = evaluate.UndeclaredValues(doc.Changes)
-	answer.Templates = evaluate.ClusterctlTemplates(result.Change)
-	answer.NotEvaluated = doc.Result.NotEvaluated
+	outcome := CheckOutcome{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
+	outcome.UndeclaredValues = evaluate.UndeclaredValues(doc.Changes)
+	outcome.Templates = evaluate.ClusterctlTemplates(result.Change)
+	outcome.NotEvaluated = doc.Result.NotEvaluated
 	switch r.output.ExitCode(doc) {
 	case cli.ExitFailed:
-		answer.Err = fmt.Errorf("a rule failed; run `check --base-ref %s` on this commit for details", Short(commit.Parent))
+		outcome.Err = fmt.Errorf("a rule failed; run `check --base-ref %s` on this commit for details", ShortID(commit.Parent))
 	case cli.ExitFindings:
-		answer.Failing = lists.Filter(doc.Findings(), r.output.Context().Fails)
+		outcome.Failing = lists.Filter(doc.Findings(), r.output.ReportContext().Fails)
 	case cli.ExitIncomplete:
-		answer.Incomplete = true
+		outcome.Incomplete = true
 	}
-	return answer
+	return outcome
 }
 
 func rollsMachines(doc *report.Check) bool {

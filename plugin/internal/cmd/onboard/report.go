@@ -1,8 +1,8 @@
 // Package onboard is the `init` command. It surveys a repository, replays its history through
 // the gate, and writes the settings and the CI job.
 //
-// A new .sourceignore repeats Flux's default patterns, such as .github/, which any other pattern
-// switches off.
+// A unit is what is rendered as a whole, such as a Kustomization, a HelmRelease or a chart. A gap is
+// a part of a unit that could not be rendered.
 package onboard
 
 // Report is what `init` found and did.
@@ -18,9 +18,9 @@ type Report struct {
 	Releases []Release `json:"proposedReleases,omitempty"`
 	// Files is empty without --write.
 	Files []File `json:"files"`
-	// Notes say what limits the rest, and what is left to do.
+	// Notes are caveats and next steps.
 	Notes []string `json:"notes"`
 
-	// notesRelease is true if a note shows an entry of releases.
-	notesRelease bool
+	// hasReleaseNote is true if a note shows an example for the setting "releases".
+	hasReleaseNote bool
 }

@@ -13,34 +13,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A Flux Kustomization that applies the top of a repository takes every YAML file for a manifest,
-// and stops at one that is none. The files of the setup must stay out of its source.
+// A Flux Kustomization that applies the root of a repository reads every YAML file as a manifest,
+// and fails on any other. So the files that init writes must be listed in .sourceignore.
 
-// fluxDefaults are the patterns that Flux applies only while a source has none of its own.
+// fluxDefaults are the ignore patterns that Flux applies only if a source has none of its own.
 var fluxDefaults = strings.Split(sourceignore.ExcludeExt+","+sourceignore.ExcludeCI+","+sourceignore.ExcludeExtra, ",")
 
-// omittedByDefault is a file that shows whether those apply.
+// omittedByDefault is a file that fluxDefaults exclude, so it shows whether they are in effect.
 const omittedByDefault = ".flux.yaml"
 
-// ignoreRules is the text to add to .sourceignore, "" if Flux reads none of the files.
+// ignoreRules returns the text to add to .sourceignore, or "" if Flux would read none of the files.
 func ignoreRules(units []*render.Unit, files []File, existing string) string {
-	var own, defaults []string
+	var patterns, defaults []string
 	for _, f := range slices.Concat(files, []File{{Path: savedCRDs}}) {
 		for _, u := range units {
 			if !render.WouldTake(u, f.Path) {
 				continue
 			}
-			own = append(own, "/"+f.Path)
+			patterns = append(patterns, "/"+f.Path)
 			if !render.WouldTake(u, omittedByDefault) {
 				defaults = fluxDefaults
 			}
 		}
 	}
-	if len(own) == 0 {
+	if len(patterns) == 0 {
 		return ""
 	}
 
-	text := "# Flux must not apply these files of kubectl rollout-pin.\n" + strings.Join(lists.Distinct(own), "\n") + "\n"
+	text := "# Flux must not apply these files of kubectl rollout-pin.\n" + strings.Join(lists.Distinct(patterns), "\n") + "\n"
 	hasPatterns := len(sourceignore.ReadPatterns(strings.NewReader(existing), nil)) > 0
 	if defaults != nil && !hasPatterns {
 		text += "\n# Flux's default patterns, which any other pattern switches off.\n" + strings.Join(defaults, "\n") + "\n"
@@ -59,14 +59,14 @@ func hideFromFlux(root *os.Root, units []*render.Unit, files []File) (written bo
 	case rules == "":
 		return false, nil
 	case errors.Is(readErr, fs.ErrNotExist):
-		return true, create(root, File{Path: sourceignore.IgnoreFile, text: rules})
+		return true, createFile(root, File{Path: sourceignore.IgnoreFile, text: rules})
 	case readErr != nil:
-		return false, pathCause(readErr)
+		return false, unwrapPathError(readErr)
 	}
 
 	f, err := root.OpenFile(sourceignore.IgnoreFile, os.O_WRONLY|os.O_APPEND, 0)
 	if err != nil {
-		return false, pathCause(err)
+		return false, unwrapPathError(err)
 	}
 	if _, err := f.WriteString(rules); err != nil {
 		return false, errors.Join(err, f.Truncate(int64(len(existing))), f.Close())
@@ -74,5 +74,5 @@ func hideFromFlux(root *os.Root, units []*render.Unit, files []File) (written bo
 	return true, f.Close()
 }
 
-const hiddenFromFlux = "Flux applies the top of this repository and would stop at these files, so they were added to .sourceignore: commit it with them. " +
+const hiddenFromFluxNote = "Flux applies the top of this repository and would stop at these files, so they were added to .sourceignore: commit it with them. " +
 	"A Flux preflight cannot read the settings then, and needs them as flags."

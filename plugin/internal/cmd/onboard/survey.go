@@ -17,24 +17,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Survey is what the work tree delivers.
+// Survey lists the pools that the repository's work tree delivers, and the units (Kustomizations,
+// HelmReleases, charts, ...) that could not be rendered.
 type Survey struct {
-	// ManagementClusters are those that get a cluster or a pool.
+	// ManagementClusters are the management clusters that receive a Cluster or a pool.
 	ManagementClusters []ManagementCluster `json:"managementClusters"`
-	// OtherKinds count the objects that the gate guards although they are no pools, such as
-	// the clusters of EKS Anywhere or Rancher.
+	// OtherKinds counts the guarded objects that are not pools, such as Rancher's clusters.
 	OtherKinds []KindCount  `json:"otherKinds"`
 	Unreadable []Unreadable `json:"unreadable"`
 
-	// unreadValues are the values files that no unit reads.
-	unreadValues []string
-	// templates are the files of clusterctl, whose pools are those of no cluster.
-	templates []string
-	// toolWarnings are about the tools that make or deliver pools, and that the gate does not run.
+	// unreadValues are the Helm values files that no unit reads.
+	unreadValues        []string
+	clusterctlTemplates []string
+	// toolWarnings name tools, such as ytt, that pools depend on and that the gate does not run.
 	toolWarnings []string
-	// releases are the proposed entries of that setting.
+	// releases are proposed entries for the setting "releases".
 	releases []Release
-	// units also has those outside the folder to check.
+	// units includes the units outside the checked folder.
 	units []*render.Unit
 }
 
@@ -47,15 +46,15 @@ type KindCount struct {
 	Objects int    `json:"objects"`
 }
 
-// ManagementCluster is named by its folder and destination, or "" if nothing tells it from others.
+// ManagementCluster is named after its folder and destination. The name may be empty.
 type ManagementCluster struct {
 	Name     string `json:"name"`
 	Clusters int    `json:"clusters"`
 	Pools    []Pool `json:"pools"`
 
-	// topologies is true if a Cluster has one. release is the oldest Cluster API that is installed.
-	topologies bool
-	release    install.Release
+	// hasTopologies is true if a Cluster has a topology. oldestRelease is that of Cluster API.
+	hasTopologies bool
+	oldestRelease install.Release
 }
 
 // Pool is a pool or a control plane, as an object or as a part of a Cluster's topology.
@@ -76,36 +75,37 @@ type Unreadable struct {
 	// NeedsDownload is true if --fetch would try to get it.
 	NeedsDownload bool `json:"needsDownload,omitempty"`
 
-	// glob is the entry of the setting unrelated that would excuse it, "" if none is proposed.
-	glob string
+	// unrelatedGlob is the proposed entry for the setting "unrelated", if any.
+	unrelatedGlob string
 }
 
 // NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
 func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}, units: side.Units()}
 	byName := map[string]*ManagementCluster{}
-	installed := map[string]*model.Builder{}
+	controllersByCluster := map[string]*model.Builder{}
 	units := target.Compare(side.Selected(), nil, false).Head
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
 	s.unreadValues = lists.Map(side.UnreadValues(), mask)
 	s.toolWarnings = toolWarnings(side, mask)
 	s.OtherKinds = countOtherKinds(units, machineKinds, mask)
+
 	for _, u := range units {
-		s.templates = append(s.templates, lists.Map(target.ClusterctlTemplates(u), mask)...)
+		s.clusterctlTemplates = append(s.clusterctlTemplates, lists.Map(target.ClusterctlTemplates(u), mask)...)
 		for _, o := range u.Objects {
 			if target.IsClusterctlTemplate(u, o) {
 				continue
 			}
-			showsRelease := !install.CoreRelease(o.Object).Version.IsZero()
-			if !showsRelease && !kinds.HasVerdict(o.GroupKind()) {
+			isClusterAPIController := !install.CoreRelease(o.Object).Version.IsZero()
+			if !isClusterAPIController && !kinds.HasVerdict(o.GroupKind()) {
 				continue
 			}
 			name := mask(u.Target.String())
-			if installed[name] == nil {
-				installed[name] = model.NewBuilder()
+			if controllersByCluster[name] == nil {
+				controllersByCluster[name] = model.NewBuilder()
 			}
-			if showsRelease {
-				installed[name].Add(o.Object)
+			if isClusterAPIController {
+				controllersByCluster[name].Add(o.Object)
 				continue
 			}
 			if byName[name] == nil {
@@ -118,20 +118,21 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 		if proposed {
 			s.addRelease(release)
 		}
-		for _, gap := range obstacles(u.Unit) {
+		for _, gap := range actionableGaps(u.Unit) {
 			if proposed {
-				gap.How = declareChart
+				gap.How = declareReleaseAdvice
 			}
-			s.Unreadable = append(s.Unreadable, unreadable(u, gap, proposedGlob(u.Unit, gap, rendered), mask))
+			s.Unreadable = append(s.Unreadable, newUnreadable(u, gap, proposedGlob(u.Unit, gap, rendered), mask))
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		m := byName[name]
 		slices.SortFunc(m.Pools, func(a, b Pool) int {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 		})
 		m.Pools = slices.Compact(m.Pools)
-		m.release, _ = install.CoreReleases(installed[name].Snapshot())
+		m.oldestRelease, _ = install.CoreReleases(controllersByCluster[name].Snapshot())
 		s.ManagementClusters = append(s.ManagementClusters, *m)
 	}
 	s.Unreadable = report.NonNil(lists.Distinct(s.Unreadable))
@@ -168,7 +169,7 @@ func (m *ManagementCluster) add(o *model.Object, mask func(string) string) {
 	m.Clusters++
 	topology := o.Find("spec", "topology")
 	if topology.Exists() {
-		m.topologies = true
+		m.hasTopologies = true
 		add("ControlPlane", o.Name, "control-plane")
 	}
 	for _, pool := range topology.Find("workers", "machineDeployments").Items() {
@@ -179,26 +180,26 @@ func (m *ManagementCluster) add(o *model.Object, mask func(string) string) {
 	}
 }
 
-// obstacles are the gaps of a unit that a user can act on now.
-func obstacles(u *render.Unit) []render.Gap {
-	var all, downloads []render.Gap
+// actionableGaps returns the gaps (parts that could not be rendered) that a user can act on now.
+func actionableGaps(u *render.Unit) []render.Gap {
+	var others, downloads []render.Gap
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded:
-		case gap.Cause == render.Latent && !u.Idle: // nothing is missing until what it covers changes
+		case gap.Cause == render.Latent && !u.Idle: // This gap matters only once the part changes.
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:
-			all = append(all, gap)
+			others = append(others, gap)
 		}
 	}
 	if len(downloads) > 0 {
-		return downloads // a patch of a missing resource fails too, until that is downloaded
+		return downloads // The other gaps may be caused by the missing downloads.
 	}
-	return all
+	return others
 }
 
-func unreadable(u *target.Unit, gap render.Gap, glob string, mask func(string) string) Unreadable {
+func newUnreadable(u *target.Unit, gap render.Gap, glob string, mask func(string) string) Unreadable {
 	out := Unreadable{
 		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
 		Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
@@ -206,12 +207,12 @@ func unreadable(u *target.Unit, gap render.Gap, glob string, mask func(string) s
 	}
 	out.File = mask(out.File)
 	if mask(glob) == glob {
-		out.glob = glob
+		out.unrelatedGlob = glob
 	}
 	return out
 }
 
-// Pools counts those of all management clusters.
+// Pools counts the pools of all management clusters.
 func (s Survey) Pools() int {
 	n := 0
 	for _, m := range s.ManagementClusters {
@@ -220,29 +221,29 @@ func (s Survey) Pools() int {
 	return n
 }
 
-// guardsNothing reports whether no unit is known to deliver anything that the gate guards.
-func (s Survey) guardsNothing() bool {
-	return len(s.ManagementClusters)+len(s.OtherKinds)+len(s.templates) == 0
+// isEmpty reports whether nothing was found that the gate guards.
+func (s Survey) isEmpty() bool {
+	return len(s.ManagementClusters)+len(s.OtherKinds)+len(s.clusterctlTemplates) == 0
 }
 
 // templatesNote says what to do about the templates of clusterctl.
 func (s Survey) templatesNote() string {
-	return "These are templates of clusterctl: " + lists.Few(lists.Set(s.templates), fewFiles) + ". An edit of one fails the gate. " +
+	return "These are templates of clusterctl: " + lists.Few(lists.Set(s.clusterctlTemplates), maxFiles) + ". An edit of one fails the gate. " +
 		"If they only create clusters, leave them out with --ignore. Otherwise give their variables with --set."
 }
 
-// withoutPins names a release of Cluster API that holds no worker version pin, if every
-// management cluster with a topology installs such a one. It is "" otherwise.
-func (s Survey) withoutPins() string {
+// releaseWithoutPins returns an installed Cluster API release if no management cluster with a topology
+// supports worker version pins. Otherwise it returns "".
+func (s Survey) releaseWithoutPins() string {
 	release := ""
 	for _, m := range s.ManagementClusters {
-		if !m.topologies {
+		if !m.hasTopologies {
 			continue
 		}
-		if !m.release.HoldsNoPin() {
+		if !m.oldestRelease.HoldsNoPin() {
 			return ""
 		}
-		release = m.release.Version.String()
+		release = m.oldestRelease.Version.String()
 	}
 	return release
 }

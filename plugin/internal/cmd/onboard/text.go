@@ -14,29 +14,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// How many items a list names, unless the output is wide.
+// The number of items that each list shows, unless the output is wide.
 const (
-	fewPools   = 5
-	fewFiles   = 3
-	fewUnits   = 5
-	fewReasons = 2
-	// These count groups of lines.
-	fewClusters = 3
-	fewRemedies = 3
-	fewCommits  = 3
+	maxPools    = 5
+	maxFiles    = 3
+	maxUnits    = 5
+	maxReasons  = 2
+	maxClusters = 3
+	maxRemedies = 3
+	maxCommits  = 3
 )
 
 // Print writes the report for people. In a wide style, no list is cut short.
 func (r *Report) Print(w io.Writer, style report.Style) error {
-	p := &printer{wide: style.Wide, width: lineWidth(style), remedies: map[remedy]string{}}
-	if r.notesRelease {
-		p.remedies[remedy{declareRelease: true}] = "the note on values files below"
+	p := &printer{wide: style.Wide, width: lineWidth(style), remedyLocations: map[remedyKey]string{}}
+	if r.hasReleaseNote {
+		p.remedyLocations[remedyKey{declareRelease: true}] = "the note on values files below"
 	}
 
-	p.found(r)
-	p.unreadable(r.Unreadable)
-	p.history(r.Commits)
-	p.files(r.Files)
+	p.printOverview(r)
+	p.printUnreadable(r.Unreadable)
+	p.printHistory(r.Commits)
+	p.printFiles(r.Files)
 	for _, note := range r.Notes {
 		p.line("")
 		p.line(note)
@@ -49,47 +48,46 @@ type printer struct {
 	out   strings.Builder
 	wide  bool
 	width int
-	// remedies says where each remedy is printed.
-	remedies map[remedy]string
+	// remedyLocations says where each remedy was printed, so that it can be referred to.
+	remedyLocations map[remedyKey]string
 }
 
 func (p *printer) line(text string) {
-	p.out.WriteString(wrapped(text, p.width) + "\n")
+	p.out.WriteString(wrapLine(text, p.width) + "\n")
 }
 
-func (p *printer) list(indent string, items []string, few int) {
-	shown := p.shown(len(items), few)
+func (p *printer) list(indent string, items []string, limit int) {
+	shown := p.shownCount(len(items), limit)
 	for _, item := range items[:shown] {
 		p.line(indent + item)
 	}
-	p.more(indent, len(items)-shown)
+	p.printOmitted(indent, len(items)-shown)
 }
 
-// shown is how many items of a list are printed. One more takes no more room than saying so.
-func (p *printer) shown(all, few int) int {
-	if p.wide || all <= few+1 {
-		return all
+// shownCount returns how many items to print. It never prints "and 1 more" instead of one item.
+func (p *printer) shownCount(total, limit int) int {
+	if p.wide || total <= limit+1 {
+		return total
 	}
-	return few
+	return limit
 }
 
-func (p *printer) more(indent string, omitted int) {
+func (p *printer) printOmitted(indent string, omitted int) {
 	if omitted > 0 {
 		p.line(fmt.Sprintf("%sand %d more (-o wide lists all)", indent, omitted))
 	}
 }
 
-// found says what the gate protects.
-func (p *printer) found(r *Report) {
+func (p *printer) printOverview(r *Report) {
 	const noPools = "Found no pools of Cluster API or HyperShift"
 	switch {
 	case r.Pools() > 0:
-		p.pools(r.Survey)
-		p.otherKinds(lists.Filter(r.OtherKinds, func(k KindCount) bool { return k.Manager != "" }))
+		p.printPools(r.Survey)
+		p.printOtherKinds(lists.Filter(r.OtherKinds, func(k KindCount) bool { return k.Manager != "" }))
 	case len(r.OtherKinds) > 0:
 		p.line(noPools + ", but other objects that the gate guards.")
-		p.otherKinds(r.OtherKinds)
-	case len(r.templates) > 0:
+		p.printOtherKinds(r.OtherKinds)
+	case len(r.clusterctlTemplates) > 0:
 		p.line(noPools + ", but templates of clusterctl.")
 	case len(r.Unreadable) > 0:
 		p.line(noPools + " in what could be read. They may be in the units below.")
@@ -102,43 +100,43 @@ func (p *printer) found(r *Report) {
 	}
 }
 
-func (p *printer) otherKinds(all []KindCount) {
+func (p *printer) printOtherKinds(all []KindCount) {
 	if len(all) == 0 {
 		return
 	}
 	p.line("The gate cannot count the machines behind these, so a change that may replace some needs an approval:")
 	p.list("  ", lists.Map(all, func(k KindCount) string {
 		return fmt.Sprintf("%s (%s): %s", k.Kind, cmp.Or(k.Manager, k.Group, "core"), plural.Count(k.Objects, "object"))
-	}), fewUnits)
+	}), maxUnits)
 }
 
-func (p *printer) pools(s Survey) {
+func (p *printer) printPools(s Survey) {
 	p.line("Found " + plural.Count(s.Pools(), "pool") + " for " + plural.Count(len(s.ManagementClusters), "management cluster") + ":")
-	shown := p.shown(len(s.ManagementClusters), fewClusters)
+	shown := p.shownCount(len(s.ManagementClusters), maxClusters)
 	for _, m := range s.ManagementClusters[:shown] {
 		if len(s.ManagementClusters) == 1 && m.Name == "" {
-			p.line("  " + p.poolNames(m)) // the heading has said the rest
+			p.line("  " + p.poolNames(m)) // The heading already has the counts.
 			continue
 		}
 
-		p.line("  " + cmp.Or(m.Name, "(default)") + ": " + m.size())
+		p.line("  " + cmp.Or(m.Name, "(default)") + ": " + m.countsText())
 		if len(m.Pools) > 0 {
 			p.line("    " + p.poolNames(m))
 		}
 	}
-	p.more("  ", len(s.ManagementClusters)-shown)
+	p.printOmitted("  ", len(s.ManagementClusters)-shown)
 }
 
 func (p *printer) poolNames(m ManagementCluster) string {
 	names := lists.Map(m.Pools, Pool.title)
-	if p.wide || len(names) <= fewPools+1 {
+	if p.wide || len(names) <= maxPools+1 {
 		return strings.Join(names, ", ")
 	}
-	return lists.Few(names, fewPools) + " (-o wide lists all)"
+	return lists.Few(names, maxPools) + " (-o wide lists all)"
 }
 
-// size leaves out a count of 0: a repository often holds pools whose Clusters are defined elsewhere.
-func (m ManagementCluster) size() string {
+// countsText omits a count of 0, because pools are often defined apart from their Clusters.
+func (m ManagementCluster) countsText() string {
 	var counts []string
 	if m.Clusters > 0 {
 		counts = append(counts, plural.Count(m.Clusters, "Cluster"))
@@ -156,7 +154,7 @@ func (p Pool) title() string {
 	return path.Join(p.Cluster, p.Name)
 }
 
-func (p *printer) unreadable(all []Unreadable) {
+func (p *printer) printUnreadable(all []Unreadable) {
 	if len(all) == 0 {
 		return
 	}
@@ -167,25 +165,25 @@ func (p *printer) unreadable(all []Unreadable) {
 	p.line("Could not read " + plural.Count(countUnits(all), "unit") + ". A change of one may fail the gate.")
 
 	groups := lists.Groups(all, func(u Unreadable) string { return u.Remedy })
-	shown := p.shown(len(groups), fewRemedies)
+	shown := p.shownCount(len(groups), maxRemedies)
 	for _, same := range groups[:shown] {
 		p.line("")
-		p.list("  ", p.obstacles(same), fewUnits)
+		p.list("  ", p.unreadableLines(same), maxUnits)
 		p.line("  Remedy: " + same[0].Remedy + ".")
-		p.remedies[remedy{text: same[0].Remedy}] = "the remedy for " + same[0].Unit + " above"
+		p.remedyLocations[remedyKey{text: same[0].Remedy}] = "the remedy for " + same[0].Unit + " above"
 	}
 	if shown < len(groups) {
 		p.line("")
-		p.more("  ", countUnits(slices.Concat(groups[shown:]...)))
+		p.printOmitted("  ", countUnits(slices.Concat(groups[shown:]...)))
 	}
 }
 
-// countUnits counts the copies of a unit in several management clusters once, as they are listed.
+// countUnits counts distinct units, although several management clusters may each have a copy.
 func countUnits(all []Unreadable) int {
 	return len(lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit })))
 }
 
-// withFirstRemedy lists each unit under one remedy, so that the lines add up to the heading.
+// withFirstRemedy keeps only each unit's first remedy, so that the lines add up to the heading's count.
 func withFirstRemedy(all []Unreadable) []Unreadable {
 	var kept []Unreadable
 	for _, ofUnit := range lists.Groups(all, func(u Unreadable) string { return u.Unit }) {
@@ -194,8 +192,8 @@ func withFirstRemedy(all []Unreadable) []Unreadable {
 	return kept
 }
 
-// obstacles has one line for each unit, or a unit with many remote files would fill the list.
-func (p *printer) obstacles(all []Unreadable) []string {
+// unreadableLines returns one line for each unit, so that one unit cannot fill the list.
+func (p *printer) unreadableLines(all []Unreadable) []string {
 	var lines []string
 	for _, ofUnit := range lists.Groups(all, func(u Unreadable) string { return u.Unit }) {
 		described := lists.Distinct(lists.Map(ofUnit, Unreadable.describe))
@@ -230,7 +228,7 @@ var blockedResults = []struct {
 	{NeedsDownload, "A download is needed; run init --fetch to see what the CI job will say"},
 }
 
-func (p *printer) history(commits []Commit) {
+func (p *printer) printHistory(commits []Commit) {
 	if len(commits) == 0 {
 		return
 	}
@@ -244,50 +242,50 @@ func (p *printer) history(commits []Commit) {
 		}
 		p.line("")
 		p.line(group.heading + " (" + plural.Count(len(same), "commit") + "):")
-		shown := p.shown(len(same), fewCommits)
-		for _, alike := range lists.Groups(same[:shown], Commit.remedy) {
-			for _, c := range alike {
-				p.commit(c)
+		shown := p.shownCount(len(same), maxCommits)
+		for _, sameRemedy := range lists.Groups(same[:shown], Commit.remedyKey) {
+			for _, c := range sameRemedy {
+				p.printCommit(c)
 			}
-			p.next(alike)
+			p.printNextStep(sameRemedy)
 		}
-		p.more("  ", len(same)-shown)
+		p.printOmitted("  ", len(same)-shown)
 	}
 	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
 	if len(introducing) > 0 {
 		hosts := lists.Concat(introducing, func(c Commit) []string { return c.NewHosts })
 		slices.Sort(hosts)
 		p.line("")
-		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
+		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), maxUnits) +
 			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
 	}
 }
 
-func (p *printer) commit(c Commit) {
-	p.line("  " + Short(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
-	p.list("    ", c.Reasons, fewReasons)
+func (p *printer) printCommit(c Commit) {
+	p.line("  " + ShortID(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
+	p.list("    ", c.Reasons, maxReasons)
 	if c.File != "" {
 		p.line("    File: " + c.File)
 	}
 }
 
-// next follows the commits that have the same remedy. It refers to one that is printed elsewhere.
-func (p *printer) next(alike []Commit) {
+// printNextStep prints the remedy for a group of commits, or refers to where it was printed before.
+func (p *printer) printNextStep(sameRemedy []Commit) {
 	label := "    Next: "
-	if len(alike) > 1 {
-		label = "  Next, for these " + plural.Count(len(alike), "commit") + ": "
+	if len(sameRemedy) > 1 {
+		label = "  Next, for these " + plural.Count(len(sameRemedy), "commit") + ": "
 	}
 
-	first := alike[0]
-	if place, printed := p.remedies[first.remedy()]; printed {
+	first := sameRemedy[0]
+	if place, printed := p.remedyLocations[first.remedyKey()]; printed {
 		p.line(label + "see " + place)
 		return
 	}
 	p.line(label + first.Next)
-	p.remedies[first.remedy()] = "the remedy for " + Short(alike[len(alike)-1].ID) + " above"
+	p.remedyLocations[first.remedyKey()] = "the remedy for " + ShortID(sameRemedy[len(sameRemedy)-1].ID) + " above"
 }
 
-func (p *printer) files(files []File) {
+func (p *printer) printFiles(files []File) {
 	if len(files) > 0 {
 		p.line("")
 	}

@@ -40,7 +40,7 @@ func TestLinesFitWithAndWithoutTerminal(t *testing.T) {
 }
 
 func TestWrappingStartsNoCommandOfARunner(t *testing.T) {
-	assert.Equal(t, "  a1 Upgrade\n    \\::error::text", wrapped("  a1 Upgrade ::error::text", 20))
+	assert.Equal(t, "  a1 Upgrade\n    \\::error::text", wrapLine("  a1 Upgrade ::error::text", 20))
 }
 
 func TestPoolsByManagementCluster(t *testing.T) {
@@ -96,7 +96,7 @@ func TestALongReportIsCutAndItsUnitsAddUp(t *testing.T) {
 func TestAnUnknownPoolHasItsReason(t *testing.T) {
 	pool := &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "MachineDeployment", Name: "web"}
 	var c Commit
-	c.Record(Answer{
+	c.Record(CheckOutcome{
 		Failing:      []*model.Finding{{Rule: notKnownRule, Message: "it is unknown whether web rolls", Object: pool}},
 		NotEvaluated: []model.NotEvaluated{{Object: pool, Because: "its template is missing"}},
 	}, strings.Clone)

@@ -9,8 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// toolWarnings has one note for each tool that makes or delivers pools, and that the gate does not
-// run. Units that cannot be read at all have a list of their own.
+// toolWarnings returns a warning for each tool that pools depend on and that the gate does not run.
 func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	var apps, repos, templates []string
 	for _, u := range side.Selected() {
@@ -21,7 +20,7 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 		case u.Definition == nil:
 		case u.Definition.GroupKind() == manifest.KappApp:
 			apps = append(apps, u.String())
-		case u.Definition.GroupKind() == manifest.GitRepo && holdsBundles(u):
+		case u.Definition.GroupKind() == manifest.GitRepo && hasBundles(u):
 			repos = append(repos, u.String())
 		}
 	}
@@ -29,7 +28,7 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	var notes []string
 	warn := func(tool string, places []string, consequence string) {
 		if len(places) > 0 {
-			notes = append(notes, mask("Warning: pools depend on "+tool+", which the gate does not run ("+lists.Few(lists.Set(places), fewFiles)+"). "+
+			notes = append(notes, mask("Warning: pools depend on "+tool+", which the gate does not run ("+lists.Few(lists.Set(places), maxFiles)+"). "+
 				consequence+" For exact verdicts, pipe the generated manifests to `check -f -`."))
 		}
 	}
@@ -40,4 +39,4 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	return notes
 }
 
-func holdsBundles(u *render.Unit) bool { return len(u.Bundles) > 0 }
+func hasBundles(u *render.Unit) bool { return len(u.Bundles) > 0 }

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// pipedWidth is for a pager or a file. The report is prose; programs read its JSON.
+// pipedWidth is the line width when the output is not a terminal.
 const pipedWidth = 100
 
 func lineWidth(style report.Style) int {
@@ -20,12 +20,11 @@ func lineWidth(style report.Style) int {
 // codeSpan is a command or a setting that the reader may copy.
 var codeSpan = regexp.MustCompile("`[^`]+`")
 
-// boundSpace stands for a space at which no line may end. Cleaned text has no such character.
-const boundSpace = "\x00"
+// nonBreakingSpace temporarily replaces the spaces in a code span. report.Clean removes it from input.
+const nonBreakingSpace = "\x00"
 
-// wrapped breaks a line between words. An indented line is an item of a list, so its rest is
-// indented further. A code span stays whole if a line can hold it.
-func wrapped(line string, width int) string {
+// wrapLine wraps a line, with a hanging indent for list items. It keeps code spans whole if they fit.
+func wrapLine(line string, width int) string {
 	words := strings.TrimLeft(line, " ")
 	indent := line[:len(line)-len(words)]
 	hanging := ""
@@ -37,10 +36,10 @@ func wrapped(line string, width int) string {
 		if len(hanging)+len(span) >= width {
 			return span
 		}
-		return strings.ReplaceAll(span, " ", boundSpace)
+		return strings.ReplaceAll(span, " ", nonBreakingSpace)
 	})
 	text := report.Style{Width: width}.Wrap(words, indent, hanging)
 
-	// Any word of a commit's subject may now begin a line, where a CI runner looks for commands.
-	return report.Sanitize(strings.ReplaceAll(text, boundSpace, " "))
+	// Sanitize again: wrapping may have moved a CI workflow command to the start of a line.
+	return report.Sanitize(strings.ReplaceAll(text, nonBreakingSpace, " "))
 }

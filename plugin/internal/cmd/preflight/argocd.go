@@ -41,7 +41,7 @@ with the live cluster. The token only needs to read that Application.
 Exits 1 if the sync is refused, and 2 if it could not be checked. This is the command
 of the PreSync Job that preflight init argocd generates.`,
 		Example: `  kubectl rollout-pin preflight argocd --application clusters --argocd-server argocd.example.com --argocd-token-file token`,
-		Args:    cli.TakesNone("application"),
+		Args:    cli.NoArgs("application"),
 	}
 	o.bind(sh, cmd, o)
 	flags := cmd.Flags()
@@ -82,19 +82,19 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	return &checkrun.NextSync{Plan: plan, Approvals: checkrun.Approvals{Ledger: approval.NewLedger(), DeliveredFrom: running.Path}}, nil
 }
 
-// maxCredential bounds a token or a bundle of certificates, in bytes.
-const maxCredential = 8 << 20
+const maxCredentialBytes = 8 << 20
 
 func (o *preflightArgoCDOptions) client() (client *hooks.ArgoCD, err error) {
-	token, ca := []byte(os.Getenv("ARGOCD_AUTH_TOKEN")), []byte(nil)
+	token := []byte(os.Getenv("ARGOCD_AUTH_TOKEN"))
+	var ca []byte
 	if o.tokenFile != "" {
-		// The path is left out of the error, in case it is the token itself.
-		if token, err = inputfile.Read(o.tokenFile, maxCredential); err != nil {
+		// The error omits the path, in case the user passed the token itself.
+		if token, err = inputfile.Read(o.tokenFile, maxCredentialBytes); err != nil {
 			return nil, fmt.Errorf("--argocd-token-file: %w; create the Job's Secret with the key token, as preflight init prints it", errors.Unwrap(err))
 		}
 	}
 	if o.caFile != "" {
-		if ca, err = inputfile.Read(o.caFile, maxCredential); err != nil {
+		if ca, err = inputfile.Read(o.caFile, maxCredentialBytes); err != nil {
 			return nil, fmt.Errorf("--argocd-ca-file: %w; add the key ca.crt to the Job's Secret", err)
 		}
 	}

@@ -51,8 +51,8 @@ without one is a problem too. Exits 1 if there is a problem, and 3 if there is n
 but something could not be checked. Warnings do not change the exit code.`,
 		Example: `  kubectl rollout-pin preflight doctor
   kubectl rollout-pin preflight doctor --kustomization flux-system/clusters`,
-		Args: cli.TakesNone(""),
-		RunE: cli.Validated(o),
+		Args: cli.NoArgs(""),
+		RunE: cli.ValidateAndRun(o),
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "check only the preflight of this Kustomization, as [NAMESPACE/]NAME")
@@ -69,7 +69,8 @@ func (o *preflightDoctorOptions) Validate() error {
 	case o.kustomization != "" && o.application != "":
 		return errors.New("pass --kustomization or --application, not both")
 	case o.application != "":
-		flag, o.target.GroupKind = "--application", manifest.Application
+		flag = "--application"
+		o.target.GroupKind = manifest.Application
 	default:
 		o.target = hooks.KustomizationRef("", "")
 	}
@@ -104,31 +105,32 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 	} else if err != nil {
 		return err
 	}
-	found, err := doctor.Examine(ctx, cluster, doctor.Options{Target: o.target, Namespace: *o.Config.Namespace, Jobs: jobs, ApprovalsDir: approvalsDir(o.Shared)})
+	result, err := doctor.Examine(ctx, cluster, doctor.Options{Target: o.target, Namespace: *o.Config.Namespace, Jobs: jobs, ApprovalsDir: approvalsDir(o.Shared)})
 	if err != nil {
 		return err
 	}
 	if o.output == "json" {
-		err = o.JSON(found)
+		err = o.JSON(result)
 	} else {
-		err = found.Write(o.Out, func(text string) string { return report.Sanitize(report.Clean(text)) })
+		err = result.Write(o.Out, func(text string) string { return report.Sanitize(report.Clean(text)) })
 	}
 	switch {
 	case err != nil:
 		return err
-	case found.Count(doctor.Problem) > 0:
+	case result.Count(doctor.Problem) > 0:
 		return cli.ExitError{Code: cli.ExitFindings}
-	case found.Count(doctor.NotChecked) > 0:
+	case result.Count(doctor.NotChecked) > 0:
 		return cli.ExitError{Code: cli.ExitIncomplete}
 	}
 	return nil
 }
 
-// readJobs reads a generated file by default only for a named target, because one
-// repository may hold the hooks of several clusters.
+// readJobs reads the Jobs of --filename or, for a named target, of its generated file. Without a name
+// it reads no file, because a repository may hold the hooks of several clusters.
 func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 	names := o.filenames
-	if generated := filepath.Join(defaultHookDir(install.HookName(o.target.Name)), "hook", "job.yaml"); len(names) == 0 && o.target.Name != "" {
+	generated := filepath.Join(defaultHookDir(install.HookName(o.target.Name)), "hook", "job.yaml")
+	if len(names) == 0 && o.target.Name != "" {
 		if _, err := os.Stat(generated); err == nil {
 			names = []string{generated}
 		}
@@ -173,7 +175,7 @@ func inspectCluster(ctx context.Context, sh *cli.Shared) (*inspect.Cluster, erro
 	return inspect.Connect(ctx, sh.Config, cluster)
 }
 
-// approvalsDir is relative to the root of the repository. The settings must be loaded.
+// approvalsDir returns the folder of approvals in the repository. The settings must be loaded.
 func approvalsDir(sh *cli.Shared) string {
 	return cmp.Or(sh.Loaded.ApprovalsDir, checkrun.DefaultApprovalsDir)
 }

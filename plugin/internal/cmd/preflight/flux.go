@@ -23,6 +23,7 @@ type preflightFluxOptions struct {
 	preflightOptions
 	kustomization, preflight string
 
+	// gated is the Kustomization to check. runner is the Kustomization that runs this Job.
 	gated, runner types.NamespacedName
 }
 
@@ -37,13 +38,13 @@ would, and compare it with the live cluster. Deletions come from the inventory.
 Exits 1 if the revision is refused, and 2 if it could not be checked. This is the
 command of the Job that preflight init flux generates; it must reach source-controller.`,
 		Example: `  kubectl rollout-pin preflight flux --kustomization flux-system/clusters --require-approval`,
-		Args:    cli.TakesNone("kustomization"),
+		Args:    cli.NoArgs("kustomization"),
 	}
 	o.bind(sh, cmd, o)
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "Kustomization to check, as NAMESPACE/NAME")
 	flags.StringVar(&o.preflight, "preflight", "", "Kustomization that runs this Job, whose revision must be the source's (default: NAME-preflight, if it exists)")
-	o.flags.Offer(checkflags.Remote...)
+	o.flags.Expose(checkflags.RemoteSourceFlags...)
 	return cmd
 }
 
@@ -82,8 +83,8 @@ func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, pars
 	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files}, nil
 }
 
-// readApprovals takes the approvals from the artifact, delivered or not. Of the artifact's
-// settings only approvalsDir counts: the others would let a revision weaken its own gate.
+// readApprovals reads the approvals in the artifact, whether or not Flux applies them. It uses only
+// approvalsDir from the artifact's settings: the others would let a revision weaken its own gate.
 func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse manifest.Parser) (checkrun.Approvals, error) {
 	dir := o.Loaded.ApprovalsDir
 	if text, err := next.Files.ReadFile(config.FileName); err == nil && dir == "" {

@@ -44,23 +44,23 @@ func newPreflightInitCommand(sh *cli.Shared) *cobra.Command {
 	return cmd
 }
 
-// command builds what both controllers share. job is the command that the Job runs, and
-// parse turns the controller's own flags into the hook.
-func (o *preflightInitOptions) command(job func(*cli.Shared) *cobra.Command, parse func(job *pflag.FlagSet) error) *cobra.Command {
+// newCommand builds the part of the command that Flux and Argo CD share. newJobCommand builds the
+// command that the Job runs, and parse fills the hook from the controller's own flags.
+func (o *preflightInitOptions) newCommand(newJobCommand func(*cli.Shared) *cobra.Command, parse func(job *pflag.FlagSet) error) *cobra.Command {
 	cmd := &cobra.Command{
 		Long: `Print the manifests of a preflight hook and the steps to install it. What no flag
 sets is read from the cluster, where nothing is changed, or else from the repository. The
 Job runs in the namespace of the gated object, or in --namespace. Flags after -- are added
 to the Job's command.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			jobCommand := job(o.Shared)
+			jobCommand := newJobCommand(o.Shared)
 			if err := o.completeJob(jobCommand, args); err != nil {
 				return err
 			}
 			if err := parse(jobCommand.Flags()); err != nil {
 				return err
 			}
-			if err := o.parseShared(); err != nil {
+			if err := o.parseCommonFlags(); err != nil {
 				return err
 			}
 			if err := o.discover(cmd.Context()); err != nil {
@@ -82,7 +82,7 @@ to the Job's command.`,
 	return cmd
 }
 
-// completeJob finds mistakes now that would otherwise block every sync.
+// completeJob validates the Job's flags and image now, because a mistake would block every sync.
 func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) error {
 	if err := job.Flags().Parse(args); err != nil {
 		return fmt.Errorf("flags after --: %w", err)
@@ -93,7 +93,8 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	if err := job.PreRunE(job, nil); err != nil {
 		return fmt.Errorf("flags after --: %w", err)
 	}
-	if o.hook.Args = args; o.reportOnly {
+	o.hook.Args = args
+	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
 	}
 	if o.hook.Image == "" {
@@ -105,23 +106,23 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	return nil
 }
 
-// plainPath needs no quotes in YAML or in a shell.
+// plainPath matches a path that needs no quotes in YAML or in a shell.
 var plainPath = regexp.MustCompile(`^[\w.][\w./-]*$`)
 
 func defaultHookDir(target string) string { return "rollout-pin/" + target }
 
-func (o *preflightInitOptions) parseShared() error {
+func (o *preflightInitOptions) parseCommonFlags() error {
 	hook := &o.hook
 	hook.Namespace = *o.Config.Namespace
-	if err := validDNSLabel("--namespace", hook.Namespace); err != nil {
+	if err := validateDNSLabel("--namespace", hook.Namespace); err != nil {
 		return err
 	}
-	if err := validNames("--image-pull-secret", hook.PullSecrets...); err != nil {
+	if err := validateNames("--image-pull-secret", hook.PullSecrets...); err != nil {
 		return err
 	}
 	hook.Providers = map[string][]string{}
 	for _, group := range o.apiGroups {
-		// A built-in group has no dot. The core group would expose Secrets.
+		// Refuse groups without a dot, which are built in. The core group would expose Secrets.
 		if !strings.Contains(group, ".") || len(validation.IsDNS1123Subdomain(group)) > 0 {
 			return fmt.Errorf("--api-group %q: name a provider's group, such as vmware.infrastructure.cluster.x-k8s.io", group)
 		}
@@ -140,8 +141,8 @@ func (o *preflightInitOptions) parseShared() error {
 	return nil
 }
 
-// validNames checks the names of objects. An empty one stands for a flag that was not given.
-func validNames(flag string, names ...string) error {
+// validateNames checks object names. It accepts "", which means that the flag was not given.
+func validateNames(flag string, names ...string) error {
 	for _, name := range names {
 		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
 			return fmt.Errorf("%s %q is not a valid name", flag, name)
@@ -150,8 +151,8 @@ func validNames(flag string, names ...string) error {
 	return nil
 }
 
-// validDNSLabel is like validNames for namespaces and Services, whose names have no dots.
-func validDNSLabel(flag, name string) error {
+// validateDNSLabel is like validateNames, for namespaces and Services, whose names have no dots.
+func validateDNSLabel(flag, name string) error {
 	if name != "" && len(validation.IsDNS1123Label(name)) > 0 {
 		return fmt.Errorf("%s: %q is not a valid name", flag, name)
 	}
@@ -180,8 +181,7 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 	return err
 }
 
-// objectsInRepository renders the working directory, if that is in a git repository.
-// It downloads nothing.
+// objectsInRepository renders the working directory if it is in a git repository, without downloads.
 func objectsInRepository(ctx context.Context, kind model.GroupKind) ([]*model.Object, error) {
 	if _, found := workdir.RepositoryRoot(); !found {
 		return nil, nil

@@ -26,7 +26,7 @@ type initArgoCDOptions struct {
 func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	argo := &install.ArgoCD{}
 	o := &initArgoCDOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{ArgoCD: argo}}}
-	cmd := o.command(newPreflightArgoCDCommand, o.parse)
+	cmd := o.newCommand(newPreflightArgoCDCommand, o.parse)
 	cmd.Use = "argocd --application NAME [--image IMAGE] [-- JOB_FLAG...]"
 	cmd.Short = "Generate a PreSync hook and admission policies for an Argo CD Application or ApplicationSet"
 	cmd.Example = `  # in the root of the repository
@@ -47,8 +47,8 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 func (o *initArgoCDOptions) parse(job *pflag.FlagSet) (err error) {
 	argo := o.hook.ArgoCD
 	if err := cmp.Or(
-		validDNSLabel("--argocd-namespace", argo.Namespace), validDNSLabel("--argocd-service", argo.Service),
-		validNames("--project", argo.Project), validNames("--argocd-server-name", argo.ServerName), validNames("--argocd-account", argo.Account),
+		validateDNSLabel("--argocd-namespace", argo.Namespace), validateDNSLabel("--argocd-service", argo.Service),
+		validateNames("--project", argo.Project), validateNames("--argocd-server-name", argo.ServerName), validateNames("--argocd-account", argo.Account),
 	); err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (o *initArgoCDOptions) parse(job *pflag.FlagSet) (err error) {
 	return err
 }
 
-// parsePattern is parseName for a name that may contain *.
+// parsePattern is like parseName, but accepts * in the name.
 func parsePattern(flag, value string) (types.NamespacedName, error) {
 	namespace, pattern := path.Split(value)
 	if !inspect.IsPattern(pattern) {

@@ -28,7 +28,7 @@ type initFluxOptions struct {
 func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
 	flux := &install.Flux{Secrets: map[string][]string{}}
 	o := &initFluxOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{Flux: flux}}}
-	cmd := o.command(newPreflightFluxCommand, o.parse)
+	cmd := o.newCommand(newPreflightFluxCommand, o.parse)
 	cmd.Use = "flux --kustomization NAMESPACE/NAME [--image IMAGE] [-- JOB_FLAG...]"
 	cmd.Short = "Generate a preflight for a Flux Kustomization"
 	cmd.Example = `  # in the root of the repository
@@ -47,8 +47,8 @@ func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
 func (o *initFluxOptions) parse(job *pflag.FlagSet) (err error) {
 	flux := o.hook.Flux
 	if err := cmp.Or(
-		validDNSLabel("--flux-namespace", flux.Namespace), validDNSLabel("--shard", o.shard),
-		validNames("--service-account", flux.ServiceAccount), validNames("--chart-credentials", flux.ChartCredentials),
+		validateDNSLabel("--flux-namespace", flux.Namespace), validateDNSLabel("--shard", o.shard),
+		validateNames("--service-account", flux.ServiceAccount), validateNames("--chart-credentials", flux.ChartCredentials),
 	); err != nil {
 		return err
 	}
@@ -72,10 +72,12 @@ func (o *initFluxOptions) parse(job *pflag.FlagSet) (err error) {
 		if job.Changed("fetch") {
 			return errors.New("--chart-credentials are only used to fetch charts: remove --fetch=false")
 		}
-		flux.Fetch, o.hook.Args = true, append(o.hook.Args, "--fetch")
+		flux.Fetch = true
+		o.hook.Args = append(o.hook.Args, "--fetch")
 	}
-	ignored, _ := os.ReadFile(sourceignore.IgnoreFile) // few repositories have one
-	flux.IgnoreFile, flux.ApprovalsDir = string(ignored), approvalsDir(o.Shared)
+	ignored, _ := os.ReadFile(sourceignore.IgnoreFile) // The file is optional.
+	flux.IgnoreFile = string(ignored)
+	flux.ApprovalsDir = approvalsDir(o.Shared)
 	return o.parseSource()
 }
 
@@ -89,6 +91,7 @@ func (o *initFluxOptions) parseSource() error {
 	}
 	source, err := parseName("--source", name, o.hook.Target.Namespace)
 	ref := &o.hook.Flux.Source
-	ref.Kind, ref.Namespace, ref.Name, o.offline = kind, source.Namespace, source.Name, true
+	ref.Kind, ref.Namespace, ref.Name = kind, source.Namespace, source.Name
+	o.offline = true
 	return err
 }

@@ -1,4 +1,4 @@
-// Package preflight is the `preflight` command.
+// Package preflight is the `preflight` command, a hook that checks each Flux or Argo CD sync.
 package preflight
 
 import (
@@ -41,11 +41,11 @@ type preflightOptions struct {
 	terminationLog string
 	timeout        time.Duration
 
-	// subject and revision name the sync, as far as they are known.
+	// subject and revision identify the sync in the summary.
 	subject, revision string
 	warnings          []string
-	// idle counts the HelmReleases that the sync does not upgrade.
-	idle int
+	// idleReleases counts the HelmReleases that the sync does not upgrade.
+	idleReleases int
 }
 
 // syncPlanner asks a controller what it is about to apply.
@@ -68,12 +68,12 @@ preflight doctor.`,
 	return cmd
 }
 
-// bind makes cmd run a hook.
+// bind adds the shared flags to cmd, and makes it check the sync that planner returns.
 func (o *preflightOptions) bind(sh *cli.Shared, cmd *cobra.Command, planner syncPlanner) {
 	flags := cmd.Flags()
 	o.Shared = sh
 	o.flags = checkflags.New(sh, flags)
-	o.flags.Offer(preflightFlags...)
+	o.flags.Expose(preflightFlags...)
 	flags.Lookup("no-rollout").DefValue = "true"
 	flags.BoolVar(&o.reportOnly, "report-only", false, "report what would block the sync, and exit 0")
 	flags.StringVar(&o.terminationLog, "termination-log", "", "file to write the summary to, such as /dev/termination-log")
@@ -103,14 +103,15 @@ func (o *preflightOptions) complete() error {
 
 func isNegative(limit *int) bool { return limit != nil && *limit < 0 }
 
-// run prints the summary before anything else, because people read a log from the top.
+// run checks the sync. It holds back all other output, so that the summary comes first in the log.
 func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 	var notes bytes.Buffer
-	log := o.ErrOut
+	stderr := o.ErrOut
 	o.ErrOut = &notes
 	doc, err := o.evaluate(ctx, planner)
-	// A container's two streams reach its log in any order, so text goes to one of them.
-	if o.ErrOut = log; err == nil && slices.ContainsFunc(o.flags.Output.Targets, isTextOutput) {
+	o.ErrOut = stderr
+	// A container's two streams reach its log in any order, so all text goes to standard output.
+	if err == nil && slices.ContainsFunc(o.flags.Output.Destinations, isTextOutput) {
 		o.ErrOut = cli.Sanitized(o.Out)
 	}
 	summary := o.summary(doc, err)
@@ -121,8 +122,9 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 			fmt.Fprintf(o.ErrOut, "warning: --termination-log: %v\n", err)
 		}
 	}
+
 	if err == nil {
-		err = o.flags.Output.Conclude(doc)
+		err = o.flags.Output.WriteReports(doc)
 	} else {
 		err = cli.ExitError{Code: cli.ExitFailed}
 	}
@@ -132,7 +134,7 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 	return err
 }
 
-func isTextOutput(t cli.Target) bool {
+func isTextOutput(t cli.Destination) bool {
 	return t.File == "-" && (t.Format.Name == "table" || t.Format.Name == "wide")
 }
 
@@ -150,14 +152,14 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*
 	}
 	next := &checkrun.Sync{Controller: planner}
 	req.Source = next
-	req.Selects = nil // a sync is applied as a whole, so --namespace must not narrow the gate
+	req.Selects = nil // A sync is applied as a whole, so --namespace must not narrow the check.
 	req.ApproveArgs = nil
 	req.Explain = explainflags.ForGate(o.Shared)
 
 	result, err := checkrun.Run(ctx, req)
 	if plan := next.Plan(); plan != nil {
 		o.warnings = plan.Warnings
-		o.idle = plan.Idle
+		o.idleReleases = plan.Idle
 	}
 
 	switch {
@@ -174,7 +176,7 @@ func parseName(flag, value, namespace string) (types.NamespacedName, error) {
 	name := types.NamespacedName{Namespace: namespace, Name: value}
 	if before, after, found := strings.Cut(value, "/"); found {
 		name.Namespace, name.Name = before, after
-		if err := validNamespace(flag, before); err != nil {
+		if err := validateNamespace(flag, before); err != nil {
 			return name, err
 		}
 	}
@@ -187,7 +189,7 @@ func parseName(flag, value, namespace string) (types.NamespacedName, error) {
 	return name, nil
 }
 
-func validNamespace(flag, namespace string) error {
+func validateNamespace(flag, namespace string) error {
 	if len(validation.IsDNS1123Label(namespace)) > 0 {
 		return fmt.Errorf("%s: %q is not a valid namespace", flag, namespace)
 	}

@@ -13,15 +13,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// summary explains a hook's result, or the error that kept it from having one.
+// summary summarizes the report or, if err is set, why the check failed to run.
 func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
-	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idle}
+	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idleReleases}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}
 	if err != nil {
-		s.Verdict, s.Reasons = "the revision could not be checked", []string{"error: " + clean(err.Error())}
+		s.Verdict = "the revision could not be checked"
+		s.Reasons = []string{"error: " + clean(err.Error())}
 		return s
 	}
 	s.Verdict = clean(cmp.Or(doc.Effect(), "the revision changes no pool"))
@@ -40,7 +41,8 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	for _, n := range outcome.Notes {
 		reasons = append(reasons, "not evaluated: "+n.Because)
 	}
-	s.Reasons, s.Approve = lists.Map(reasons, clean), lists.Map(doc.Approve, o.Variables.Mask)
+	s.Reasons = lists.Map(reasons, clean)
+	s.ApproveCommands = lists.Map(doc.Approve, o.Variables.Mask)
 	return s
 }
 

@@ -14,9 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readBase returns the base of a pin, or nil if there is none. If the base's output is
-// unavailable, its pin stands for it, and gap says why.
-func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (side *render.Side, gap string, err error) {
+// readBase reads the base (the previous output) to compare with, or returns nil if there is none. If
+// that output is unavailable, the base's pin (its stored digests) is used, and whyIncomplete says so.
+func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (side *render.Side, whyIncomplete string, err error) {
 	if o.baseRef != "" {
 		return o.readBaseRevision(ctx, pin)
 	}
@@ -27,7 +27,7 @@ func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (sid
 	return side, "", err
 }
 
-// readBaseCheckout fails on what it cannot read, since the user has named it.
+// readBaseCheckout reads the base from the pin file or folder of --base.
 func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.Pin) (*render.Side, error) {
 	file := o.paths.pinFile(o.bases[0], "")
 	info, err := os.Stat(file.Name)
@@ -52,7 +52,7 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.P
 	return base.Side, nil
 }
 
-func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.Pin) (side *render.Side, gap string, err error) {
+func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.Pin) (side *render.Side, whyIncomplete string, err error) {
 	ref, err := source.MergeBase(ctx, o.pinFile, o.baseRef)
 	if err != nil {
 		return nil, "", fmt.Errorf("--base-ref: %w", err)
@@ -66,7 +66,7 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.P
 	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
 	unpinned := basePin != nil && basePin.Pinned == nil
 	if unpinned && base.Damaged() {
-		// No pin stands in for the base that the user has named, so its fault is the answer.
+		// Without a stored pin there is no fallback, so report why the base cannot be read.
 		side, err = file.Reader.PinnedSide(ctx, file.Name, basePin)
 		return side, "", err
 	}
@@ -74,13 +74,13 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.P
 	unavailable := fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, base.Unavailable)
 	switch {
 	case base.Side == nil && base.Unavailable == nil:
-		gap = o.baseRef + " has no " + o.pinFile + ": the output is compared with the pin alone"
+		whyIncomplete = o.baseRef + " has no " + o.pinFile + ": the output is compared with the pin alone"
 	case base.Side == nil:
-		gap = unavailable + " and was not pinned"
+		whyIncomplete = unavailable + " and was not pinned"
 	case base.Unavailable != nil:
-		gap = unavailable + ", so its pin is compared, which cannot show the changed paths"
+		whyIncomplete = unavailable + ", so its pin is compared, which cannot show the changed paths"
 	}
-	return base.Side, gap, ctx.Err()
+	return base.Side, whyIncomplete, ctx.Err()
 }
 
 func (o *renderPathOptions) pinFile(name, revision string) rendercheck.PinFile {

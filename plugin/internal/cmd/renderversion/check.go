@@ -19,11 +19,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// defaultPin is the pin file when none is named.
-const defaultPin = "renderpin.yaml"
+const defaultPinFile = "renderpin.yaml"
 
-// renderCheckOptions are those of `render-version check`, and the part that
-// `pin` shares.
+// renderCheckOptions are the flags of `render-version check`, which `pin` and `init` share. A pin file
+// stores the version and the digests of rendered output.
 type renderCheckOptions struct {
 	cli.OutputOptions
 	pinFile string
@@ -32,7 +31,7 @@ type renderCheckOptions struct {
 	paths   renderPathOptions
 }
 
-// renderPathOptions say what of a document counts, in all render-version commands.
+// renderPathOptions are the flags that decide which fields are compared and shown.
 type renderPathOptions struct {
 	ignorePaths, secretPaths []string
 	openEmbedded             bool
@@ -65,8 +64,8 @@ func newRenderCheckCommand(sh *cli.Shared) *cobra.Command {
 
   # which paths differ from the main branch?
   kubectl rollout-pin render-version check -c renderpin.yaml --base-ref origin/main`,
-		Args: cli.TakesNone("pin-file"),
-		RunE: cli.Validated(o),
+		Args: cli.NoArgs("pin-file"),
+		RunE: cli.ValidateAndRun(o),
 	}
 	o.addPinFlags(cmd)
 	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "compare with the pin file of another checkout, or its folder")
@@ -75,7 +74,7 @@ func newRenderCheckCommand(sh *cli.Shared) *cobra.Command {
 }
 
 func (o *renderCheckOptions) addPinFlags(cmd *cobra.Command) {
-	cmd.Flags().StringVarP(&o.pinFile, "pin-file", "c", defaultPin, "the RenderPin file")
+	cmd.Flags().StringVarP(&o.pinFile, "pin-file", "c", defaultPinFile, "the RenderPin file")
 	o.paths.addFlags(cmd)
 	o.OutputOptions.AddFlags(cmd.Flags())
 }
@@ -97,11 +96,11 @@ func (o *renderCheckOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var gap string
-	if c.Base, gap, err = o.readBase(ctx, pin); err != nil {
+	var whyIncomplete string
+	if c.Base, whyIncomplete, err = o.readBase(ctx, pin); err != nil {
 		return err
 	}
-	return o.reportComparison(c, gap)
+	return o.reportComparison(c, whyIncomplete)
 }
 
 func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *render.Comparison, error) {
@@ -120,19 +119,19 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 	return pin, rendercheck.AgainstPin(o.pinFile, pin, head), nil
 }
 
-// reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.
-func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) error {
+// reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read.
+func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplete string) error {
 	doc := renderDocument(o.Command, c)
-	baseNote := model.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
-	if gap != "" && c.Base == nil {
-		cover(doc, baseNote)
-		return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	baseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
+	if whyIncomplete != "" && c.Base == nil {
+		recordCoverage(doc, baseNote)
+		return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
 	}
-	cover(doc)
+	recordCoverage(doc)
 
 	// With these notes the answer is complete, and only the changed paths are missing.
 	switch {
-	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint:
+	case whyIncomplete != "" && doc.BaseFingerprint != doc.HeadFingerprint:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
 	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
@@ -140,24 +139,24 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) 
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
 		})
 	}
-	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
-// cover records what a comparison examined. Output that is empty, or has no counterpart, shows nothing.
-func cover(doc *report.Render, missed ...model.NotEvaluated) {
+// recordCoverage records what was compared, so that comparing nothing does not count as a pass.
+func recordCoverage(doc *report.Render, missed ...model.NotEvaluated) {
 	var record coverage.Record
 	entry := record.Open(coverage.RenderVersions, model.NotEvaluated{
 		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
 	})
 	entry.Examined(doc.Summary.Objects)
 	if doc.Verdict != render.OK {
-		entry.Examined(1) // the loss of all output can be a missing bump
+		entry.Examined(1) // A verdict counts even if all output has disappeared.
 	}
 	entry.Missed(slices.Concat(doc.Result.NotEvaluated, missed)...)
 	record.Close(doc, &doc.Result)
 }
 
-// renderDocument reports the head against the base, or else against the pin.
+// renderDocument builds the report that compares the new output with the base, or else with the pin.
 func renderDocument(command string, c *render.Comparison) *report.Render {
 	base := c.Base
 	if base == nil && c.Pinned != nil {
@@ -172,7 +171,8 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 		doc.BaseFingerprint, doc.HeadFingerprint = base.Digests.Fingerprint, head.Digests.Fingerprint
 		doc.Changes = head.ChangesSince(base)
 	}
-	doc.Name, doc.Chart = command, c.Chart
+	doc.Name = command
+	doc.Chart = c.Chart
 	doc.PinOnly = c.Base == nil && c.Pinned != nil
 	doc.Result = model.Run(render.Rules(), c)
 	for _, o := range c.Head.Outputs {

@@ -24,7 +24,7 @@ type renderDiffOptions struct {
 	base, head               string
 	baseVersion, headVersion renderVersionFlag
 	versionKey, versionFrom  string
-	explicit                 bool
+	hasVersionFlags          bool
 	key                      render.VersionKey
 }
 
@@ -60,11 +60,11 @@ or field of each object (--version-key), or from one ConfigMap (--version-from).
   # manifests that carry their version in an annotation
   kubectl rollout-pin render-version diff old.yaml new.yaml`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.sides(args); err != nil {
+			if err := o.takeArgs(args); err != nil {
 				return err
 			}
-			o.explicit = cmd.Flags().Changed("base-version") || cmd.Flags().Changed("head-version")
-			if o.explicit && !(cmd.Flags().Changed("base-version") && cmd.Flags().Changed("head-version")) {
+			o.hasVersionFlags = cmd.Flags().Changed("base-version") || cmd.Flags().Changed("head-version")
+			if o.hasVersionFlags && !(cmd.Flags().Changed("base-version") && cmd.Flags().Changed("head-version")) {
 				return errors.New("give both --base-version and --head-version, or neither")
 			}
 			if err := o.Validate(); err != nil {
@@ -85,8 +85,8 @@ or field of each object (--version-key), or from one ConfigMap (--version-from).
 	return cmd
 }
 
-// sides takes the two renders from the arguments, or leaves them to the flags.
-func (o *renderDiffOptions) sides(args []string) error {
+// takeArgs sets the two renders from the arguments, if there are any.
+func (o *renderDiffOptions) takeArgs(args []string) error {
 	switch {
 	case len(args) == 0:
 		return nil
@@ -107,7 +107,7 @@ func (o *renderDiffOptions) Validate() error {
 	if o.base == "-" && o.head == "-" {
 		return errors.New("only one render can come from standard input: write the other to a file")
 	}
-	if o.explicit && o.versionFrom != "" {
+	if o.hasVersionFlags && o.versionFrom != "" {
 		return errors.New("--version-from and --base-version/--head-version cannot be used together")
 	}
 	var err error
@@ -124,11 +124,11 @@ func (o *renderDiffOptions) Validate() error {
 
 // Run compares and reports.
 func (o *renderDiffOptions) Run(ctx context.Context) error {
-	base, basePin, err := o.outputs(ctx, o.base)
+	base, basePin, err := o.readSide(ctx, o.base)
 	if err != nil {
 		return err
 	}
-	head, headPin, err := o.outputs(ctx, o.head)
+	head, headPin, err := o.readSide(ctx, o.head)
 	if err != nil {
 		return err
 	}
@@ -140,17 +140,17 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	var doc *report.Render
 	var missed []model.NotEvaluated
 	switch {
-	case o.explicit:
-		doc = o.whole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
+	case o.hasVersionFlags:
+		doc = o.compareAsWhole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
 	case basePin != nil && headPin != nil:
-		doc = o.whole(basePin.side, headPin.side)
+		doc = o.compareAsWhole(basePin.side, headPin.side)
 	case o.versionFrom != "":
-		doc = o.configMap(base, head)
+		doc = o.compareByConfigMapVersion(base, head)
 	default:
-		doc, missed = o.objects(base, head)
+		doc, missed = o.compareByObject(base, head)
 	}
-	cover(doc, missed...)
-	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	recordCoverage(doc, missed...)
+	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
 // pinnedSide is a side that is given as a RenderPin.
@@ -160,8 +160,8 @@ type pinnedSide struct {
 	side *render.Side
 }
 
-// outputs reads one side. The second result is nil unless it is a RenderPin.
-func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.Output, *pinnedSide, error) {
+// readSide reads the old or the new render. The second result is nil unless name is a RenderPin.
+func (o *renderDiffOptions) readSide(ctx context.Context, name string) ([]render.Output, *pinnedSide, error) {
 	reader := o.paths.reader("")
 	reader.Stdin = o.In
 	docs, err := reader.Render(ctx, name)
@@ -180,25 +180,24 @@ func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.
 		return side.Outputs, &pinnedSide{o.paths.pinFile(docs[0].File, ""), pin, side}, nil
 	}
 	opts := reader.Options(render.Options{})
-	if !o.explicit {
+	if !o.hasVersionFlags {
 		opts = o.key.Options(opts)
 	}
-	var only render.Case
-	if err := reader.AddRender(ctx, &only, name, docs); err != nil {
+	var singleCase render.Case
+	if err := reader.AddRender(ctx, &singleCase, name, docs); err != nil {
 		return nil, nil, err
 	}
-	return []render.Output{only.Merge(opts)}, nil, nil
+	return []render.Output{singleCase.Merge(opts)}, nil, nil
 }
 
-// whole judges two outputs under one version each.
-func (o *renderDiffOptions) whole(base, head *render.Side) *report.Render {
+// compareAsWhole compares two outputs that have one version each.
+func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Render {
 	c := &render.Comparison{Base: base, Head: head, Where: model.Position{File: o.head}}
 	return renderDocument(o.Command, c)
 }
 
-// configMap judges two sets of manifests under the version of a ConfigMap.
-func (o *renderDiffOptions) configMap(base, head []render.Output) *report.Render {
-	key, _ := render.ParseConfigMapKey(o.versionFrom) // validated
+func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output) *report.Render {
+	key, _ := render.ParseConfigMapKey(o.versionFrom) // Validate has checked it.
 	side := func(outputs []render.Output, file string) *render.Side {
 		version, rest, err := key.Take(outputs)
 		if err != nil {
@@ -206,11 +205,11 @@ func (o *renderDiffOptions) configMap(base, head []render.Output) *report.Render
 		}
 		return render.NewSide(version, err, rest)
 	}
-	return o.whole(side(base, o.base), side(head, o.head))
+	return o.compareAsWhole(side(base, o.base), side(head, o.head))
 }
 
-// objects judges object by object, each under its own version.
-func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
+// compareByObject compares objects that each carry their own version.
+func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
 	sides := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
 		Where: model.Position{File: strings.TrimSuffix(o.head, "/")},

@@ -23,8 +23,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// chartLabel repeats the chart's version in every object, and the version is not output.
-const chartLabel = "/**/helm.sh~1chart"
+// chartLabelGlob matches the label helm.sh/chart. It repeats the chart's version, so it is ignored.
+const chartLabelGlob = "/**/helm.sh~1chart"
 
 type renderInitOptions struct {
 	renderCheckOptions
@@ -54,7 +54,7 @@ inputs with different secrets.`,
   kubectl rollout-pin render-version init worker-a.yaml worker-b.yaml --version-from version.go:Version`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.renders = args
-			return cli.Validated(o)(cmd, args)
+			return cli.ValidateAndRun(o)(cmd, args)
 		},
 	}
 	flags := cmd.Flags()
@@ -75,21 +75,23 @@ func (o *renderInitOptions) Validate() error {
 	}
 	// `init DIR`, and `init` inside a chart, can only mean that chart.
 	dir := cmp.Or(cmp.Or(o.renders...), ".")
-	if _, err := os.Stat(filepath.Join(dir, "Chart.yaml")); err == nil && o.chart.Path == "" && len(o.renders) < 2 && len(o.cases) == 0 {
-		o.chart.Path, o.renders = dir, nil
+	_, err := os.Stat(filepath.Join(dir, "Chart.yaml"))
+	if err == nil && o.chart.Path == "" && len(o.renders) < 2 && len(o.cases) == 0 {
+		o.chart.Path = dir
+		o.renders = nil
 	}
-	switch chart := o.chart.Path != ""; {
-	case chart && len(o.renders) > 0:
+	switch hasChart := o.chart.Path != ""; {
+	case hasChart && len(o.renders) > 0:
 		return fmt.Errorf("--chart takes no arguments: for a values file, use --values %s", o.renders[0])
-	case !chart && (len(o.values)+len(o.chart.APIVersions) > 0 || o.chart.KubeVersion != ""):
+	case !hasChart && (len(o.values)+len(o.chart.APIVersions) > 0 || o.chart.KubeVersion != ""):
 		return errors.New("--values, --kube-version and --api-versions need --chart DIR")
-	case !chart && len(o.renders)+len(o.cases) == 0:
+	case !hasChart && len(o.renders)+len(o.cases) == 0:
 		return errors.New("nothing to pin: give --chart DIR, or two files rendered with different secrets")
 	}
 	return o.renderCheckOptions.Validate()
 }
 
-// Run writes the file only after everything that it names has been read.
+// Run renders the output and writes the pin file, which stores its version and digests.
 func (o *renderInitOptions) Run(ctx context.Context) error {
 	text, err := o.pinText()
 	if err != nil {
@@ -129,9 +131,11 @@ func (o *renderInitOptions) pinText() ([]byte, error) {
 		return nil, err
 	}
 	if chart := o.chart; chart.Path != "" {
-		// The default is stored, so that a new release of this program renders the same.
-		chart.Path, chart.KubeVersion = o.relativeToPin(chart.Path), cmp.Or(chart.KubeVersion, helm.DefaultKubeVersion())
-		spec.Chart, spec.IgnorePaths = &chart, append(spec.IgnorePaths, chartLabel)
+		chart.Path = o.relativeToPin(chart.Path)
+		// Store the default, so that a new release of this program renders the same output.
+		chart.KubeVersion = cmp.Or(chart.KubeVersion, helm.DefaultKubeVersion())
+		spec.Chart = &chart
+		spec.IgnorePaths = append(spec.IgnorePaths, chartLabelGlob)
 	}
 	text := bytes.NewBufferString("# Check with `kubectl rollout-pin render-version check`. When the output changes,\n" +
 		"# raise the version and run `kubectl rollout-pin render-version pin`.\n")
@@ -141,6 +145,7 @@ func (o *renderInitOptions) pinText() ([]byte, error) {
 	return text.Bytes(), err
 }
 
+// pinCases returns the cases, the sets of inputs whose output is pinned. It numbers duplicate names.
 func (o *renderInitOptions) pinCases() ([]render.PinCase, error) {
 	var cases []render.PinCase
 	add := func(name string, files []string) {
@@ -175,7 +180,7 @@ func (o *renderInitOptions) valuesFiles() [][]string {
 	if o.chart.Path == "" || len(o.values)+len(o.cases) > 0 {
 		return lists.Map(o.values, func(files string) []string { return strings.Split(files, ",") })
 	}
-	found, _ := fs.Glob(os.DirFS(o.chart.Path), "ci/*-values.yaml") // fails only for a malformed pattern
+	found, _ := fs.Glob(os.DirFS(o.chart.Path), "ci/*-values.yaml") // The pattern is valid.
 	return lists.Map(found, func(name string) []string { return []string{filepath.Join(o.chart.Path, name)} })
 }
 
@@ -196,7 +201,7 @@ func (o *renderInitOptions) versionSource() (render.VersionFrom, error) {
 	return render.VersionFrom{Field: &render.FieldSource{File: file, Path: name}}, nil
 }
 
-// relativeToPin leaves a path as it is if it has no relative form; reading it then fails.
+// relativeToPin returns a path relative to the pin file or, if that is impossible, unchanged.
 func (o *renderInitOptions) relativeToPin(name string) string {
 	dir, dirErr := filepath.Abs(filepath.Dir(o.pinFile))
 	absolute, nameErr := filepath.Abs(name)

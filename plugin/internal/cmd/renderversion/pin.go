@@ -29,15 +29,15 @@ func newRenderPinCommand(sh *cli.Shared) *cobra.Command {
 		Long: `Write the current version, fingerprint and digests into the pin file. Comments and
 layout are kept. If the output changed without a new version, nothing is written and
 the exit code is 1, unless --allow-unbumped gives a reason, which is stored in the file.`,
-		Args: cli.TakesNone("pin-file"),
-		RunE: cli.Validated(o),
+		Args: cli.NoArgs("pin-file"),
+		RunE: cli.ValidateAndRun(o),
 	}
 	o.addPinFlags(cmd)
 	cmd.Flags().StringVar(&o.allowUnbumped, "allow-unbumped", "", "pin although the version was not raised, for this reason")
 	return cmd
 }
 
-// Run pins, or refuses and reports why.
+// Run stores the current version and digests in the pin file, or reports why it must not.
 func (o *renderPinOptions) Run(ctx context.Context) error {
 	_, c, err := o.compareWithPin(ctx)
 	if err != nil {
@@ -60,8 +60,9 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 	return o.savePin(text, c, state)
 }
 
-// unbumpedReason also takes a reason that the pin alone does not ask for: with a first pin
-// or a new case, only a base shows the missing bump. A stored reason ends with its output.
+// unbumpedReason returns the reason to store for output that changed without a version bump. A stored
+// reason is kept until the output changes. --allow-unbumped is accepted even if the pin shows no
+// missing bump, because with a first pin or a new case only a comparison with the base shows it.
 func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	switch c.Verdict() {
 	case render.OK:
@@ -74,7 +75,7 @@ func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	return o.allowUnbumped
 }
 
-// savePin writes the text of the pin file with a new pinned state, and reports that state.
+// savePin writes a new pinned state into the text of the pin file, and reports that state.
 func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state render.Pinned) error {
 	for _, output := range c.Head.Outputs {
 		if len(output.Documents) == 0 {
@@ -93,11 +94,10 @@ func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state re
 	c.Pinned = &state
 	doc := renderDocument(o.Command, c)
 	doc.Pinned = o.pinFile
-	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	return o.SuppressAndWrite(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
-// refuse reports the verdict and exits with 1, whatever --fail-on says: nothing
-// was written, and a script must notice.
+// refuse reports the verdict. It exits with 1 despite --fail-on, so that scripts notice.
 func (o *renderPinOptions) refuse(c *render.Comparison) error {
 	fmt.Fprintf(o.ErrOut, "%s was not changed: the verdict is %s\n", o.pinFile, c.Verdict())
 	if err := o.reportComparison(c, ""); err != nil {

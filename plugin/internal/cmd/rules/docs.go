@@ -16,8 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
-// Pages renders the pages of docs/rules from the catalog, by file name
-// below that folder: one for each rule and README.md with all of them.
+// Pages renders the pages of docs/rules, keyed by path: one for each rule, and the index README.md.
 func Pages() map[string][]byte {
 	rules := catalog.Rules()
 	out := map[string][]byte{"README.md": ruleIndex(rules)}
@@ -60,7 +59,6 @@ func severityCell(m model.Meta) string {
 	return string(m.Severity)
 }
 
-// rulePage is the page of one rule.
 func rulePage(m model.Meta) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "# %s\n\n%s\n\nSeverity: **%s**.", m.ID, markdownText(m.Title), m.Severity)
@@ -76,13 +74,12 @@ func rulePage(m model.Meta) []byte {
 	section("Fix", markdownText(m.Fix))
 	section("An example that fails", exampleMarkdown(m.Fails, nil))
 	section("An example that passes", exampleMarkdown(m.Passes, exampleFiles(m.Fails)))
-	section("Accept a finding", acceptance(m))
+	section("Accept a finding", howToAccept(m))
 	section("Source", linkSources(markdownText(m.Source)))
 	return b.Bytes()
 }
 
-// exampleMarkdown only names the files that the page has shown already, so that the
-// difference between two examples stands out.
+// exampleMarkdown renders an example. Files in shown are only named, so that the difference stands out.
 func exampleMarkdown(e model.Example, shown []txtar.File) string {
 	var b bytes.Buffer
 	var unchanged []string
@@ -118,8 +115,7 @@ func language(file string) string {
 	return ""
 }
 
-// markdownText keeps our own text as it is, but for angle brackets outside of
-// code, which Markdown would take for HTML.
+// markdownText escapes angle brackets outside code spans, which Markdown would read as HTML.
 func markdownText(s string) string {
 	parts := strings.Split(s, "`")
 	for i := 0; i < len(parts); i += 2 {

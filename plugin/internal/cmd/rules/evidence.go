@@ -15,7 +15,7 @@ const notEvaluatedEffect = "A check that lacked input is listed as not evaluated
 
 const optionalEffect = "This check is optional. If it lacks input, it is listed as not evaluated, and fails neither a gate nor --require-complete."
 
-// evidenceText describes an id under "not evaluated" on a terminal.
+// evidenceText describes a kind of missing input, which reports list as "not evaluated".
 func evidenceText(kind evidence.Kind, style report.Style) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%s (not evaluated)\n%s\n", style.Bold(kind.ID), style.Wrap(kind.Title, "", ""))
@@ -29,7 +29,7 @@ func evidenceText(kind evidence.Kind, style report.Style) []byte {
 	return b.Bytes()
 }
 
-// evidenceTable describes such ids in Markdown.
+// evidenceTable describes kinds of missing input in Markdown.
 func evidenceTable(kinds ...evidence.Kind) []byte {
 	slices.SortFunc(kinds, func(a, b evidence.Kind) int { return strings.Compare(a.ID, b.ID) })
 

@@ -17,9 +17,9 @@ import (
 type rulesExplainOptions struct {
 	cli.OutputOptions
 	rule model.Meta
-	// missing is set instead of rule for an id under "not evaluated".
+	// missing is set instead of rule if the id names a kind of missing input.
 	missing *evidence.Kind
-	// state is set instead for a secret state of NodePools.
+	// state is set instead of rule if the id names a state of a NodePool's Secrets.
 	state *secretstate.Description
 }
 

@@ -27,7 +27,7 @@ func newRulesListCommand(sh *cli.Shared) *cobra.Command {
 		Use:   "list [PATTERN...]",
 		Short: "List the rules, all or those whose id matches a pattern such as pin/*",
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return ruleGroups(), cobra.ShellCompDirectiveNoFileComp
+			return groupPatterns(), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			if err := o.Complete(args); err != nil {
@@ -40,8 +40,7 @@ func newRulesListCommand(sh *cli.Shared) *cobra.Command {
 	return cmd
 }
 
-// ruleGroups lists a pattern for each group.
-func ruleGroups() []string {
+func groupPatterns() []string {
 	return slices.Compact(lists.Map(catalog.Rules(), func(m model.Meta) string { return groupOf(m.ID) + "/*" }))
 }
 

@@ -33,6 +33,6 @@ func TestAcceptance(t *testing.T) {
 		"config/duplicate-key":      "rollout-pin.dev/ignore.config.duplicate-key: REASON",
 		"config/suppression-unused": "cannot be suppressed",
 	} {
-		assert.Contains(t, acceptance(model.Meta{ID: id}), want)
+		assert.Contains(t, howToAccept(model.Meta{ID: id}), want)
 	}
 }

@@ -12,8 +12,7 @@ const (
 // citation is a name in a rule's Source, and where to read it.
 type citation struct{ name, url string }
 
-// citations link files at a commit, so that the text which a rule rests on stays there.
-// A Jira key leads to the change in HyperShift that describes it.
+// citations link to files at a fixed commit. A Jira key links to the HyperShift change for it.
 var citations = []citation{
 	{"NodePool Rollout State Machine", hyperShift + "blob/740ef38f73/docs/content/reference/nodepool-rollout-state-machine.md"},
 	{"HyperShift token rotation", hyperShift + "blob/3ee9615567/ignition-server/controllers/tokensecret_controller.go"},

@@ -39,7 +39,7 @@ func ruleText(m model.Meta, style report.Style) []byte {
 	}
 	exampleText(&b, "An example that fails", m.Fails, style)
 	exampleText(&b, "An example that passes", m.Passes, style)
-	paragraph("Accept a finding", acceptance(m))
+	paragraph("Accept a finding", howToAccept(m))
 	paragraph("Source", m.Source)
 	return b.Bytes()
 }
@@ -68,8 +68,8 @@ func commandLine(e model.Example) string {
 	return line
 }
 
-// acceptance says how a finding of the rule is suppressed.
-func acceptance(m model.Meta) string {
+// howToAccept says how to approve or suppress a finding of the rule.
+func howToAccept(m model.Meta) string {
 	const noSuppression = " Under `--require-approval`, a suppression that comes with the change does not count."
 	if gate.Approvable(m.ID) {
 		return "Run the `approve` command that the report prints, and commit its files." + noSuppression

@@ -22,28 +22,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// render returns the objects as their controllers would apply them.
+// render returns the objects as Flux or Argo CD would apply them, ready to be stored.
 func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
-	ctx, done := context.WithCancel(ctx) // ends the git processes
+	ctx, done := context.WithCancel(ctx) // Canceling ends the git processes.
 	defer done()
 	req, err := o.flags.UngatedRequest(ctx)
 	if err != nil {
 		return nil, err
 	}
-	var named coverage.Inputs
-	req.Input.Files.Inputs = &named
+	var inputs coverage.Inputs
+	req.Input.Files.Inputs = &inputs
 	side, err := checkrun.Render(ctx, req)
 	if err != nil {
 		return nil, err
 	}
 	for _, u := range side.Selected() {
 		for _, gap := range u.Gaps {
-			if o.Kustomize != "" && u.Definition == nil || pipeline.Fatal(u, gap) {
+			isKustomizeInput := o.Kustomize != "" && u.Definition == nil
+			if isKustomizeInput || pipeline.Fatal(u, gap) {
 				return nil, pipeline.Fault(u, gap)
 			}
 		}
 	}
-	o.WarnOfLost(named.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
+	o.WarnOfSkippedInputs(inputs.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
 	rendered := side.Snapshot()
 	for _, p := range rendered.Problems() {
@@ -51,18 +52,19 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+p.File+": "+p.Message+"; "+p.How)))
 		}
 	}
-	return o.storable(rendered.Every(), o.SecretsOf(rendered)), nil
+	return o.prepareForStorage(rendered.Every(), o.SecretsOf(rendered)), nil
 }
 
-// storable selects the objects of a snapshot.
-func (o *snapshotOptions) storable(objects []*model.Object, secrets *mask.Secrets) *model.Snapshot {
+// prepareForStorage keeps the objects that the hook reads, and removes secret values from them.
+func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *mask.Secrets) *model.Snapshot {
 	objects = lists.Filter(objects, func(object *model.Object) bool { return desired.Reads(object.GroupKind()) })
-	// An application also delivers its previous snapshot.
+	// Skip the objects of the previous snapshot, which the application delivers too.
 	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
 		objects = manifests
 	}
-	isSecret := secretTexts(objects, secrets)
-	b, seen := model.NewBuilder(), map[model.Reference]*model.Object{}
+	isSecret := secretMatcher(objects, secrets)
+	b := model.NewBuilder()
+	seen := map[model.Reference]*model.Object{}
 	for _, object := range objects {
 		if other := seen[object.Reference()]; other != nil && kinds.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
 			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(fmt.Sprintf(
@@ -70,7 +72,7 @@ func (o *snapshotOptions) storable(objects []*model.Object, secrets *mask.Secret
 		}
 		seen[object.Reference()] = object
 		object = o.withPlaceholders(object)
-		if len(object.Duplicates) == 0 { // else Run refuses it
+		if len(object.Duplicates) == 0 { // Run refuses an object with duplicate keys.
 			object = desired.LeaveOut(gatesnapshot.WithArguments(object, secrets.Contains), isSecret)
 		}
 		b.Add(object)
@@ -83,8 +85,8 @@ func isFromSnapshot(o *model.Object) bool {
 	return marked
 }
 
-// withPlaceholders puts placeholders back where a value is secret, or is not known here:
-// the hook may know it, and a snapshot is committed.
+// withPlaceholders restores ${NAME} where a value was guessed, since the hook may know it, or is
+// secret, since a snapshot is committed.
 func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
 		return object
@@ -102,6 +104,7 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 			}
 		}
 	})
-	out.Name, out.Namespace = out.Get("metadata", "name").Text(), cmp.Or(out.Get("metadata", "namespace").Text(), out.Namespace)
+	out.Name = out.Get("metadata", "name").Text()
+	out.Namespace = cmp.Or(out.Get("metadata", "namespace").Text(), out.Namespace)
 	return out
 }

@@ -12,31 +12,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// secretTexts recognizes the copies of secrets, as reports do. A secret that is a plain word may
-// also be a term of the manifests. That stays: a checksum in its place would select other patches.
-func secretTexts(objects []*model.Object, secrets *mask.Secrets) func(text string) bool {
-	terms := sync.OnceValue(func() map[string]bool { return termsOf(objects) })
+// secretMatcher returns a predicate for the texts that a snapshot replaces by a checksum. A secret that
+// is also an identifier in the manifests is kept, or other ClusterClass patches would apply.
+func secretMatcher(objects []*model.Object, secrets *mask.Secrets) func(text string) bool {
+	identifiers := sync.OnceValue(func() map[string]bool { return identifiersOf(objects) })
 	return func(text string) bool {
 		if secrets.Contains(text) {
 			return true
 		}
-		return mask.IsOneOf(secrets, text) && !terms()[text]
+		return mask.IsOneOf(secrets, text) && !identifiers()[text]
 	}
 }
 
 var (
-	// termField ends the path of a name, a reference, or a choice that a schema offers.
-	termField = regexp.MustCompile(`\.(name|namespace|class|kind|type|format|op|variable|(enum|names|required)\[\d+\])$`)
-	// literal is a text in a template, such as the one that a condition compares a variable with.
-	literal = regexp.MustCompile("\"([^\"]+)\"|`([^`]+)`")
+	// identifierField matches the path of a name, a reference, or a schema's enum value.
+	identifierField = regexp.MustCompile(`\.(name|namespace|class|kind|type|format|op|variable|(enum|names|required)\[\d+\])$`)
+	// templateLiteral matches a quoted string in a template, such as one that a variable is compared
+	// with.
+	templateLiteral = regexp.MustCompile("\"([^\"]+)\"|`([^`]+)`")
 )
 
-func termsOf(objects []*model.Object) map[string]bool {
-	terms := map[string]bool{}
+func identifiersOf(objects []*model.Object) map[string]bool {
+	identifiers := map[string]bool{}
 	for _, o := range objects {
 		format.Scalars(o.Node(), func(path string, n *yaml.Node) {
-			if termField.MatchString(path) {
-				terms[n.Value] = true
+			if identifierField.MatchString(path) {
+				identifiers[n.Value] = true
 			}
 		})
 	}
@@ -46,10 +47,10 @@ func termsOf(objects []*model.Object) map[string]bool {
 			continue
 		}
 		manifest.Leaves(o.Get("spec", "patches"), func(v model.Value) {
-			for _, match := range literal.FindAllStringSubmatch(v.Text(), -1) {
-				terms[match[1]+match[2]] = true
+			for _, match := range templateLiteral.FindAllStringSubmatch(v.Text(), -1) {
+				identifiers[match[1]+match[2]] = true
 			}
 		})
 	}
-	return terms
+	return identifiers
 }

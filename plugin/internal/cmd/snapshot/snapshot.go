@@ -23,24 +23,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// applyLimit is the default size of a ConfigMap's data. Client-side apply, the default of
-// kubectl and Argo CD, copies the object as JSON into an annotation of at most 256 KiB.
-const applyLimit = 250_000
+// clientSideApplyLimit is the default size of a ConfigMap's data. Client-side apply copies the object
+// into an annotation of at most 256 KiB.
+const clientSideApplyLimit = 250_000
 
-// maxConfigMap bounds the data of one ConfigMap. The API server's limit is one
-// MiB for the whole request.
-const maxConfigMap = 900_000
+// maxConfigMapBytes stays below the API server's limit of 1 MiB.
+const maxConfigMapBytes = 900_000
 
 // snapshotOptions are the flags of `snapshot`.
 type snapshotOptions struct {
 	*cli.InputOptions
 	flags *checkflags.Flags
 
-	output   string
-	name     string
-	into     string
-	revision string
-	maxSize  int
+	output             string
+	name               string
+	configMapNamespace string
+	revision           string
+	maxSize            int
 
 	annotations map[string]string
 }
@@ -58,7 +57,7 @@ application, mount all of them into the hook, and pass the folder to check -f.
 A snapshot must be written again for every commit, and a matching checksum does not prove
 that a script is unchanged. The preflight command has neither limit.`,
 		Example: `  kubectl rollout-pin snapshot -f rendered/ --configmap-namespace clusters > desired.yaml`,
-		Args:    cli.TakesNone("filename"),
+		Args:    cli.NoArgs("filename"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := errors.Join(o.InputOptions.Complete(), o.ReadVariables(), o.Validate()); err != nil {
 				return err
@@ -69,14 +68,14 @@ that a script is unchanged. The preflight command has neither limit.`,
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
 	o.InputOptions = &o.flags.Input
-	o.flags.Offer("filename", "kustomize", "recursive", "ignore", "now", "set", "set-from")
-	o.flags.Offer(checkflags.Remote...)
+	o.flags.Expose("filename", "kustomize", "recursive", "ignore", "now", "set", "set-from")
+	o.flags.Expose(checkflags.RemoteSourceFlags...)
 	cli.AddOutputFlag(fs, &o.output, "configmap", "configmap", "json", "yaml")
 	fs.StringVar(&o.name, "name", "rollout-pin-desired", "name of the ConfigMap; further ones get -2, -3 and so on")
 	fs.StringToStringVar(&o.annotations, "annotation", nil, "annotation KEY=VALUE of the ConfigMap, for example argocd.argoproj.io/hook=PreSync; repeatable")
-	fs.StringVar(&o.into, "configmap-namespace", "", "namespace of the ConfigMap (default: none, the one that it is applied to)")
+	fs.StringVar(&o.configMapNamespace, "configmap-namespace", "", "namespace of the ConfigMap (default: none, the one that it is applied to)")
 	fs.StringVar(&o.revision, "revision", "HEAD", "source revision to record, \"\" for none; HEAD is the commit of the working directory, if it is one")
-	fs.IntVar(&o.maxSize, "max-size", applyLimit, "maximum bytes of manifests in one ConfigMap; more than the default needs server-side apply")
+	fs.IntVar(&o.maxSize, "max-size", clientSideApplyLimit, "maximum bytes of manifests in one ConfigMap; more than the default needs server-side apply")
 	return cmd
 }
 
@@ -85,13 +84,13 @@ func (o *snapshotOptions) Validate() error {
 	switch {
 	case !o.FromFiles():
 		return errors.New("name the manifests with --filename or --kustomize")
-	case o.maxSize < 1000 || o.maxSize > maxConfigMap:
-		return fmt.Errorf("--max-size %d: use 1000 to %d", o.maxSize, maxConfigMap)
+	case o.maxSize < 1000 || o.maxSize > maxConfigMapBytes:
+		return fmt.Errorf("--max-size %d: use 1000 to %d", o.maxSize, maxConfigMapBytes)
 	}
 	return o.ChooseOutput(&o.output, "configmap", "json")
 }
 
-// Run reads, reduces and writes.
+// Run renders the input, and prints it as ConfigMaps or JSON.
 func (o *snapshotOptions) Run(ctx context.Context) error {
 	s, err := o.render(ctx)
 	if err != nil {
@@ -132,8 +131,7 @@ func (o *snapshotOptions) writeJSON(s *model.Snapshot) error {
 	return o.JSON(list)
 }
 
-// nodeJSON writes a tree as JSON with every scalar that YAML readers may take
-// for something else kept as it is written.
+// nodeJSON converts a YAML node to JSON.
 func nodeJSON(n *yaml.Node) (json.RawMessage, error) {
 	v, err := decode(n)
 	if err != nil {
@@ -142,7 +140,7 @@ func nodeJSON(n *yaml.Node) (json.RawMessage, error) {
 	return json.Marshal(v)
 }
 
-// decode leaves only scalars to the YAML library, which compares every key of a map with every other.
+// decode converts maps and lists itself, because the YAML library is quadratic in the number of keys.
 func decode(n *yaml.Node) (v any, err error) {
 	switch n.Kind {
 	case yaml.MappingNode:
@@ -208,7 +206,7 @@ type configMapMeta struct {
 func (o *snapshotOptions) configMap(name, key, data string) configMap {
 	m := configMap{APIVersion: "v1", Kind: "ConfigMap", Data: map[string]string{key: data}}
 	m.Metadata = configMapMeta{Name: name, Labels: map[string]string{source.DesiredLabel: "true"}}
-	m.Metadata.Namespace = o.into
+	m.Metadata.Namespace = o.configMapNamespace
 	m.Metadata.Annotations = maps.Clone(o.annotations)
 	if o.revision != "" {
 		if m.Metadata.Annotations == nil {
@@ -263,24 +261,27 @@ func (o *snapshotOptions) split(s *model.Snapshot) ([]string, error) {
 // pack groups objects by their size as a JSON string, which is what apply sends.
 func (o *snapshotOptions) pack(objects []*model.Object) ([][]*model.Object, error) {
 	var groups [][]*model.Object
-	room, longestPart := 0, format.Part(len(objects), len(objects), o.name)
+	bytesLeft := 0
+	longestPart := format.Part(len(objects), len(objects), o.name)
 	for _, obj := range objects {
 		text, err := snapshotText(longestPart, obj)
 		if err != nil {
 			return nil, err
 		}
-		if len(text) > maxConfigMap || len(text) > o.maxSize && o.maxSize != applyLimit {
+		exceedsExplicitLimit := len(text) > o.maxSize && o.maxSize != clientSideApplyLimit
+		if len(text) > maxConfigMapBytes || exceedsExplicitLimit {
 			return nil, fmt.Errorf("%s %s/%s alone is larger than --max-size %d", obj.Kind, obj.Namespace, obj.Name, o.maxSize)
 		}
-		quoted, _ := json.Marshal(text) // a string always encodes
-		if len(quoted) > applyLimit {
+		quoted, _ := json.Marshal(text) // A string always encodes.
+		if len(quoted) > clientSideApplyLimit {
 			fmt.Fprintf(o.ErrOut, "warning: %s %s/%s is too large for client-side apply: use server-side apply\n", obj.Kind, obj.Namespace, obj.Name)
 		}
-		if len(quoted) > room {
-			groups, room = append(groups, nil), o.maxSize
+		if len(quoted) > bytesLeft {
+			groups = append(groups, nil)
+			bytesLeft = o.maxSize
 		}
 		groups[len(groups)-1] = append(groups[len(groups)-1], obj)
-		room -= len(quoted)
+		bytesLeft -= len(quoted)
 	}
 	return groups, nil
 }

@@ -23,10 +23,10 @@ type versionInfo struct {
 	GoVersion string `json:"goVersion"`
 	Platform  string `json:"platform"`
 	Rules     int    `json:"rules"`
-	// Repository and Image say where the binary comes from, if it knows.
+	// Repository and Image are the origin of the binary, if known.
 	Repository string `json:"repository,omitempty"`
 	Image      string `json:"image,omitempty"`
-	// ClusterAPI is the version whose code says what rolls.
+	// ClusterAPI is the version of the Cluster API code that predicts rollouts.
 	ClusterAPI string `json:"clusterAPI"`
 	// Contracts are the upstream contracts that the rules were written against.
 	Contracts contracts `json:"contracts"`
@@ -49,22 +49,22 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version of the plugin",
-		Args:  cli.TakesNone(""),
-		RunE:  cli.Validated(o),
+		Args:  cli.NoArgs(""),
+		RunE:  cli.ValidateAndRun(o),
 	}
 	cli.AddOutputFlag(cmd.Flags(), &o.output, "", "json", "yaml")
 	return cmd
 }
 
-// AddFlag lets --version stand for the command.
+// AddFlag adds --version to the root command, as an alias of `version`.
 func AddFlag(root *cobra.Command, sh *cli.Shared) {
 	asked := root.Flags().Bool("version", false, "print the version of the plugin")
-	otherwise := root.RunE
+	runRoot := root.RunE
 	root.RunE = func(cmd *cobra.Command, args []string) error {
 		if *asked && len(args) == 0 {
 			return (&versionOptions{Shared: sh}).Run(cmd.Context())
 		}
-		return otherwise(cmd, args)
+		return runRoot(cmd, args)
 	}
 }
 
@@ -82,19 +82,18 @@ func (o *versionOptions) Run(context.Context) error {
 	if o.output == "json" {
 		return o.JSON(info)
 	}
-	_, err := fmt.Fprintf(o.Out, "rollout-pin %s, built with Cluster API %s\n", info.name(), info.ClusterAPI)
+	_, err := fmt.Fprintf(o.Out, "rollout-pin %s, built with Cluster API %s\n", info.versionWithCommit(), info.ClusterAPI)
 	return err
 }
 
-// shortCommit is how many digits of a commit are shown.
-const shortCommit = 8
+const shortCommitLength = 8
 
-// name has the commit too, since all builds between two releases have one version.
-func (v versionInfo) name() string {
+// versionWithCommit includes the commit, because all builds between two releases have the same version.
+func (v versionInfo) versionWithCommit() string {
 	if v.Commit == "" {
 		return v.Version
 	}
-	return v.Version + " (commit " + v.Commit[:min(len(v.Commit), shortCommit)] + ")"
+	return v.Version + " (commit " + v.Commit[:min(len(v.Commit), shortCommitLength)] + ")"
 }
 
 func readVersion(b cli.Build) versionInfo {

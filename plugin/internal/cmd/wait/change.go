@@ -23,33 +23,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// changeOptions are the flags of check that say what is compared.
+// changeOptions are the flags of `check` that describe the change to wait for.
 type changeOptions struct {
 	*checkflags.Flags
-	// own are those that the command offers.
-	own []string
-	// selector is that of --selector.
+	exposedFlags []string
+	// selector is the value of --selector.
 	selector string
 }
 
-// selectionFlags select pools without --filename, and with it the objects of the input.
+// selectionFlags select live pools or, with --filename, the objects of the input.
 var selectionFlags = []string{"all-namespaces", "selector", "field-selector"}
 
 func (o *changeOptions) addFlags(sh *cli.Shared, fs *pflag.FlagSet) {
 	o.Flags = checkflags.New(sh, fs)
-	o.own = lists.Set(o.Comparing(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
-	o.Offer(o.own...)
+	o.exposedFlags = lists.Set(o.ComparisonFlags(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
+	o.Expose(o.exposedFlags...)
 	fs.Lookup("filename").Usage = "file, directory or glob whose pools to wait for; with --base-ref, only those that the change concerns; repeatable"
 	fs.Lookup("base-ref").Usage = "git revision before the change, such as the previous commit of a push"
 }
 
-func (o *changeOptions) given() bool { return o.Input.FromFiles() }
+func (o *changeOptions) hasChange() bool { return o.Input.FromFiles() }
 
 func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 	flags := cmd.Flags()
 	if !o.Input.FromFiles() && !flags.Changed("base-ref") {
-		if i := slices.IndexFunc(o.own, flags.Changed); i >= 0 {
-			return fmt.Errorf("--%s says how a change is rendered: name the change with --filename and --base-ref", o.own[i])
+		if i := slices.IndexFunc(o.exposedFlags, flags.Changed); i >= 0 {
+			return fmt.Errorf("--%s says how a change is rendered: name the change with --filename and --base-ref", o.exposedFlags[i])
 		}
 		return nil
 	}
@@ -59,16 +58,18 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 	if flags.Changed("revision") {
 		return errors.New("--revision cannot be combined with --filename or --base-ref, which need no status of Flux or Argo CD")
 	}
+
 	o.selector = flags.Lookup("selector").Value.String()
 	for _, name := range selectionFlags {
 		if err := o.Set(name, flags.Lookup(name).Value.String()); err != nil {
 			return err
 		}
-		// The plan has applied it, and a topology's pools lack the labels of their Cluster.
+		// Reset the flag for live pools: a topology's pools lack the labels of their Cluster.
 		if err := flags.Set(name, flags.Lookup(name).DefValue); err != nil {
 			return err
 		}
 	}
+
 	if o.Base.Ref == "" {
 		if err := o.Set("base", "none"); err != nil {
 			return err
@@ -80,8 +81,8 @@ func (o *changeOptions) complete(cmd *cobra.Command, args []string) error {
 	return o.Base.Validate(&o.Input)
 }
 
-// planned is a change with its pools.
-type planned struct {
+// changePlan is a rendered change, with the pools that it affects.
+type changePlan struct {
 	*arrival.Plan
 	request checkrun.Request
 	series  checkrun.Series
@@ -90,8 +91,8 @@ type planned struct {
 }
 
 // plan renders the change, and finds its pools.
-func (o *changeOptions) plan(ctx context.Context) (*planned, error) {
-	if err := o.FindRevision(ctx); err != nil {
+func (o *changeOptions) plan(ctx context.Context) (*changePlan, error) {
+	if err := o.ResolveRef(ctx); err != nil {
 		return nil, err
 	}
 	req, err := o.UngatedRequest(ctx)
@@ -103,7 +104,7 @@ func (o *changeOptions) plan(ctx context.Context) (*planned, error) {
 		req.Input.Files.Namespace = cmp.Or(namespace, "default")
 	}
 
-	plan, err := planOf(ctx, req)
+	plan, err := newChangePlan(ctx, req)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +120,7 @@ func (o *changeOptions) plan(ctx context.Context) (*planned, error) {
 	return plan, nil
 }
 
-func planOf(ctx context.Context, req checkrun.Request) (*planned, error) {
+func newChangePlan(ctx context.Context, req checkrun.Request) (*changePlan, error) {
 	result, err := checkrun.Run(ctx, req)
 	if err != nil {
 		return nil, err
@@ -135,11 +136,11 @@ func planOf(ctx context.Context, req checkrun.Request) (*planned, error) {
 	plan.Unevaluated = lists.Map(plan.Unevaluated, req.Mask)
 
 	emptyInput := len(plan.Pools) == 0 && result.Change.SelectsNothing()
-	return &planned{Plan: plan, request: req, series: result.Series, emptyInput: emptyInput}, nil
+	return &changePlan{Plan: plan, request: req, series: result.Series, emptyInput: emptyInput}, nil
 }
 
-// nothingToWaitFor is the result of a plan without pools. It names a filter, which may be a typo.
-func (o *changeOptions) nothingToWaitFor() string {
+// nothingToWaitForText names the filters, because a typo in one may be why no pool changes.
+func (o *changeOptions) nothingToWaitForText() string {
 	text := "no pool"
 	if namespace := o.Input.SelectedNamespace(); namespace != "" {
 		text += " in namespace " + namespace
@@ -150,27 +151,26 @@ func (o *changeOptions) nothingToWaitFor() string {
 	return text + " changes, so there is nothing to wait for"
 }
 
-// change is the state of --filename.
-type change struct {
+// changeTracker follows the change of --filename into the cluster.
+type changeTracker struct {
 	*arrival.Follower
-	plan    *planned
-	search  *search
-	hasBase bool
-	// begun is true after the first reading.
-	begun bool
+	plan      *changePlan
+	search    *historySearch
+	hasBase   bool
+	hasPolled bool
 }
 
-// follow starts to follow a plan since a base. A search of the history ends at the deadline, unless that is zero.
-func (o *changeOptions) follow(ctx context.Context, plan *planned, base string, deadline time.Time, out *printer) *change {
-	s := &search{series: plan.series, deadline: deadline, announce: out.announceSearch}
+// newChangeTracker tracks a change since the commit base. A non-zero deadline ends history searches.
+func (o *changeOptions) newChangeTracker(ctx context.Context, plan *changePlan, base string, deadline time.Time, out *printer) *changeTracker {
+	s := &historySearch{series: plan.series, deadline: deadline, announce: out.announceSearch}
 	history := o.history(ctx, base, plan.Inputs)
 	history.Compare = s.render
-	return &change{Follower: arrival.NewFollower(plan.Plan, history), plan: plan, search: s, hasBase: base != ""}
+	return &changeTracker{Follower: arrival.NewFollower(plan.Plan, history), plan: plan, search: s, hasBase: base != ""}
 }
 
-// withUnappliedCommits adds the pools of earlier commits that the first reading shows to be missing
-// in the cluster, since the same sync delivers them. It returns nil if there are no such pools.
-func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out *printer) *change {
+// withUnappliedCommits returns a tracker that includes the pools of earlier commits that the cluster
+// lacks, because the same sync delivers them. It returns nil if there are no such pools.
+func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *changeTracker, out *printer) *changeTracker {
 	commit, behind := c.ClusterCommit(ctx)
 	c.search.close()
 	if !behind {
@@ -179,7 +179,7 @@ func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out
 
 	req := c.plan.request
 	req.Policy = req.Policy.Against(commit.ID)
-	earlier, err := planOf(ctx, req)
+	earlier, err := newChangePlan(ctx, req)
 	if err != nil {
 		out.warn([]string{fmt.Sprintf("the cluster is still at commit %.12s, and the pools of the commits up to the base are not waited for: %v", commit.ID, err)})
 		return nil
@@ -188,62 +188,65 @@ func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out
 		return nil
 	}
 
-	out.sayOnce(fmt.Sprintf("the cluster is still at commit %.12s, so the pools of all commits since then are waited for", commit.ID))
-	return o.follow(ctx, c.plan, commit.ID, c.search.deadline, out)
+	out.printOnce(fmt.Sprintf("the cluster is still at commit %.12s, so the pools of all commits since then are waited for", commit.ID))
+	return o.newChangeTracker(ctx, c.plan, commit.ID, c.search.deadline, out)
 }
 
-// readChange makes a reading of the pools that the change concerns. Only once it has arrived at
-// a pool is it followed through the controllers.
-func (r *reader) readChange(ctx context.Context, now time.Time, seen *explainrun.Observation) (*reading, error) {
-	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[model.Reference]bool{}, Fetch: r.fetch, Units: r.units}
-	for _, p := range seen.Pools {
+// pollChange reports on the pools that the change affects. It first checks that the changed fields have
+// arrived in the cluster, and only then that the controllers have acted on them.
+func (r *poller) pollChange(ctx context.Context, now time.Time, observed *explainrun.Observation) (*pollResult, error) {
+	in := arrival.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), Rolling: map[model.Reference]bool{}, Fetch: r.fetch, Units: r.listGitOpsObjects}
+	for _, p := range observed.Pools {
 		in.Rolling[p.Object.Reference()] = p.Rolling
 	}
 	arrivals, err := r.change.Follow(ctx, in)
 	r.change.search.close()
 	if errors.As(err, &arrival.MismatchError{}) {
-		return nil, usageError{err}
+		return nil, permanentError{err}
 	}
 	if err != nil {
 		return nil, err
 	}
-	reached := lists.Filter(in.Pools, func(p propagation.Pool) bool {
-		d, concerned := arrivals.Pools[p.Reference()]
-		return concerned && d.Stage == propagation.Arrived
+	arrivedPools := lists.Filter(in.Pools, func(p propagation.Pool) bool {
+		delay, concerned := arrivals.Pools[p.Reference()]
+		return concerned && delay.Stage == propagation.Arrived
 	})
-	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: seen.Snapshot, Now: now, Pools: reached, Whole: arrivals.Growing, Fetch: r.fetch})
+	delays, err := r.tracer.Trace(ctx, propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: arrivedPools, Whole: arrivals.Growing, Fetch: r.fetch})
 	if err != nil {
 		return nil, err
 	}
 
-	out := &reading{at: now, warnings: slices.Concat(arrivals.Notes, delays.Notes), goneBefore: len(arrivals.Gone)}
-	out.differences = lists.Map(arrivals.Differences, seen.Redact)
-	out.rolledBack = lists.Map(arrivals.RolledBack, seen.Redact)
-	for _, p := range seen.Pools {
-		d, concerned := arrivals.Pools[p.Object.Reference()]
+	out := &pollResult{at: now, warnings: slices.Concat(arrivals.Notes, delays.Notes), alreadyDeleted: len(arrivals.Gone)}
+	out.differences = lists.Map(arrivals.Differences, observed.Redact)
+	out.rolledBack = lists.Map(arrivals.RolledBack, observed.Redact)
+	for _, p := range observed.Pools {
+		delay, concerned := arrivals.Pools[p.Object.Reference()]
 		if !concerned {
 			continue
 		}
-		pending := d.Stage != propagation.Arrived
-		if !pending {
-			d = delays.Pools[p.Object.Reference()]
+		inCluster := delay.Stage == propagation.Arrived
+		if inCluster {
+			delay = delays.Pools[p.Object.Reference()]
 		}
 
-		s := newStatus(p, d, seen.Redact)
-		firstReading := !r.change.begun
-		s.awaitsRepair = p.Failing() && (pending || firstReading && arrivals.Freed[p.Object.Reference()])
-		s.kept = arrivals.Kept[p.Object.Reference()]
+		s := newPoolStatus(p, delay, observed.Redact)
+		// A failing pool may recover if the change is not in the cluster yet, or has arrived without
+		// starting a rollout of its own (Freed).
+		unblockedAtStart := !r.change.hasPolled && arrivals.Freed[p.Object.Reference()]
+		s.awaitsRepair = p.Failing() && (!inCluster || unblockedAtStart)
+		s.keptByChange = arrivals.Kept[p.Object.Reference()]
+		// A pool that only a person can resume is not waited for, unless someone paused it outside git.
 		switch {
 		case !r.change.hasBase, !s.waitsForPeople():
 		case s.Hold == health.HoldPaused && !arrivals.PausedByDesign[p.Object.Reference()]:
 			out.notices = append(out.notices, s.ID.String()+" is paused before its machines have the change, and git does not declare that, so the wait goes on")
 		default:
-			s.standing = leftWaiting
+			s.waitState = leftWaiting
 		}
 		out.pools = append(out.pools, s)
 	}
-	r.change.begun = true
+	r.change.hasPolled = true
 	maps.Copy(arrivals.Absent, delays.Clusters)
-	out.addAbsent(arrivals.Absent, seen)
+	out.addAbsent(arrivals.Absent, observed)
 	return out, nil
 }

@@ -9,26 +9,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// display is a block of lines at the bottom of a terminal, which each reading replaces.
+// display is a block of lines at the bottom of a terminal, which each poll redraws.
 type display struct {
 	out  io.Writer
 	size func() (width, height int, err error)
-	// rows is how many it takes now.
+	// rows is the current height of the block.
 	rows int
 }
 
 const eraseRowAbove = "\x1b[A\x1b[2K"
 
-// clear removes the block. It does nothing without a display.
+// clear erases the block. It does nothing if d is nil.
 func (d *display) clear() {
 	if d != nil && d.rows > 0 {
-		// Row by row, because tmux keeps a copy of a screen that is erased from its top.
+		// Erase row by row, because tmux saves a copy of a screen that is erased from the top.
 		fmt.Fprint(d.out, "\r"+strings.Repeat(eraseRowAbove, d.rows))
 		d.rows = 0
 	}
 }
 
-// draw stays within the screen, because the cursor can only return over rows that are still visible.
+// draw prints as many lines as fit, because rows that scroll off the screen cannot be erased.
 func (d *display) draw(headline string, lines []string) {
 	width, height, err := d.size()
 	if err != nil || width < 20 || height < 5 {
@@ -48,7 +48,7 @@ func (d *display) draw(headline string, lines []string) {
 	d.rows = screenRows(block, width)
 }
 
-// screenRows counts the rows of a text, with those into which the terminal folds a long word.
+// screenRows counts the rows that a text takes, including those that the terminal wraps.
 func screenRows(text string, width int) int {
 	rows := 0
 	for line := range strings.SplitSeq(text, "\n") {

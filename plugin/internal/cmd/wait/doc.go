@@ -1,36 +1,36 @@
 // Package wait is the `wait` command.
 //
-// It makes readings of the cluster until one decides. A reading (reader.go) takes each pool's health
-// from package explain, and corrects it for edits that are still on their way (status.go):
+// It polls the cluster until the result is certain. A poll (poller.go) takes each pool's health from
+// package explainrun, and corrects it for edits that have not reached the pool yet (status.go):
 //
-//  1. Package synced says whether the commit of --revision is applied (revision.go), or package
+//  1. Package synced reports whether the commit of --revision is applied (revision.go), or package
 //     arrival whether the change of --filename is in the cluster (change.go).
-//  2. Package propagation says whether the controllers have passed it on to the pool.
+//  2. Package propagation reports whether the controllers have passed the change on to the pool.
 //
-// progress.go judges the readings. A success needs two in a row, and a failure must last.
+// progress.go decides when to stop. Success needs two polls in a row, and a failure must persist.
 //
-// # The history
+// # Git history
 //
-// Package arrival may ask for the commits of the change, the last nearCommits that touched the same
-// files, and as many before and after it (history.go). A commit counts if it touches the paths of
-// --filename or a file that they now use, except for Markdown. Commits are rendered on demand, until
-// the timeout (search.go). The first costs about as much as check --changed-only; the others reuse
-// the units that are the same.
+// To tell whether the cluster is behind or ahead of the change, package arrival may ask for other
+// commits (history.go): those of the change, and maxNearbyCommits each before it, after it, and of the
+// same files. A commit counts if it touches the paths of --filename or a file that they use, except
+// Markdown. Commits are rendered on demand, until the timeout (search.go). The first costs about as
+// much as check --changed-only, and the others reuse what is unchanged.
 //
-// # Reading for a long time
+// # Watches
 //
-// The readings come from explainrun.Observer, as those of explain --watch do. It lists each kind once
-// and then watches it, the Machines of a named pool by the label cluster.x-k8s.io/cluster-name.
+// Like explain --watch, wait gets its data from explainrun.Observer, which lists each kind once and then
+// watches it. It selects the Machines of a named pool by the label cluster.x-k8s.io/cluster-name.
 //
-// After a 429 it backs off and resumes the watch, warns after 30 seconds, and lists again after 2 to
-// 3 minutes. Readings are stale until then, so the command lists again before it succeeds, or fails
-// ahead of its timeout. It asks /livez at every interval, and reports an error after 5 seconds
-// without an answer, or 5 for each minute of --request-timeout.
+// After a 429, the observer backs off and resumes the watch. It warns after 30 seconds, and lists again
+// after 2 to 3 minutes. Polls are stale until then, so wait lists again before it succeeds or fails
+// early. The observer also requests /livez at every interval, and reports an error after 5 seconds
+// without an answer, or 5 seconds for each minute of --request-timeout.
 //
-// A cluster's pools are evaluated again when one of its objects changes, or one that a cause refers
-// to, and within one interval of a limit or a date, such as a Secret's expiry. Durations in messages
-// refresh every 30 seconds, as does a cause whose objects could not be read. All pools are evaluated
-// when a suppression expires or the baseline file changes.
+// A cluster's pools are evaluated again when one of its objects, or an object that a cause refers to,
+// changes. They are also evaluated within one interval of a deadline, such as a Secret's expiry.
+// Durations in messages, and causes whose objects could not be read, refresh every 30 seconds. All
+// pools are evaluated when a suppression expires or the baseline file changes.
 //
 // Other faults of a watch are handled as follows:
 //
@@ -42,40 +42,37 @@
 //
 // # Selected pools
 //
-// A change may repair a pool, and so selects it, if it:
+// A change selects a pool that it may repair. That is the case if the change:
 //
-//   - edits the spec of a pool, or of an object that it uses (for example, "maxSurge: 0" for a rollout
-//     without room).
-//   - adds or edits what new machines need (for example, a forgotten template or Secret, a
-//     BareMetalHost, an IP pool).
-//   - follows commits that are not applied (for example, your fix unblocks an earlier merge, so wait
-//     also follows the pools of that merge).
+//   - edits the spec of the pool, or of an object that the pool uses, such as "maxSurge: 0".
+//   - adds or edits what new machines need, such as a template, Secret, BareMetalHost or IP pool.
+//   - follows commits that are not applied yet. If a fix unblocks an earlier merge, wait also
+//     follows the pools of that merge.
 //
 // Descriptions, labels of nodes, and your own labels and annotations select no pool. An edit of a
 // ClusterClass or topology that rolls some pools does not select the others.
 //
-// Once a pool is done, wait ignores its scaling and repairs. It still fails if that pool does, except
-// for a pool with an autoscaler. cluster/NAME does not succeed while the Cluster has no pool, or the
+// Once a pool is done, wait ignores its scaling and repairs. It still fails if the pool fails, unless
+// the pool has an autoscaler. cluster/NAME does not succeed while the Cluster has no pool, or the
 // CRD of its control plane is missing. Read errors after the start are retried.
 //
 // A pool that was failing before the change gets up to 10 minutes to recover, instead of 30 seconds.
 //
-// # Special cases of arrival
+// # Special cases of --filename
 //
-//   - If only a Secret, a hidden value or a controller rolls the pool, wait cannot compare that, and
-//     waits until the pool reacts or 5 minutes pass.
+//   - If only a Secret, an unreadable value or a controller upgrade rolls the pool, there are no fields
+//     to compare. wait then waits until the pool reacts, or for 5 minutes.
 //   - If check expects the cluster to refuse an edit, wait warns, unless the edited object was never
-//     created or has the edit already. It does not wait for the edit of an existing template that rolls
-//     no pool.
+//     created or has the edit already. An edit of an existing template that rolls no pool is not awaited.
 //   - If a MachineConfig changes, and the input has no NodePool that uses it, wait waits for the
 //     cluster's NodePools that do, and warns if there are none.
 //
-// Restoring earlier values is a rollback, and exits with 1. Where a tool delivers the pool, kubectl
-// apply is a manual edit.
+// If a changed field returns to an earlier value, that is a rollback, and wait exits with 1. If Flux or
+// Argo CD delivers the pool, kubectl apply counts as a manual edit.
 //
-// An autoscaler, or a person who sets a value that no commit had, causes only a warning. So does a
-// revert that the clone has, or that a Flux Kustomization shows as a revision other than HEAD and its
-// ancestors. If the rollback comes before wait has seen your values, it times out.
+// A value that no commit had, as from an autoscaler or a person, causes only a warning. So does a
+// revert commit that the clone has, or that a Flux Kustomization shows as a revision other than HEAD and
+// its ancestors. If a rollback happens before wait has seen the new values, wait times out.
 //
 // These exit with 2:
 //
@@ -95,7 +92,7 @@
 //
 // # Fixed times
 //
-// Where controllers give no sign, wait holds for a fixed time:
+// Where controllers report no progress, wait pauses for a fixed time:
 //
 //   - An edit of a ClusterClass or its templates gets 10 minutes to reach the pools. After that, a
 //     difference is only a warning.
@@ -111,7 +108,7 @@
 //
 // # Waiting for a commit
 //
-// The status of Flux or Argo CD proves less than the fields do.
+// The status of Flux or Argo CD (--revision) proves less than comparing fields (--filename) does.
 //
 //   - If a later commit was applied instead, wait accepts it if it saw both in order, or the current
 //     folder's clone has both. Otherwise it exits with 2 or times out.

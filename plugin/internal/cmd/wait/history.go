@@ -15,15 +15,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// nearCommits is how many relevant commits up to the base and after the change are searched for
-// a value. Each may have to be rendered.
-const nearCommits = 15
+// maxNearbyCommits limits the commits that are searched before and after the change.
+const maxNearbyCommits = 15
 
 // maxPaths keeps the command line of git short.
 const maxPaths = 200
 
-// history lists the commits around the change. They are rendered only if the cluster has
-// neither side of it.
+// history lists the commits around the change. If the cluster matches neither the base nor the change,
+// they are rendered to find out whether it is behind or ahead.
 func (o *changeOptions) history(ctx context.Context, base string, inputs []string) arrival.History {
 	if base == "" {
 		return arrival.History{}
@@ -40,8 +39,8 @@ func (o *changeOptions) history(ctx context.Context, base string, inputs []strin
 	return readHistory(ctx, git.Repository{Dir: dir}, base, relevantPaths(dir, named, inputs))
 }
 
-// relevantPaths are the pathspecs of what the user named, and of the inputs outside of that. In
-// any doubt, as with a glob, the whole repository is relevant. Markdown never is.
+// relevantPaths returns git pathspecs for the named paths and the files that they use, without
+// Markdown. In any doubt, as with a glob, it selects the whole repository.
 func relevantPaths(dir string, named, inputs []string) []string {
 	const noMarkdown = ":(exclude)*.md"
 	everything := []string{".", noMarkdown}
@@ -83,12 +82,13 @@ func relevantPaths(dir string, named, inputs []string) []string {
 
 // readHistory lists the commits that touch the paths: all since the base, and the nearest others.
 func readHistory(ctx context.Context, clone git.Repository, base string, paths []string) arrival.History {
-	head := mainline(ctx, clone, nil, "--max-count=1", "HEAD")
+	head := firstParentCommits(ctx, clone, nil, "--max-count=1", "HEAD")
 	if len(head) == 0 {
 		return arrival.History{Shallow: true}
 	}
 
 	base = clone.Commit(ctx, base)
+	// If Dirty is true, the change is in the work tree, so HEAD counts as an earlier commit.
 	h := arrival.History{
 		Head:  head[0],
 		Dirty: base == head[0].ID || source.Differs(ctx, "HEAD", clone.Dir),
@@ -97,30 +97,31 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	h.Later = h.FindLater(ctx)
 	h.Precedes = func(ctx context.Context, commit string) bool {
 		// A shallow clone may not connect the base with HEAD.
-		return commit == base || relate(ctx, clone, commit, head[0].ID) == synced.Contains
+		return commit == base || relateCommits(ctx, clone, commit, head[0].ID) == synced.Contains
 	}
 
-	pushed := len(mainline(ctx, clone, paths, base+"..HEAD"))
-	limit := pushed + nearCommits
-	commits := mainline(ctx, clone, paths, "--max-count="+strconv.Itoa(limit+1), "HEAD")
+	sinceBase := len(firstParentCommits(ctx, clone, paths, base+"..HEAD"))
+	limit := sinceBase + maxNearbyCommits
+	commits := firstParentCommits(ctx, clone, paths, "--max-count="+strconv.Itoa(limit+1), "HEAD")
 	// A partial clone may lack the trees that git needs to filter by path.
 	h.Shallow = len(commits) == 0 || clone.Shallow(ctx)
 	h.Truncated = len(commits) > limit
 	for i, commit := range commits[:min(len(commits), limit)] {
-		commit.AfterBase = i < pushed
+		commit.AfterBase = i < sinceBase
 		if h.Dirty || commit.ID != head[0].ID {
 			h.Earlier = append(h.Earlier, commit)
 		}
 	}
 	if !h.Shallow && !h.Truncated {
+		// All commits of the paths are listed, so the parent of the oldest has none of the input.
 		h.Empty.ID = clone.Commit(ctx, commits[len(commits)-1].ID+"^")
 	}
 	h.SameFiles = commitsOfChangedFiles(ctx, clone, base, paths)
 	return h
 }
 
-// commitsOfChangedFiles go back from the base, and touch a file that differs from it. In a busy
-// repository the nearest commits are all about something else.
+// commitsOfChangedFiles returns the last commits up to base that touch a file of the change. In a busy
+// repository, the nearest commits may all be about other files.
 func commitsOfChangedFiles(ctx context.Context, clone git.Repository, base string, paths []string) []arrival.Commit {
 	out, err := git.Run(ctx, clone.Dir, slices.Concat([]string{"diff", "--name-only", "--no-renames", "-z", base, "--"}, paths)...)
 	if err != nil {
@@ -136,26 +137,25 @@ func commitsOfChangedFiles(ctx context.Context, clone git.Repository, base strin
 	if len(changed) == 0 || len(changed) > maxPaths {
 		changed = paths
 	}
-	return mainline(ctx, clone, changed, "--max-count="+strconv.Itoa(nearCommits), base)
+	return firstParentCommits(ctx, clone, changed, "--max-count="+strconv.Itoa(maxNearbyCommits), base)
 }
 
-// laterCommits are those of the branch that is delivered. Other branches are not trusted: their
-// settings would say which hosts a render may contact.
+// laterCommits returns the commits after head on the upstream or default branch. Other branches are not
+// trusted, because their settings decide which hosts a render may contact.
 func laterCommits(ctx context.Context, clone git.Repository, head string, paths []string) []arrival.Commit {
 	for _, branch := range []string{"@{upstream}", clone.DefaultBranch(ctx)} {
 		tip := clone.Commit(ctx, branch)
 		if tip == "" {
 			continue
 		}
-		if commits := mainline(ctx, clone, paths, "--ancestry-path", "--reverse", head+".."+tip); len(commits) > 0 {
-			return commits[:min(len(commits), nearCommits)]
+		if commits := firstParentCommits(ctx, clone, paths, "--ancestry-path", "--reverse", head+".."+tip); len(commits) > 0 {
+			return commits[:min(len(commits), maxNearbyCommits)]
 		}
 	}
 	return nil
 }
 
-// mainline lists the commits that a branch has pointed to, and not those that were merged into it.
-func mainline(ctx context.Context, clone git.Repository, paths []string, args ...string) []arrival.Commit {
+func firstParentCommits(ctx context.Context, clone git.Repository, paths []string, args ...string) []arrival.Commit {
 	out, err := git.Run(ctx, clone.Dir, slices.Concat([]string{"rev-list", "--first-parent", "--timestamp"}, args, []string{"--"}, paths)...)
 	if err != nil {
 		return nil

@@ -36,7 +36,7 @@ func TestHistoryCountsRelevantCommits(t *testing.T) {
 	commit("fleet.yaml", 2)
 	commit("base.yaml", 1)
 	commit("README.md", 1)
-	commit("app.yaml", nearCommits)
+	commit("app.yaml", maxNearbyCommits)
 	commit("fleet.yaml", 2)
 
 	h := history("HEAD~2", "fleet.yaml")
@@ -49,7 +49,7 @@ func TestHistoryCountsRelevantCommits(t *testing.T) {
 
 	for _, named := range []string{".", "*.yaml"} {
 		h = history("HEAD^", named)
-		assert.Len(t, h.Earlier, nearCommits, named)
+		assert.Len(t, h.Earlier, maxNearbyCommits, named)
 		assert.True(t, h.Truncated, named)
 		assert.Len(t, h.SameFiles, 3, "%s: the commits of the changed file", named)
 	}

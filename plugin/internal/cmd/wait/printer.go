@@ -19,24 +19,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// printer reports changes of progress: as lines, as JSON, or on a terminal as a display.
+// printer prints progress as lines, as JSON, or on a terminal as a block that is redrawn.
 type printer struct {
 	genericiooptions.IOStreams
 	json bool
 	// display is nil unless the output is a terminal.
 	display *display
-	// unevaluated are the parts of a change that every result must name.
+	// unevaluated are the parts of the change that could not be evaluated. Every result lists them.
 	unevaluated []string
-	// clusterFlags make a printed command read the same cluster.
+	// clusterFlags are added to suggested commands, so that they read the same cluster.
 	clusterFlags string
 
-	last              []pool.Status
-	unsynced, failure string
-	noted             map[string]bool
+	lastPools               []pool.Status
+	lastUnsynced, lastError string
+	printed                 map[string]bool
 }
 
 func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
-	p := &printer{IOStreams: streams, json: json, noted: map[string]bool{}}
+	p := &printer{IOStreams: streams, json: json, printed: map[string]bool{}}
 	file, ok := streams.Out.(*os.File)
 	if ok && !json && term.IsTerminal(int(file.Fd())) && os.Getenv("TERM") != "dumb" && os.Getenv("CI") == "" {
 		p.display = &display{out: file, size: func() (int, int, error) { return term.GetSize(int(file.Fd())) }}
@@ -47,33 +47,33 @@ func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
 // warn prints each warning once.
 func (p *printer) warn(warnings []string) {
 	for _, text := range warnings {
-		p.sayOnce("warning: " + report.Clean(text))
+		p.printOnce("warning: " + report.Clean(text))
 	}
 }
 
 func (p *printer) announceSearch() {
-	p.sayOnce("searching the git history, to tell whether the cluster is behind the change or ahead of it")
+	p.printOnce("searching the git history, to tell whether the cluster is behind the change or ahead of it")
 }
 
-func (p *printer) sayOnce(line string) {
-	if p.noted[line] {
+func (p *printer) printOnce(line string) {
+	if p.printed[line] {
 		return
 	}
-	p.noted[line] = true
+	p.printed[line] = true
 	p.display.clear()
-	fmt.Fprint(p.ErrOut, feed.Line(p.ErrOut, line))
+	fmt.Fprint(p.ErrOut, feed.WrapLine(p.ErrOut, line))
 }
 
-func (p *printer) show(r *reading) error {
+func (p *printer) show(r *pollResult) error {
 	p.display.clear()
 	p.warn(r.warnings)
 	for _, notice := range r.notices {
-		p.sayOnce(report.Clean(notice))
+		p.printOnce(report.Clean(notice))
 	}
-	if r.doubt != "" {
-		p.warn([]string{r.doubt})
+	if r.revisionCaveat != "" {
+		p.warn([]string{r.revisionCaveat})
 	}
-	events := p.changes(r)
+	events := p.eventsSinceLastPoll(r)
 	switch {
 	case p.display != nil:
 		p.display.draw(headline(r), r.remaining())
@@ -90,32 +90,31 @@ func (p *printer) show(r *reading) error {
 	return nil
 }
 
-func headline(r *reading) string {
+func headline(r *pollResult) string {
 	if r.unsynced != "" {
 		return "Waiting for the commit"
 	}
-	return fmt.Sprintf("Healthy pools: %d of %d", len(r.with(healthy)), len(r.pools))
+	return fmt.Sprintf("Healthy pools: %d of %d", len(r.poolsIn(healthy)), len(r.pools))
 }
 
-// changes compares a reading with the one before. Pools are left out until the commit is
-// applied: their health would be that of the old spec.
-func (p *printer) changes(r *reading) []feed.Event {
+// eventsSinceLastPoll omits pools until the commit of --revision is applied: their health is outdated.
+func (p *printer) eventsSinceLastPoll(r *pollResult) []feed.Event {
 	if r.err != nil {
-		if r.err.Error() == p.failure {
+		if r.err.Error() == p.lastError {
 			return nil
 		}
-		p.failure = r.err.Error()
-		return []feed.Event{{Type: feed.Error, Message: p.failure}}
+		p.lastError = r.err.Error()
+		return []feed.Event{{Type: feed.Error, Message: p.lastError}}
 	}
-	p.failure = ""
+	p.lastError = ""
 	var out []feed.Event
-	if r.unsynced != p.unsynced {
-		p.unsynced = r.unsynced
+	if r.unsynced != p.lastUnsynced {
+		p.lastUnsynced = r.unsynced
 		message := "the commit is applied"
 		switch {
 		case r.unsynced != "":
 			message = r.unsynced
-		case r.doubt != "":
+		case r.revisionCaveat != "":
 			message = "the commit is assumed to be applied"
 		}
 		out = append(out, feed.Event{Type: feed.Revision, Message: message})
@@ -123,38 +122,38 @@ func (p *printer) changes(r *reading) []feed.Event {
 	if r.unsynced != "" {
 		return out
 	}
-	now := lists.Map(r.all(), func(s status) pool.Status { return s.Status })
-	for _, c := range pool.Diff(p.last, now) {
+	now := lists.Map(r.all(), func(s poolStatus) pool.Status { return s.Status })
+	for _, c := range pool.Diff(p.lastPools, now) {
 		switch {
 		case c.Now != nil && c.Progressed():
-			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: status{Status: *c.Now}.String()})
+			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: poolStatus{Status: *c.Now}.String()})
 		case c.Now == nil && c.Before.Kind != "Cluster":
 			out = append(out, feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"})
 		}
 	}
-	p.last = now
+	p.lastPools = now
 	return out
 }
 
-// manyAlike is the number of pools from which the same change takes one line.
-const manyAlike = 10
+// minGroupedPools is the number of pools from which equal changes share one line.
+const minGroupedPools = 10
 
 func (p *printer) writeLines(now time.Time, events []feed.Event) error {
 	var text strings.Builder
 	at := now.UTC().Format(time.RFC3339)
-	for _, alike := range lists.Groups(events, func(e feed.Event) string { return e.Message }) {
-		message := report.Clean(alike[0].Message)
-		names := lists.Map(alike, func(e feed.Event) string { return e.ID.String() })
+	for _, same := range lists.Groups(events, func(e feed.Event) string { return e.Message }) {
+		message := report.Clean(same[0].Message)
+		names := lists.Map(same, func(e feed.Event) string { return e.ID.String() })
 		switch {
-		case alike[0].Type == feed.Error:
-			fmt.Fprint(p.ErrOut, feed.Line(p.ErrOut, at+" error: "+message+"; trying again"))
-		case alike[0].Type == feed.Revision:
-			text.WriteString(feed.Line(p.Out, at+" "+message))
-		case len(alike) >= manyAlike:
-			text.WriteString(feed.Line(p.Out, fmt.Sprintf("%s %d pools: %s (%s)", at, len(alike), message, report.Some(names, cli.DefaultLimit))))
+		case same[0].Type == feed.Error:
+			fmt.Fprint(p.ErrOut, feed.WrapLine(p.ErrOut, at+" error: "+message+"; trying again"))
+		case same[0].Type == feed.Revision:
+			text.WriteString(feed.WrapLine(p.Out, at+" "+message))
+		case len(same) >= minGroupedPools:
+			text.WriteString(feed.WrapLine(p.Out, fmt.Sprintf("%s %d pools: %s (%s)", at, len(same), message, report.Some(names, cli.DefaultLimit))))
 		default:
 			for _, name := range names {
-				text.WriteString(feed.Line(p.Out, at+" "+report.Clean(name)+" "+message))
+				text.WriteString(feed.WrapLine(p.Out, at+" "+report.Clean(name)+" "+message))
 			}
 		}
 	}
@@ -162,8 +161,8 @@ func (p *printer) writeLines(now time.Time, events []feed.Event) error {
 	return err
 }
 
-// fail ends the command with the causes of the failures.
-func (p *printer) fail(failures []status) error {
+// printFailures prints the failed pools with their causes, and returns the exit error.
+func (p *printer) printFailures(failures []poolStatus) error {
 	var lines []string
 	for _, s := range failures {
 		lines = append(lines, s.ID.String()+" "+s.String())
@@ -175,7 +174,7 @@ func (p *printer) fail(failures []status) error {
 		}
 		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s%s", strings.ToLower(s.Kind), s.Name, s.Namespace, p.clusterFlags))
 	}
-	healths := lists.Set(lists.Map(failures, func(s status) string { return string(s.Health) }))
+	healths := lists.Set(lists.Map(failures, func(s poolStatus) string { return string(s.Health) }))
 	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
 }
 
@@ -195,7 +194,7 @@ func clusterFlagsOf(config *genericclioptions.ConfigFlags) string {
 
 var plainWord = regexp.MustCompile(`^[\w./:@-]+$`)
 
-// finish prints the result with the lines that explain it, and returns its exit code.
+// finish prints the result and its details. It returns an ExitError unless the exit code is 0.
 func (p *printer) finish(code int, result string, lines []string) error {
 	p.display.clear()
 	if len(p.unevaluated) > 0 && code == cli.ExitOK {
@@ -211,9 +210,9 @@ func (p *printer) finish(code int, result string, lines []string) error {
 		message := strings.Join(append([]string{result}, lines...), "\n")
 		err = feed.WriteJSON(p.Out, feed.Event{Time: time.Now(), Type: feed.Result, Message: message, ExitCode: &code})
 	} else {
-		text := feed.Line(p.Out, "Result: "+result)
+		text := feed.WrapLine(p.Out, "Result: "+result)
 		for _, line := range lines {
-			text += feed.Line(p.Out, "  "+report.Clean(line))
+			text += feed.WrapLine(p.Out, "  "+report.Clean(line))
 		}
 		_, err = io.WriteString(p.Out, text)
 	}

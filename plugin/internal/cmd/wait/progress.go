@@ -14,102 +14,103 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// failureTime is how long a pool must fail without progress before the command does.
-// Controllers take a moment to clear the conditions that an edit repairs.
-const failureTime = 30 * time.Second
+// failureGracePeriod is how long a pool may fail without progress before the command fails. Controllers
+// take a moment to clear the conditions that an edit repairs.
+const failureGracePeriod = 30 * time.Second
 
-// repairTime replaces failureTime for a failure that a change may be repairing. A controller notices
-// a new template or Secret only when it tries again, and Cluster API does that at least this often.
-const repairTime = 10 * time.Minute
+// repairGracePeriod applies instead if the change may repair the failure. A controller notices a new
+// template or Secret only on its next retry, and Cluster API retries at least this often.
+const repairGracePeriod = 10 * time.Minute
 
-// steadyTime is how long a pool must be Healthy to stay done whatever its size does next. The
-// new size of a topology's pool can be read a moment after its Cluster.
-const steadyTime = time.Second
+// minHealthyTime is how long a pool must be Healthy before later scaling is ignored. A topology's pool
+// can show its new size a moment after its Cluster does.
+const minHealthyTime = time.Second
 
-type verdict int
+// decision is what the command does after a poll.
+type decision int
 
 const (
-	waiting verdict = iota
-	// confirming means that one reading found everything done. Its lists are from different
-	// moments, so it can show an owner that has passed an edit on, and a pool from just before.
-	confirming
-	// doubting means that a stale reading found a lasting failure, which may be over.
-	doubting
+	waiting decision = iota
+	// confirmSuccess means that one poll found everything done. A second must agree, because a poll
+	// lists each kind at a different time, and may see a pool from before its owner's latest edit.
+	confirmSuccess
+	// confirmFailure means that a poll with stale data found a lasting failure, which may be over.
+	confirmFailure
 	succeeded
 	failed
-	// undone means that the change was applied and then rolled back.
-	undone
+	changeRolledBack
 )
 
-// progress decides from successive readings when to stop.
+// progress decides from successive polls when to stop waiting.
 type progress struct {
 	keepWaiting bool
-	last        verdict
-	// seen are all pools that any reading had.
+	last        decision
+	// seen has every pool that any poll found.
 	seen map[pool.ID]bool
-	// reached says of the pools that a change keeps whether their machines have had it.
-	reached map[pool.ID]bool
-	healthy map[pool.ID]*spell
-	failing []failure
-	// beforeRepair has the pools that failed before the change, as they were then, until they recover.
-	beforeRepair map[pool.ID]status
-	// remarks go with a success.
+	// receivedChange records whether each pool that the change keeps has been updated.
+	receivedChange map[pool.ID]bool
+	healthyPeriods map[pool.ID]*healthyPeriod
+	failing        []failure
+	// failingBeforeChange holds pools that were failing without the change, until they recover.
+	failingBeforeChange map[pool.ID]poolStatus
+	// remarks are printed with a success.
 	remarks []string
 }
 
-// spell is a time in which a pool was Healthy with one spec.
-type spell struct {
+// healthyPeriod is a period in which a pool was Healthy with the same spec.
+type healthyPeriod struct {
 	spec         string
 	since, until time.Time
 }
 
-// failure is a pool that has failed in the same way since some time.
+// failure is a pool that has been failing without progress.
 type failure struct {
-	status
-	since time.Time
-	// patience is how long it may last.
-	patience time.Duration
+	poolStatus
+	since       time.Time
+	gracePeriod time.Duration
 }
 
-// take judges a reading, and corrects the standing of its pools by the earlier ones.
-func (p *progress) take(r *reading) verdict {
+// decide records a poll and returns what to do next. It may mark pools of the poll as done.
+func (p *progress) decide(r *pollResult) decision {
 	if p.seen == nil {
-		p.seen, p.healthy = map[pool.ID]bool{}, map[pool.ID]*spell{}
-		p.reached = map[pool.ID]bool{}
-		p.beforeRepair = map[pool.ID]status{}
+		p.seen = map[pool.ID]bool{}
+		p.healthyPeriods = map[pool.ID]*healthyPeriod{}
+		p.receivedChange = map[pool.ID]bool{}
+		p.failingBeforeChange = map[pool.ID]poolStatus{}
 	}
-	if r.current() {
+	if r.isUsable() {
 		for i := range r.pools {
 			p.trackRepair(r.pools[i])
-			p.track(&r.pools[i], r)
+			p.trackHealth(&r.pools[i], r)
 		}
 	}
 	p.trackFailures(r)
+
 	switch {
-	case r.done() && p.last == confirming:
+	case r.isDone() && p.last == confirmSuccess:
 		p.last = succeeded
-	case r.done():
-		p.last = confirming
+	case r.isDone():
+		p.last = confirmSuccess
 	case p.keepWaiting:
 		p.last = waiting
 	case len(r.rolledBack) > 0:
-		p.last = undone
-	case len(p.lasting(r.at)) == 0:
+		p.last = changeRolledBack
+	case len(p.expiredFailures(r.at)) == 0:
 		p.last = waiting
 	case r.stale:
-		p.last = doubting
+		p.last = confirmFailure
 	default:
 		p.last = failed
 	}
 	return p.last
 }
 
-// track keeps a pool done that has been Healthy since the last edit, because a busy fleet is
-// never at rest as a whole.
-func (p *progress) track(s *status, r *reading) {
+// trackHealth keeps a pool done once it has been Healthy since its last edit, because the pools of a
+// busy fleet are never all Healthy at the same time.
+func (p *progress) trackHealth(s *poolStatus, r *pollResult) {
 	p.seen[s.ID] = true
-	if s.kept && !p.reached[s.ID] {
-		p.reached[s.ID] = s.standing == healthy || s.standing == idle
+	if s.keptByChange && !p.receivedChange[s.ID] {
+		p.receivedChange[s.ID] = s.waitState == healthy || s.waitState == idle
 	}
 	if d := s.delay; d.Hold > 0 {
 		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.Hold, d.Object)
@@ -117,26 +118,27 @@ func (p *progress) track(s *status, r *reading) {
 			p.remarks = append(p.remarks, remark)
 		}
 	}
-	last := p.healthy[s.ID]
+
+	last := p.healthyPeriods[s.ID]
 	switch {
-	case s.standing == healthy && r.stale:
-		// The pool may be from before an edit that its owner already shows.
-	case s.standing == healthy && (last == nil || last.spec != s.spec):
-		p.healthy[s.ID] = &spell{spec: s.spec, since: r.at, until: r.at}
-	case s.standing == healthy:
+	case s.waitState == healthy && r.stale:
+		// Record nothing: a stale pool may predate an edit that its owner already shows.
+	case s.waitState == healthy && (last == nil || last.spec != s.specFingerprint):
+		p.healthyPeriods[s.ID] = &healthyPeriod{spec: s.specFingerprint, since: r.at, until: r.at}
+	case s.waitState == healthy:
 		last.until = r.at
-	case last != nil && last.outlasts(s):
-		s.standing = healthy
+	case last != nil && last.stillCounts(s):
+		s.waitState = healthy
 	default:
-		delete(p.healthy, s.ID)
+		delete(p.healthyPeriods, s.ID)
 	}
 }
 
-// outlasts reports whether a pool that is no longer Healthy has had no edit since the spell. A
-// failure counts again, unless an autoscaler's new machines can be the reason.
-func (last *spell) outlasts(s *status) bool {
-	editedAbove := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
-	if last.spec != s.spec || editedAbove || s.Rolling {
+// stillCounts reports whether a pool that is no longer Healthy stays done, because it was not edited
+// since. A failing pool does not, unless an autoscaler's new machines may be the reason.
+func (period *healthyPeriod) stillCounts(s *poolStatus) bool {
+	ownerEdited := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
+	if period.spec != s.specFingerprint || ownerEdited || s.Rolling {
 		return false
 	}
 	if s.Health == health.Deleting || s.Health == health.Suspended {
@@ -145,66 +147,67 @@ func (last *spell) outlasts(s *status) bool {
 	if s.autoscaled {
 		return true
 	}
-	return !s.Failing() && last.until.Sub(last.since) >= steadyTime
+	return !s.Failing() && period.until.Sub(period.since) >= minHealthyTime
 }
 
-func (p *progress) trackRepair(s status) {
+func (p *progress) trackRepair(s poolStatus) {
 	switch {
 	case s.awaitsRepair:
-		p.beforeRepair[s.ID] = s
+		p.failingBeforeChange[s.ID] = s
 	case !s.Failing() && s.delay.Stage == propagation.Arrived:
-		delete(p.beforeRepair, s.ID)
+		delete(p.failingBeforeChange, s.ID)
 	}
 }
 
-// mayRecover reports whether a failure is older than the change, which may yet repair it. It will
-// not if the pool's controller has seen a new spec, and has moved no machine for it.
-func (p *progress) mayRecover(s status) bool {
-	before, failed := p.beforeRepair[s.ID]
+// mayRecover reports whether a failure predates the change, which may still repair it. It is false once
+// the pool has a new generation but the same machine counts, as the change then had no effect.
+func (p *progress) mayRecover(s poolStatus) bool {
+	before, failed := p.failingBeforeChange[s.ID]
 	if !failed {
 		return false
 	}
-	return before.generation == s.generation || feed.Machines(before.Status) != feed.Machines(s.Status)
+	return before.generation == s.generation || feed.MachineCounts(before.Status) != feed.MachineCounts(s.Status)
 }
 
-func (p *progress) trackFailures(r *reading) {
+func (p *progress) trackFailures(r *pollResult) {
 	before := map[pool.ID]failure{}
 	for _, f := range p.failing {
 		before[f.ID] = f
 	}
 	p.failing = nil
 	for _, s := range r.failures() {
-		f := failure{status: s, since: r.at, patience: failureTime}
+		f := failure{poolStatus: s, since: r.at, gracePeriod: failureGracePeriod}
 		if p.mayRecover(s) {
-			f.patience = repairTime
-			r.notices = append(r.notices, fmt.Sprintf("%s gets %s to recover, as the change may repair it", s.ID, repairTime))
+			f.gracePeriod = repairGracePeriod
+			r.notices = append(r.notices, fmt.Sprintf("%s gets %s to recover, as the change may repair it", s.ID, repairGracePeriod))
 		}
-		if old, ok := before[s.ID]; ok && old.generation == s.generation && feed.Machines(old.Status) == feed.Machines(s.Status) {
+		// The grace period restarts whenever the pool is edited or makes progress.
+		if old, ok := before[s.ID]; ok && old.generation == s.generation && feed.MachineCounts(old.Status) == feed.MachineCounts(s.Status) {
 			f.since = old.since
 		}
 		p.failing = append(p.failing, f)
 	}
 }
 
-// lasting are the failures that end the command.
-func (p *progress) lasting(now time.Time) []status {
-	var out []status
+// expiredFailures returns the failures that have outlasted their grace period.
+func (p *progress) expiredFailures(now time.Time) []poolStatus {
+	var out []poolStatus
 	for _, f := range p.failing {
-		if now.Sub(f.since) >= f.patience {
-			out = append(out, f.status)
+		if now.Sub(f.since) >= f.gracePeriod {
+			out = append(out, f.poolStatus)
 		}
 	}
 	return out
 }
 
-// success is the result of a reading in which all is done, and the lines that qualify it.
-func (p *progress) success(r *reading) (result string, lines []string) {
+// successText returns the result line and the details for a poll in which everything is done.
+func (p *progress) successText(r *pollResult) (result string, lines []string) {
 	var parts []string
 	if len(r.differences) > 0 {
 		parts = append(parts, "the cluster differs from the files (pass --base-ref to wait until a change is applied)")
 		lines = append(lines, r.differences...)
 	}
-	lost := p.lost(r)
+	lost := p.deletedBeforeUpdate(r)
 	for _, name := range lost {
 		lines = append(lines, "deleted, although the change keeps it: "+name)
 	}
@@ -214,32 +217,32 @@ func (p *progress) success(r *reading) (result string, lines []string) {
 		what string
 	}{
 		{len(lost), "gone and never got the change"},
-		{len(r.with(healthy)), "Healthy"},
-		{len(r.with(idle)), "paused with nothing pending"},
-		{len(r.with(leftWaiting)), "left waiting by design"},
-		{len(p.seen) - len(r.pools) - len(lost) + r.goneBefore, "gone"},
+		{len(r.poolsIn(healthy)), "Healthy"},
+		{len(r.poolsIn(idle)), "paused with nothing pending"},
+		{len(r.poolsIn(leftWaiting)), "left waiting by design"},
+		{len(p.seen) - len(r.pools) - len(lost) + r.alreadyDeleted, "gone"},
 	} {
 		if count.n > 0 {
 			parts = append(parts, countPools(count.n)+" "+count.what)
 		}
 	}
-	for _, s := range r.with(leftWaiting) {
+	for _, s := range r.poolsIn(leftWaiting) {
 		lines = append(lines, "not waited for: "+s.ID.String()+" "+s.String())
 	}
-	for _, s := range r.with(healthy) {
+	for _, s := range r.poolsIn(healthy) {
 		if s.Health != health.Healthy {
 			lines = append(lines, "was Healthy after the edit: "+s.ID.String()+" "+s.String())
 		}
 	}
-	if r.doubt != "" {
-		lines = append(lines, r.doubt)
+	if r.revisionCaveat != "" {
+		lines = append(lines, r.revisionCaveat)
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.remarks...)
 }
 
-// lost names the pools that somebody deleted before their machines had the change.
-func (p *progress) lost(r *reading) []string {
-	gone := maps.Clone(p.reached)
+// deletedBeforeUpdate names the pools that somebody deleted before their machines had the change.
+func (p *progress) deletedBeforeUpdate(r *pollResult) []string {
+	gone := maps.Clone(p.receivedChange)
 	for _, s := range r.pools {
 		delete(gone, s.ID)
 	}

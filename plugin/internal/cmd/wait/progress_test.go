@@ -18,30 +18,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-func withHealth(name string, h health.Health, available int) status {
-	s := status{Status: pool.Status{ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
+func withHealth(name string, h health.Health, available int) poolStatus {
+	s := poolStatus{Status: pool.Status{ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
 	if h == health.Healthy {
-		s.standing = healthy
+		s.waitState = healthy
 	}
 	return s
 }
 
-func only(s status) reading { return reading{pools: []status{s}} }
+func only(s poolStatus) pollResult { return pollResult{pools: []poolStatus{s}} }
 
 func TestVerdicts(t *testing.T) {
 	healthy, rolling, stuck := only(withHealth("a", health.Healthy, 2)), only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Stuck, 1))
 	edited := only(withHealth("a", health.Stuck, 1))
 	edited.pools[0].generation++
 	autoscaled, reshaped := only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Progressing, 1))
-	autoscaled.pools[0].autoscaled, reshaped.pools[0].spec = true, "new"
+	autoscaled.pools[0].autoscaled, reshaped.pools[0].specFingerprint = true, "new"
 	// Pool b keeps the command running after a has been Healthy.
-	beside := func(a reading, b health.Health) reading {
-		return reading{pools: []status{a.pools[0], withHealth("b", b, 1)}}
+	beside := func(a pollResult, b health.Health) pollResult {
+		return pollResult{pools: []poolStatus{a.pools[0], withHealth("b", b, 1)}}
 	}
 	first := beside(healthy, health.Progressing)
 	unread, unsynced := healthy, stuck
 	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
-	stale := func(r reading) reading {
+	stale := func(r pollResult) pollResult {
 		r.stale = true
 		return r
 	}
@@ -53,47 +53,47 @@ func TestVerdicts(t *testing.T) {
 	rolledBack.rolledBack = []string{"NodePool clusters/a"}
 	for name, c := range map[string]struct {
 		// readings are 20 seconds apart.
-		readings []reading
-		want     verdict
+		readings []pollResult
+		want     decision
 	}{
-		"one healthy reading":           {[]reading{healthy}, confirming},
-		"two":                           {[]reading{healthy, healthy}, succeeded},
-		"two, but not in a row":         {[]reading{healthy, rolling, healthy}, confirming},
-		"an autoscaler after health":    {[]reading{healthy, autoscaled}, succeeded},
-		"an autoscaler before health":   {[]reading{autoscaled, autoscaled}, waiting},
-		"a repair after health":         {[]reading{first, first, beside(rolling, health.Healthy)}, confirming},
-		"a failure after health":        {[]reading{first, first, beside(stuck, health.Healthy)}, waiting},
-		"a late edit":                   {[]reading{healthy, reshaped}, waiting},
-		"an old reading":                {[]reading{healthy, unread}, waiting},
-		"a suspended pool":              {[]reading{only(withHealth("a", health.Suspended, 2))}, waiting},
-		"a pool without status":         {[]reading{only(withHealth("a", health.Unknown, 0))}, waiting},
-		"a short failure":               {[]reading{stuck, stuck}, waiting},
-		"a lasting failure":             {[]reading{stuck, stuck, stuck}, failed},
-		"a failure with progress":       {[]reading{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, waiting},
-		"a failure with an edit":        {[]reading{stuck, stuck, edited}, waiting},
-		"a failure before the commit":   {[]reading{unsynced, unsynced, unsynced, stuck}, waiting},
-		"a failure that comes and goes": {[]reading{stuck, rolling, stuck}, waiting},
+		"one healthy reading":           {[]pollResult{healthy}, confirmSuccess},
+		"two":                           {[]pollResult{healthy, healthy}, succeeded},
+		"two, but not in a row":         {[]pollResult{healthy, rolling, healthy}, confirmSuccess},
+		"an autoscaler after health":    {[]pollResult{healthy, autoscaled}, succeeded},
+		"an autoscaler before health":   {[]pollResult{autoscaled, autoscaled}, waiting},
+		"a repair after health":         {[]pollResult{first, first, beside(rolling, health.Healthy)}, confirmSuccess},
+		"a failure after health":        {[]pollResult{first, first, beside(stuck, health.Healthy)}, waiting},
+		"a late edit":                   {[]pollResult{healthy, reshaped}, waiting},
+		"an old reading":                {[]pollResult{healthy, unread}, waiting},
+		"a suspended pool":              {[]pollResult{only(withHealth("a", health.Suspended, 2))}, waiting},
+		"a pool without status":         {[]pollResult{only(withHealth("a", health.Unknown, 0))}, waiting},
+		"a short failure":               {[]pollResult{stuck, stuck}, waiting},
+		"a lasting failure":             {[]pollResult{stuck, stuck, stuck}, failed},
+		"a failure with progress":       {[]pollResult{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, waiting},
+		"a failure with an edit":        {[]pollResult{stuck, stuck, edited}, waiting},
+		"a failure before the commit":   {[]pollResult{unsynced, unsynced, unsynced, stuck}, waiting},
+		"a failure that comes and goes": {[]pollResult{stuck, rolling, stuck}, waiting},
 
-		"a repair that nothing has retried yet": {[]reading{toRepair, stuck, stuck, stuck}, waiting},
-		"one that never works":                  {append([]reading{toRepair}, slices.Repeat([]reading{stuck}, 30)...), failed},
-		"one that moves no machine":             {[]reading{toRepair, edited, edited, edited}, failed},
-		"one that deletes a machine":            {[]reading{toRepair, moved, moved, moved}, waiting},
-		"a new failure after a repair":          {[]reading{toRepair, rolling, stuck, stuck, stuck}, failed},
-		"a rollback":                            {[]reading{healthy, rolledBack}, undone},
+		"a repair that nothing has retried yet": {[]pollResult{toRepair, stuck, stuck, stuck}, waiting},
+		"one that never works":                  {append([]pollResult{toRepair}, slices.Repeat([]pollResult{stuck}, 30)...), failed},
+		"one that moves no machine":             {[]pollResult{toRepair, edited, edited, edited}, failed},
+		"one that deletes a machine":            {[]pollResult{toRepair, moved, moved, moved}, waiting},
+		"a new failure after a repair":          {[]pollResult{toRepair, rolling, stuck, stuck, stuck}, failed},
+		"a rollback":                            {[]pollResult{healthy, rolledBack}, changeRolledBack},
 
-		"stale health":                       {[]reading{rolling, stale(healthy)}, confirming},
-		"stale health that a list bears out": {[]reading{stale(healthy), healthy}, succeeded},
-		"an autoscaler after stale health":   {[]reading{stale(healthy), autoscaled}, waiting},
-		"a new size after stale health":      {[]reading{stale(first), stale(first), beside(rolling, health.Healthy)}, waiting},
-		"a stale failure":                    {[]reading{stuck, stale(stuck), stale(stuck)}, doubting},
-		"one that a list bears out":          {[]reading{stuck, stale(stuck), stale(stuck), stuck}, failed},
-		"one that is over":                   {[]reading{stuck, stale(stuck), stale(stuck), healthy}, confirming},
+		"stale health":                       {[]pollResult{rolling, stale(healthy)}, confirmSuccess},
+		"stale health that a list bears out": {[]pollResult{stale(healthy), healthy}, succeeded},
+		"an autoscaler after stale health":   {[]pollResult{stale(healthy), autoscaled}, waiting},
+		"a new size after stale health":      {[]pollResult{stale(first), stale(first), beside(rolling, health.Healthy)}, waiting},
+		"a stale failure":                    {[]pollResult{stuck, stale(stuck), stale(stuck)}, confirmFailure},
+		"one that a list bears out":          {[]pollResult{stuck, stale(stuck), stale(stuck), stuck}, failed},
+		"one that is over":                   {[]pollResult{stuck, stale(stuck), stale(stuck), healthy}, confirmSuccess},
 	} {
 		p, got := &progress{}, waiting
 		for i, r := range c.readings {
 			r.pools = slices.Clone(r.pools)
 			r.at = time.Unix(int64(20*i), 0)
-			got = p.take(&r)
+			got = p.decide(&r)
 		}
 		assert.Equal(t, c.want, got, name)
 	}
@@ -114,13 +114,13 @@ func TestDelays(t *testing.T) {
 		{health.Suspended, propagation.Unseen, health.Suspended},
 		{health.Suspended, propagation.Failed, health.Suspended},
 	} {
-		got := withHealth("a", c.have, 1).delayed(propagation.Delay{Stage: c.stage}, strings.TrimSpace)
+		got := withHealth("a", c.have, 1).withDelay(propagation.Delay{Stage: c.stage}, strings.TrimSpace)
 		assert.Equal(t, c.want, got.Health, "%+v", c)
 	}
 }
 
-func manyPools() *reading {
-	r := &reading{}
+func manyPools() *pollResult {
+	r := &pollResult{}
 	for i := range 100 {
 		r.pools = append(r.pools, withHealth(fmt.Sprint("p", i), health.Progressing, 1))
 	}

@@ -15,25 +15,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// syncTime is how long Flux and Argo CD get for what their status does not show yet.
-const syncTime = 30 * time.Second
+// syncGracePeriod is how long to wait if the status of Flux or Argo CD cannot prove the commit.
+const syncGracePeriod = 30 * time.Second
 
-const useFilename = "wait -f PATH --base-ref REF compares the change itself"
+const useFilenameAdvice = "wait -f PATH --base-ref REF compares the change itself"
 
-// revision is the state of --revision.
-type revision struct {
+// revisionTracker follows whether Flux or Argo CD has applied the commit of --revision.
+type revisionTracker struct {
 	synced.Follower
-	// state has lasted since a time.
-	state synced.State
-	since time.Time
-	// confirming is true after one reading has found the commit applied. Its lists are from
-	// different moments, so it can show a parent that has the commit, and a source or a pool from
-	// just before.
+	state      synced.State
+	stateSince time.Time
+	// confirming is true after one poll has found the commit applied. A second must agree, because a
+	// poll's lists are read at different times.
 	confirming bool
 }
 
-func newRevision(ctx context.Context, commit synced.Commit) *revision {
-	r := &revision{Follower: synced.Follower{Commit: commit}}
+func newRevisionTracker(ctx context.Context, commit synced.Commit) *revisionTracker {
+	r := &revisionTracker{Follower: synced.Follower{Commit: commit}}
 	clone := git.Repository{}
 	awaited := clone.Commit(ctx, string(commit))
 	if awaited == "" {
@@ -43,17 +41,18 @@ func newRevision(ctx context.Context, commit synced.Commit) *revision {
 	known := map[string]synced.Relation{}
 	r.Relate = func(id string) synced.Relation {
 		if _, asked := known[id]; !asked {
-			known[id] = relate(ctx, clone, awaited, id)
+			known[id] = relateCommits(ctx, clone, awaited, id)
 		}
 		if known[id] == synced.Unfetched && shallow {
-			return synced.Untold // it may be older
+			return synced.Untold // The commit may be older than the shallow history.
 		}
 		return known[id]
 	}
 	return r
 }
 
-func relate(ctx context.Context, clone git.Repository, awaited, id string) synced.Relation {
+// relateCommits reports whether the commit id contains the awaited commit.
+func relateCommits(ctx context.Context, clone git.Repository, awaited, id string) synced.Relation {
 	if clone.Commit(ctx, id) == "" {
 		return synced.Unfetched
 	}
@@ -63,73 +62,79 @@ func relate(ctx context.Context, clone git.Repository, awaited, id string) synce
 	return synced.Contains
 }
 
-// awaitRevision sets what a reading still lacks of the commit. The inputs are what else the pools
-// are made from. If it lacks nothing, the doubt says what was assumed.
-func (r *reader) awaitRevision(ctx context.Context, out *reading, seen *explainrun.Observation, inputs []*model.Object) (doubt string, err error) {
-	answer, err := r.askForCommit(ctx, out.at, seen, inputs)
+// awaitRevision sets out.unsynced until the commit is applied to the pools and to inputs, the objects
+// that they use. If it has to assume that after the grace period, it returns a caveat.
+func (r *poller) awaitRevision(ctx context.Context, out *pollResult, observed *explainrun.Observation, inputs []*model.Object) (caveat string, err error) {
+	answer, err := r.checkCommit(ctx, out.at, observed, inputs)
 	if err != nil {
 		return "", err
 	}
 	if rev := r.revision; rev.state != answer.State {
-		rev.state, rev.since = answer.State, out.at
+		rev.state = answer.State
+		rev.stateSince = out.at
 	}
-	reason, lasting := seen.Redact(answer.Reason), out.at.Sub(r.revision.since) >= syncTime
-	unproven := "cannot prove that the commit has arrived: " + reason + "; " + useFilename
+	reason := observed.Redact(answer.Reason)
+	gracePeriodOver := out.at.Sub(r.revision.stateSince) >= syncGracePeriod
+	unproven := "cannot prove that the commit has arrived: " + reason + "; " + useFilenameAdvice
 	switch {
 	case answer.State == synced.Applied:
 	case answer.State == synced.Pending:
 		out.unsynced = reason
-	case !lasting:
+	case !gracePeriodOver:
 		out.unsynced = unproven
 	case answer.State == synced.Unprovable:
-		return "", usageError{fmt.Errorf("--revision: %s", unproven)}
+		return "", permanentError{fmt.Errorf("--revision: %s", unproven)}
 	default:
-		return fmt.Sprintf("--revision held for %s, and %s", syncTime, unproven), nil
+		return fmt.Sprintf("--revision held for %s, and %s", syncGracePeriod, unproven), nil
 	}
 	return "", nil
 }
 
-// units lists the objects of Flux and Argo CD. What is refused is a problem of the result.
-func (r *reader) units(ctx context.Context, fluxSpaces []string) (*model.Snapshot, error) {
-	listed, err := live.SyncStatus(ctx, r.cluster, fluxSpaces)
+// listGitOpsObjects lists the objects of Flux and Argo CD. Forbidden reads become Problems.
+func (r *poller) listGitOpsObjects(ctx context.Context, fluxNamespaces []string) (*model.Snapshot, error) {
+	listed, err := live.SyncStatus(ctx, r.cluster, fluxNamespaces)
 	if err != nil {
 		return nil, err
 	}
 	return listed.Snapshot(), nil
 }
 
-func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explainrun.Observation, inputs []*model.Object) (synced.Answer, error) {
+// checkCommit asks the Flux or Argo CD objects that deliver the pools whether they applied the commit.
+func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *explainrun.Observation, inputs []*model.Object) (synced.Answer, error) {
 	in := synced.Input{Now: now}
-	in.Objects = slices.Concat(lists.Map(seen.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), seen.Whole, inputs)
+	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.Whole, inputs)
 	switch {
-	case !r.found:
+	case !r.selectionMatched:
 		in.Scope = synced.Missing
-	case seen.Open, r.observer.SelectsClusters():
+	case observed.Open, r.observer.SelectsClusters():
 		in.Scope = synced.Open
 	}
-	fluxSpaces := lists.Set(synced.Namespaces(in.Objects))
-	units, err := r.units(ctx, fluxSpaces)
+
+	fluxNamespaces := lists.Set(synced.Namespaces(in.Objects))
+	gitOpsObjects, err := r.listGitOpsObjects(ctx, fluxNamespaces)
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	values, err := r.fetch(ctx, synced.ConfigMaps(units, in.Objects), nil)
+	values, err := r.fetch(ctx, synced.ConfigMaps(gitOpsObjects, in.Objects), nil)
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	in.Snapshot = units.With(values.All()...)
+	in.Snapshot = gitOpsObjects.With(values.All()...)
 	answer, err := r.revision.Check(in)
-	for _, p := range units.Problems() {
-		// Without a part of Flux's objects, the others could report the commit too early.
-		partial := len(fluxSpaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
+
+	for _, p := range gitOpsObjects.Problems() {
+		// If some Flux objects are unreadable, the others could report the commit too early.
+		partial := len(fluxNamespaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
 		if !synced.Dispensable(p.Kind) && (err != nil || partial) {
 			return answer, fmt.Errorf("--revision: %s: grant the role in gitops/rbac/wait.yaml", p.Message)
 		}
 	}
+
 	switch {
 	case err == nil:
 		return answer, nil
-	case !r.found:
-		return answer, usageError{seen.NotFound}
+	case !r.selectionMatched:
+		return answer, permanentError{observed.NotFound}
 	}
-	return answer, usageError{fmt.Errorf("--revision: %w; %s", err, useFilename)}
+	return answer, permanentError{fmt.Errorf("--revision: %w; %s", err, useFilenameAdvice)}
 }

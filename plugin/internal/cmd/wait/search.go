@@ -9,47 +9,48 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 )
 
-// quietTime is how long a search may take before the user is told of it.
-const quietTime = 5 * time.Second
+const announceSearchAfter = 5 * time.Second
 
-// search renders commits of the history, each as the base of the change.
-type search struct {
+// historySearch renders past or later commits, to compare each with the awaited change.
+type historySearch struct {
 	series checkrun.Series
-	// deadline is that of --timeout, zero without one.
+	// deadline is the end of --timeout, or zero.
 	deadline time.Time
 	// announce is called before each commit once the search is slow.
 	announce func()
 
-	// The rest is kept for the commits of one reading, which share most of their work.
-	compare func(commit string) (*pipeline.Change, error)
-	stop    context.CancelFunc
-	begun   time.Time
+	// These fields are set while the search is open, so that the commits of one poll share work.
+	compare  func(commit string) (*pipeline.Change, error)
+	stop     context.CancelFunc
+	openedAt time.Time
 }
 
-func (s *search) render(ctx context.Context, commit string) (*pipeline.Change, error) {
-	if s.isLate() {
+func (s *historySearch) render(ctx context.Context, commit string) (*pipeline.Change, error) {
+	if s.isPastDeadline() {
 		return nil, arrival.ErrOutOfTime
 	}
 
 	var change *pipeline.Change
 	err := s.open(ctx)
 	if err == nil {
-		if time.Since(s.begun) >= quietTime {
+		if time.Since(s.openedAt) >= announceSearchAfter {
 			s.announce()
 		}
 		change, err = s.compare(commit)
 	}
 
-	// A render that was cut off says nothing about the commit, whatever it returned.
-	if s.isLate() {
+	// Discard a render that the deadline may have cut short.
+	if s.isPastDeadline() {
 		return nil, arrival.ErrOutOfTime
 	}
 	return change, err
 }
 
-func (s *search) isLate() bool { return !s.deadline.IsZero() && !time.Now().Before(s.deadline) }
+func (s *historySearch) isPastDeadline() bool {
+	return !s.deadline.IsZero() && !time.Now().Before(s.deadline)
+}
 
-func (s *search) open(ctx context.Context) error {
+func (s *historySearch) open(ctx context.Context) error {
 	if s.compare != nil {
 		return nil
 	}
@@ -58,7 +59,7 @@ func (s *search) open(ctx context.Context) error {
 	} else {
 		ctx, s.stop = context.WithDeadline(ctx, s.deadline)
 	}
-	s.begun = time.Now()
+	s.openedAt = time.Now()
 
 	var err error
 	if s.compare, err = s.series.Open(ctx); err != nil {
@@ -68,7 +69,7 @@ func (s *search) open(ctx context.Context) error {
 }
 
 // close ends the git processes, and frees what was rendered. The next commit opens the search again.
-func (s *search) close() {
+func (s *historySearch) close() {
 	if s.stop != nil {
 		s.stop()
 	}

@@ -14,54 +14,56 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// standing says whether a pool still holds the command.
-type standing int
+// waitState says whether the command still waits for a pool.
+type waitState int
 
 const (
-	unfinished standing = iota
-	// healthy pools are so, or have been, since the latest edit reached them.
+	unfinished waitState = iota
+	// healthy pools have been Healthy since the latest edit reached them.
 	healthy
 	// idle pools are paused with nothing pending.
 	idle
-	// leftWaiting pools have the change of --filename, and wait by design.
+	// leftWaiting pools have received the change of --filename, and wait for a person by design.
 	leftWaiting
 )
 
-// status is a pool's health, corrected for edits that have not reached it.
-type status struct {
+// poolStatus is a pool's health, corrected for edits that have not reached it yet.
+type poolStatus struct {
 	pool.Status
-	standing standing
-	// delay is that of the latest edit.
+	waitState waitState
+	// delay says how far the controllers have passed the latest edit on towards the pool.
 	delay      propagation.Delay
 	generation int
-	// spec changes with every edit but scaling.
-	spec       string
-	autoscaled bool
+	// specFingerprint changes with every edit other than scaling.
+	specFingerprint string
+	autoscaled      bool
 	// awaitsRepair is true if the pool fails without the change of --filename, which may repair it.
 	awaitsRepair bool
-	// kept is true if that change is meant to reach the pool, and not to delete it.
-	kept bool
+	// keptByChange is true if that change updates the pool instead of deleting it.
+	keptByChange bool
 }
 
-func newStatus(p explainrun.Observed, d propagation.Delay, redact func(string) string) status {
-	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: poolspec.SizeOf(p.Object).Autoscaled()}
+func newPoolStatus(p explainrun.Observed, d propagation.Delay, redact func(string) string) poolStatus {
+	s := poolStatus{Status: p.Status, specFingerprint: arrival.Fingerprint(p.Object), autoscaled: poolspec.SizeOf(p.Object).Autoscaled()}
 	s.generation, _ = p.Object.Get("metadata", "generation").Int()
-	// The pool stays Healthy for a while after its operator stops, although no edit reaches its machines.
+	// A pool whose operator has stopped stays Healthy for a while, so a pending step counts as a delay.
 	if step := p.Underway; step != nil && d.Stage == propagation.Arrived && p.Health == health.Healthy {
 		d = propagation.Delay{Stage: propagation.Underway, Object: step.Object, Reason: step.Reason, Message: step.Text}
 	}
-	switch s = s.delayed(d, redact); {
+
+	s = s.withDelay(d, redact)
+	switch {
 	case s.Health == health.Healthy:
-		s.standing = healthy
+		s.waitState = healthy
 	case s.Health == health.Suspended && s.Hold == health.HoldPaused && d.Stage == propagation.Arrived && !s.Pending:
-		s.standing = idle
+		s.waitState = idle
 	}
 	return s
 }
 
-// waitsForPeople is true for a pool that has work left, and goes no further by itself.
-func (s status) waitsForPeople() bool {
-	if s.standing != unfinished || s.Health != health.Suspended {
+// waitsForPeople reports whether a pool has work left, but is suspended until a person acts.
+func (s poolStatus) waitsForPeople() bool {
+	if s.waitState != unfinished || s.Health != health.Suspended {
 		return false
 	}
 	if s.delay.Stage == propagation.Unseen || s.delay.Stage == propagation.Failed {
@@ -70,25 +72,26 @@ func (s status) waitsForPeople() bool {
 	return slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
 }
 
-// delayed applies a delay. An edit that no controller has seen can break a healthy pool or
-// repair a failing one, so either is Progressing.
-func (s status) delayed(d propagation.Delay, redact func(string) string) status {
-	settled := s.Health == health.Healthy || s.Health == ""
+// withDelay corrects the health for an edit that is still propagating. An edit that no controller has
+// seen can break a healthy pool or repair a failing one, so both count as Progressing.
+func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) poolStatus {
+	looksHealthy := s.Health == health.Healthy || s.Health == ""
 	failing := s.Failing()
-	switch s.delay = d; {
+	s.delay = d
+	switch {
 	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing:
 		s.Health, s.WaitingFor = health.Stuck, ""
 		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
-	case d.Stage == propagation.Paused && settled:
+	case d.Stage == propagation.Paused && looksHealthy:
 		s.Health, s.Hold, s.WaitingFor = health.Suspended, health.HoldPaused, "the pause to end"
 		s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
-	case d.Stage == propagation.Unseen && (settled || failing), d.Stage == propagation.Underway && settled:
+	case d.Stage == propagation.Unseen && (looksHealthy || failing), d.Stage == propagation.Underway && looksHealthy:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil
 	case d.Stage == propagation.Unseen && d.Hold == 0 && s.Health != health.Deleting:
 		s.WaitingFor = d.Object + ": " + redact(d.Message)
 		if s.Health == health.Progressing {
-			s.Cause = nil // it tells the same in other words, or is about the spec before the edit
+			s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.
 		}
 		return s
 	default:
@@ -98,10 +101,10 @@ func (s status) delayed(d propagation.Delay, redact func(string) string) status 
 	return s
 }
 
-// String is the status on one line, without the name.
-func (s status) String() string {
+// String formats the status on one line, without the pool's name.
+func (s poolStatus) String() string {
 	text := string(s.Health)
-	if machines := feed.Machines(s.Status); machines != "" {
+	if machines := feed.MachineCounts(s.Status); machines != "" {
 		text += " (" + machines + ")"
 	}
 	var parts []string

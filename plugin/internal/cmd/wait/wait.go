@@ -78,7 +78,7 @@ cluster or a change that cannot be followed, 3 the time ran out. --keep-waiting 
 	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting when a pool is Stuck or Degraded")
 	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
 	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
-	cli.Offer(fs, "output", "text", "json")
+	cli.SetCompletions(fs, "output", "text", "json")
 	o.input.addFlags(sh, fs)
 	return cmd
 }
@@ -117,38 +117,39 @@ func (o *Options) Validate() error {
 
 var errTimeout = errors.New("the time ran out")
 
-// Run reads the cluster until there is a result.
+// Run polls the cluster until there is a result.
 func (o *Options) Run(ctx context.Context) error {
 	var deadline time.Time
 	if o.timeout > 0 {
 		deadline = time.Now().Add(o.timeout)
 	}
 
-	r := &reader{}
+	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
 	out.clusterFlags = clusterFlagsOf(o.Config)
 	var clusters []model.Reference
-	if o.input.given() {
+	if o.input.hasChange() {
 		plan, err := o.input.plan(ctx)
 		if err != nil {
 			return err
 		}
-		if out.warn(plan.Notes); len(plan.Pools) == 0 {
-			return out.finish(cli.ExitOK, o.input.nothingToWaitFor(), nil)
+		out.warn(plan.Notes)
+		if len(plan.Pools) == 0 {
+			return out.finish(cli.ExitOK, o.input.nothingToWaitForText(), nil)
 		}
 		clusters = plan.Clusters()
-		r.change = o.input.follow(ctx, plan, o.input.Base.Ref, deadline, out)
+		r.change = o.input.newChangeTracker(ctx, plan, o.input.Base.Ref, deadline, out)
 		out.unevaluated = plan.Unevaluated
 	}
 
-	// The request follows the plan, which reads the variables that may be secret.
+	// Build the request after the plan, which loads the variables that must be masked.
 	o.observer = explainrun.NewObserver(o.pools.Request(), o.interval.After)
 	r.observer = o.observer
 	if r.change != nil {
 		o.observer.SelectClusters(clusters)
 	}
 	if o.commit != "" {
-		r.revision = newRevision(ctx, o.commit)
+		r.revision = newRevisionTracker(ctx, o.commit)
 	}
 	_, err := live.Open(o.Config)
 	if errors.Is(err, live.ErrNoCluster) {
@@ -158,49 +159,49 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	defer o.observer.Close()
-	return o.follow(ctx, r, out, deadline)
+	return o.pollUntilDecided(ctx, r, out, deadline)
 }
 
-func (o *Options) follow(ctx context.Context, r *reader, out *printer, deadline time.Time) error {
+func (o *Options) pollUntilDecided(ctx context.Context, r *poller, out *printer, deadline time.Time) error {
 	p := &progress{keepWaiting: o.keepWaiting}
-	// The timeout leaves the requests of the first read alone: without them there is nothing to report.
-	current, err := o.readFirst(ctx, r, out)
+	// The timeout does not apply to the first poll, without which there is nothing to report.
+	current, err := o.firstPoll(ctx, r, out)
 	if err != nil {
 		return err
 	}
 
-	limited := ctx
+	timeoutCtx := ctx
 	if !deadline.IsZero() {
 		var cancel context.CancelFunc
-		limited, cancel = context.WithDeadlineCause(ctx, deadline, errTimeout)
+		timeoutCtx, cancel = context.WithDeadlineCause(ctx, deadline, errTimeout)
 		defer cancel()
 	}
 
 	for {
-		verdict := p.take(current)
+		decided := p.decide(current)
 		if err := out.show(current); err != nil {
 			return err
 		}
 
-		readCtx := limited
-		switch verdict {
+		readCtx := timeoutCtx
+		switch decided {
 		case succeeded:
-			result, lines := p.success(current)
+			result, lines := p.successText(current)
 			return out.finish(cli.ExitOK, result, lines)
 		case failed:
-			return out.fail(p.lasting(current.at))
-		case undone:
+			return out.printFailures(p.expiredFailures(current.at))
+		case changeRolledBack:
 			return out.finish(cli.ExitFindings, "the change was applied and then rolled back", current.rolledBack)
-		case confirming, doubting: // read again at once, even if the time has run out
+		case confirmSuccess, confirmFailure: // Poll again at once, even if the time has run out.
 			o.observer.Refresh()
 			readCtx = ctx
 		case waiting:
-			if !o.observer.Wait(limited) {
-				return o.giveUp(limited, out, current)
+			if !o.observer.Wait(timeoutCtx) {
+				return o.giveUp(timeoutCtx, out, current)
 			}
 		}
 
-		next, err := r.next(readCtx, current)
+		next, err := r.pollAgain(readCtx, current)
 		if readCtx.Err() != nil {
 			return o.giveUp(readCtx, out, current)
 		}
@@ -211,9 +212,9 @@ func (o *Options) follow(ctx context.Context, r *reader, out *printer, deadline 
 	}
 }
 
-// readFirst reads twice if the cluster turns out to lack commits that concern more pools.
-func (o *Options) readFirst(ctx context.Context, r *reader, out *printer) (*reading, error) {
-	first, err := r.read(ctx)
+// firstPoll polls twice if the cluster turns out to lack earlier commits that affect more pools.
+func (o *Options) firstPoll(ctx context.Context, r *poller, out *printer) (*pollResult, error) {
+	first, err := r.poll(ctx)
 	if err != nil || r.change == nil {
 		return first, err
 	}
@@ -224,20 +225,20 @@ func (o *Options) readFirst(ctx context.Context, r *reader, out *printer) (*read
 	}
 	r.change = wider
 	o.observer.SelectClusters(wider.plan.Clusters())
-	return r.read(ctx)
+	return r.poll(ctx)
 }
 
 // giveUp ends the command at the timeout or at a signal.
-func (o *Options) giveUp(ctx context.Context, out *printer, last *reading) error {
+func (o *Options) giveUp(ctx context.Context, out *printer, last *pollResult) error {
 	if !errors.Is(context.Cause(ctx), errTimeout) {
 		return out.finish(cli.ExitFailed, "interrupted; the rollout continues", last.remaining())
 	}
 	if failures := last.failures(); len(failures) > 0 && !o.keepWaiting {
-		return out.fail(failures)
+		return out.printFailures(failures)
 	}
 	lines := last.remaining()
 	if last.unsynced != "" {
-		lines = append(lines, "if a later commit overtook this one, no status may ever show it; "+useFilename)
+		lines = append(lines, "if a later commit overtook this one, no status may ever show it; "+useFilenameAdvice)
 	}
 	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), lines)
 }

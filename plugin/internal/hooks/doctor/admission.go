@@ -18,9 +18,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// This file finds out what admission policies would do with a sync. A policy counts for what
-// it does and not for its name, since one that matches no Application fails silently. A dry
-// run would ask the API server itself, but needs the right to start syncs.
+// This file evaluates admission policies against simulated requests to sync an Argo CD Application.
+// The policies must refuse the syncs that skip the preflight hook. They are evaluated, not looked up
+// by name, because a policy that matches no Application fails silently. A server-side dry run is no
+// option, as it needs the permission to start syncs.
 
 // celCostLimit is the API server's limit for one expression.
 const celCostLimit = 1_000_000
@@ -31,112 +32,115 @@ var celEnvironment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("request", cel.DynType), cel.Variable("variables", cel.DynType))
 })
 
-// fields is an object as CEL reads it.
-type fields = map[string]any
+type celObject = map[string]any
 
-// probe makes up requests that start a sync of an Application.
-type probe struct {
+// syncSimulator builds admission requests that start a sync of an Application, and evaluates policies
+// on them.
+type syncSimulator struct {
 	app *model.Object
-	// idle is the Application without an operation.
-	idle              fields
-	labels, namespace labels.Set
+	// idleApp is the Application without an operation or status.
+	idleApp                    celObject
+	appLabels, namespaceLabels labels.Set
 }
 
-func newProbe(app *model.Object, namespace labels.Set) (probe, error) {
-	p := probe{app: app, idle: fields{}, labels: labels.Set{}, namespace: namespace}
+func newSyncSimulator(app *model.Object, namespaceLabels labels.Set) (syncSimulator, error) {
+	sim := syncSimulator{app: app, idleApp: celObject{}, appLabels: labels.Set{}, namespaceLabels: namespaceLabels}
 	for _, key := range []string{"metadata", "spec"} {
 		plain, err := app.Get(key).Plain()
 		if err != nil {
-			return p, fmt.Errorf("read %s of the Application: %w", key, err)
+			return sim, fmt.Errorf("read %s of the Application: %w", key, err)
 		}
-		p.idle[key] = plain
+		sim.idleApp[key] = plain
 	}
 	for key, value := range app.Get("metadata", "labels").Fields() {
-		p.labels[key] = value.Text()
+		sim.appLabels[key] = value.Text()
 	}
-	return p, nil
+	return sim, nil
 }
 
-// The revisions of a probe.
+// The revisions in simulated requests: one that was synced, and one that the preflight has not seen.
 const (
-	lastSynced = "synced"
-	unchecked  = "unchecked"
+	syncedRevision    = "synced"
+	uncheckedRevision = "unchecked"
 )
 
-// attempt is an operation, and the status of the Application when it starts.
-type attempt struct{ operation, status fields }
+// syncAttempt is an operation, and the status of the Application when it starts.
+type syncAttempt struct{ operation, status celObject }
 
-var someResources = []fields{{"kind": "MachineDeployment", "name": "probe"}}
+var someResources = []celObject{{"kind": "MachineDeployment", "name": "probe"}}
 
-// syncOf is the operation that syncs every source to a revision.
-func (p probe) syncOf(revision string, options fields) fields {
-	sync := p.at(revision)
+// syncOperation returns the operation that syncs every source to a revision.
+func (sim syncSimulator) syncOperation(revision string, options celObject) celObject {
+	sync := sim.revisionFields(revision)
 	maps.Copy(sync, options)
-	return fields{"sync": sync}
+	return celObject{"sync": sync}
 }
 
-func (p probe) selfHealOf(revision string, options fields) fields {
-	selective := fields{"resources": someResources}
+func (sim syncSimulator) selfHealOperation(revision string, options celObject) celObject {
+	selective := celObject{"resources": someResources}
 	maps.Copy(selective, options)
 
-	operation := p.syncOf(revision, selective)
-	operation["initiatedBy"] = fields{"automated": true}
+	operation := sim.syncOperation(revision, selective)
+	operation["initiatedBy"] = celObject{"automated": true}
 	return operation
 }
 
-func (p probe) at(revision string) fields {
-	if count := len(p.app.Get("spec", "sources").Items()); count > 0 {
-		return fields{"revisions": slices.Repeat([]string{revision}, count)}
+func (sim syncSimulator) revisionFields(revision string) celObject {
+	if count := len(sim.app.Get("spec", "sources").Items()); count > 0 {
+		return celObject{"revisions": slices.Repeat([]string{revision}, count)}
 	}
-	return fields{"revision": revision}
+	return celObject{"revision": revision}
 }
 
-// statusAfterSync is that of an Application whose last whole sync succeeded, and is still current.
-func (p probe) statusAfterSync() fields {
-	spec, _ := p.idle["spec"].(fields)
-	history := p.at(lastSynced)
+// syncedStatus returns the status of an Application whose last full sync succeeded and is still
+// current.
+func (sim syncSimulator) syncedStatus() celObject {
+	spec, _ := sim.idleApp["spec"].(celObject)
+	history := sim.revisionFields(syncedRevision)
 	maps.Copy(history, spec)
-	sync := p.at(lastSynced)
+	sync := sim.revisionFields(syncedRevision)
 	sync["comparedTo"] = spec
-	return fields{"history": []fields{history}, "sync": sync}
+	return celObject{"history": []celObject{history}, "sync": sync}
 }
 
-// withoutPreflight has one attempt for each way around the hook, so that each needs a validation of its own.
-func (p probe) withoutPreflight() []attempt {
-	synced := p.statusAfterSync()
+// bypassAttempts returns one attempt for each way to sync without the hook.
+func (sim syncSimulator) bypassAttempts() []syncAttempt {
+	synced := sim.syncedStatus()
 	awaitsPruning := maps.Clone(synced)
-	awaitsPruning["resources"] = []fields{{"requiresPruning": true}}
-	outdated := fields{"history": synced["history"]}
+	awaitsPruning["resources"] = []celObject{{"requiresPruning": true}}
+	outdated := celObject{"history": synced["history"]}
 
-	retried := p.selfHealOf(lastSynced, nil)
-	retried["retry"] = fields{"refresh": true}
-	pruning := p.selfHealOf(lastSynced, fields{"prune": true})
+	retried := sim.selfHealOperation(syncedRevision, nil)
+	retried["retry"] = celObject{"refresh": true}
+	pruning := sim.selfHealOperation(syncedRevision, celObject{"prune": true})
 
-	return []attempt{
-		{p.syncOf(unchecked, fields{"resources": someResources}), synced},
-		{p.syncOf(unchecked, fields{"syncStrategy": fields{"apply": fields{}}}), synced},
-		{p.syncOf(unchecked, fields{"syncStrategy": fields{"hook": fields{"force": true}}}), synced},
-		{p.syncOf(unchecked, fields{"manifests": []string{"{}"}}), synced},
-		{p.selfHealOf(unchecked, nil), synced},
+	return []syncAttempt{
+		{sim.syncOperation(uncheckedRevision, celObject{"resources": someResources}), synced},
+		{sim.syncOperation(uncheckedRevision, celObject{"syncStrategy": celObject{"apply": celObject{}}}), synced},
+		{sim.syncOperation(uncheckedRevision, celObject{"syncStrategy": celObject{"hook": celObject{"force": true}}}), synced},
+		{sim.syncOperation(uncheckedRevision, celObject{"manifests": []string{"{}"}}), synced},
+		{sim.selfHealOperation(uncheckedRevision, nil), synced},
 		{retried, synced},
 		{pruning, awaitsPruning},
 		{pruning, outdated},
 	}
 }
 
-// holdsSyncs reports whether a validating policy fails the syncs that skip the preflight, and admits a whole one.
-func (p probe) holdsSyncs(policy inspect.Policy) bool {
-	for _, a := range p.withoutPreflight() {
-		if !p.fails(policy, a) {
+// enforcesPreflight reports whether a validating policy rejects all syncs that skip the preflight, and
+// admits a full sync.
+func (sim syncSimulator) enforcesPreflight(policy inspect.Policy) bool {
+	for _, a := range sim.bypassAttempts() {
+		if !sim.rejects(policy, a) {
 			return false
 		}
 	}
-	return !p.fails(policy, attempt{p.syncOf(unchecked, nil), p.statusAfterSync()})
+	return !sim.rejects(policy, syncAttempt{sim.syncOperation(uncheckedRevision, nil), sim.syncedStatus()})
 }
 
-// widensSelfHeal reports whether a mutating policy takes the list of resources from self-heal.
-func (p probe) widensSelfHeal(policy inspect.Policy) bool {
-	if !p.matches(policy, p.request(attempt{p.selfHealOf(lastSynced, nil), p.statusAfterSync()})) {
+// makesSelfHealFull reports whether a mutating policy removes the list of resources from a self-heal
+// operation. That turns it into a full sync, which runs hooks.
+func (sim syncSimulator) makesSelfHealFull(policy inspect.Policy) bool {
+	if !sim.policyMatches(policy, sim.admissionRequest(syncAttempt{sim.selfHealOperation(syncedRevision, nil), sim.syncedStatus()})) {
 		return false
 	}
 	for _, mutation := range policy.Spec.Mutations {
@@ -147,72 +151,73 @@ func (p probe) widensSelfHeal(policy inspect.Policy) bool {
 	return false
 }
 
-// bindings returns those of a policy that select the Application.
-func (p probe) bindings(policy inspect.Policy) []admissionv1.ValidatingAdmissionPolicyBindingSpec {
+// matchingBindings returns the bindings of a policy that select the Application.
+func (sim syncSimulator) matchingBindings(policy inspect.Policy) []admissionv1.ValidatingAdmissionPolicyBindingSpec {
 	return slices.DeleteFunc(slices.Clone(policy.Bindings), func(binding admissionv1.ValidatingAdmissionPolicyBindingSpec) bool {
-		return !p.isSelected(binding.MatchResources)
+		return !sim.isSelected(binding.MatchResources)
 	})
 }
 
-func (p probe) request(a attempt) fields {
-	old := maps.Clone(p.idle)
+func (sim syncSimulator) admissionRequest(a syncAttempt) celObject {
+	old := maps.Clone(sim.idleApp)
 	old["status"] = a.status
 	object := maps.Clone(old)
 	object["operation"] = a.operation
 
-	request := fields{"namespace": p.app.Namespace, "name": p.app.Name, "operation": string(admissionv1.Update)}
-	return fields{"object": object, "oldObject": old, "request": request}
+	request := celObject{"namespace": sim.app.Namespace, "name": sim.app.Name, "operation": string(admissionv1.Update)}
+	return celObject{"object": object, "oldObject": old, "request": request}
 }
 
-func (p probe) fails(policy inspect.Policy, a attempt) bool {
-	request := p.request(a)
-	if !p.matches(policy, request) {
+func (sim syncSimulator) rejects(policy inspect.Policy, a syncAttempt) bool {
+	request := sim.admissionRequest(a)
+	if !sim.policyMatches(policy, request) {
 		return false
 	}
 
-	// An error is kept as a value, so that it only counts where the variable is used.
-	variables := fields{}
+	// A variable keeps its error as a value, so that the error matters only where the variable is used.
+	variables := celObject{}
 	request["variables"] = variables
 	for _, variable := range policy.Spec.Variables {
-		variables[variable.Name] = evaluate(variable.Expression, request)
+		variables[variable.Name] = evaluateCEL(variable.Expression, request)
 	}
-	return slices.ContainsFunc(policy.Spec.Validations, func(v admissionv1.Validation) bool { return evaluate(v.Expression, request) == types.False })
+	return slices.ContainsFunc(policy.Spec.Validations, func(v admissionv1.Validation) bool { return evaluateCEL(v.Expression, request) == types.False })
 }
 
-func (p probe) matches(policy inspect.Policy, request fields) bool {
-	// A missing parameter can turn a policy off.
-	if policy.Spec.ParamKind != nil || !p.isSelected(policy.Spec.MatchConstraints) {
+func (sim syncSimulator) policyMatches(policy inspect.Policy, request celObject) bool {
+	// A policy with parameters does not count, because a missing parameter can turn it off.
+	if policy.Spec.ParamKind != nil || !sim.isSelected(policy.Spec.MatchConstraints) {
 		return false
 	}
-	return !slices.ContainsFunc(policy.Spec.MatchConditions, func(c admissionv1.MatchCondition) bool { return evaluate(c.Expression, request) != types.True })
+	return !slices.ContainsFunc(policy.Spec.MatchConditions, func(c admissionv1.MatchCondition) bool { return evaluateCEL(c.Expression, request) != types.True })
 }
 
-// isSelected reads the constraints of a policy or binding. Those that are left out select everything.
-func (p probe) isSelected(match *admissionv1.MatchResources) bool {
+// isSelected reports whether the constraints of a policy or binding select the Application. Omitted
+// constraints select everything.
+func (sim syncSimulator) isSelected(match *admissionv1.MatchResources) bool {
 	switch {
 	case match == nil:
 		return true
-	case !selects(match.NamespaceSelector, p.namespace), !selects(match.ObjectSelector, p.labels):
+	case !selects(match.NamespaceSelector, sim.namespaceLabels), !selects(match.ObjectSelector, sim.appLabels):
 		return false
-	case slices.ContainsFunc(match.ExcludeResourceRules, p.isCovered):
+	case slices.ContainsFunc(match.ExcludeResourceRules, sim.ruleMatches):
 		return false
 	}
-	return len(match.ResourceRules) == 0 || slices.ContainsFunc(match.ResourceRules, p.isCovered)
+	return len(match.ResourceRules) == 0 || slices.ContainsFunc(match.ResourceRules, sim.ruleMatches)
 }
 
-func (p probe) isCovered(rule admissionv1.NamedRuleWithOperations) bool {
+func (sim syncSimulator) ruleMatches(rule admissionv1.NamedRuleWithOperations) bool {
 	switch {
-	case !listed(rule.APIGroups, p.app.Group()), !listed(rule.APIVersions, p.app.Version()), !listed(rule.Operations, admissionv1.Update):
+	case !containsOrWildcard(rule.APIGroups, sim.app.Group()), !containsOrWildcard(rule.APIVersions, sim.app.Version()), !containsOrWildcard(rule.Operations, admissionv1.Update):
 		return false
-	case !listed(rule.Resources, "applications") && !slices.Contains(rule.Resources, "*/*"):
+	case !containsOrWildcard(rule.Resources, "applications") && !slices.Contains(rule.Resources, "*/*"):
 		return false
 	case rule.Scope != nil && *rule.Scope == admissionv1.ClusterScope:
 		return false
 	}
-	return len(rule.ResourceNames) == 0 || slices.Contains(rule.ResourceNames, p.app.Name)
+	return len(rule.ResourceNames) == 0 || slices.Contains(rule.ResourceNames, sim.app.Name)
 }
 
-func listed[T ~string](list []T, item T) bool {
+func containsOrWildcard[T ~string](list []T, item T) bool {
 	return slices.Contains(list, item) || slices.Contains(list, "*")
 }
 
@@ -224,8 +229,9 @@ func selects(selector *metav1.LabelSelector, set labels.Set) bool {
 	return err == nil && parsed.Matches(set)
 }
 
-// evaluate returns an error as a value, which is neither true nor false.
-func evaluate(expression string, request fields) ref.Val {
+// evaluateCEL evaluates an expression. It returns an error as a CEL value, which is neither true nor
+// false.
+func evaluateCEL(expression string, request celObject) ref.Val {
 	env, err := celEnvironment()
 	if err != nil {
 		return types.WrapErr(err)

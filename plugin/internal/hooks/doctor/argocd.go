@@ -26,18 +26,19 @@ import (
 // clockSkew is how far Argo CD's clock may be ahead of the API server's.
 const clockSkew = time.Minute
 
-// argoGate is the examination of a gated Application.
-type argoGate struct {
-	*examination
+// argoChecker checks the preflight of a gated Argo CD Application.
+type argoChecker struct {
+	*checker
+	// address is the Argo CD server that the Job connects to.
 	address *url.URL
-	// instance is nil unless the address is that of a Service.
+	// instance is nil unless address names a Service in this cluster.
 	instance *inspect.ArgoCD
 	// app and project are nil if Argo CD runs in another cluster.
 	app, project *model.Object
 }
 
-func (e *examination) examineArgoCD(ctx context.Context) {
-	a := &argoGate{examination: e}
+func (e *checker) checkArgoCDGate(ctx context.Context) {
+	a := &argoChecker{checker: e}
 	e.run(ctx, "server", a.checkServer)
 	e.run(ctx, "application", a.checkApplication)
 	e.run(ctx, "races", a.checkRaces)
@@ -50,55 +51,61 @@ func (e *examination) examineArgoCD(ctx context.Context) {
 	if a.app != nil {
 		e.run(ctx, "bypasses", a.checkChildren)
 	}
-	if a.app != nil && inspect.SetOf(a.app) != "" {
+	if a.app != nil && inspect.ApplicationSetOf(a.app) != "" {
 		e.run(ctx, "removal", a.checkRemoval)
 	}
 }
 
-func (a *argoGate) checkServer(ctx context.Context) error {
+// checkServer checks the Job's --argocd-server against the live server, and sets a.address and
+// a.instance.
+func (a *argoChecker) checkServer(ctx context.Context) error {
 	address, err := hooks.ParseServer(a.pod.Flag("--argocd-server"))
 	if err != nil {
-		a.problem("--argocd-server: "+err.Error(), a.regenerate())
+		a.addProblem("--argocd-server: "+err.Error(), a.regenerateAdvice())
 		return nil //nolint:nilerr // it is reported as a problem
 	}
-	name, direct := inspect.ServiceOf(address)
-	if !direct {
+	name, isService := inspect.ServiceOf(address)
+	if !isService {
 		a.address = address
 		return nil
 	}
+
 	service, err := a.Kube.CoreV1().Services(name.Namespace).Get(ctx, name.Name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		a.problem(fmt.Sprintf("the Job connects to Service %s, which does not exist", name), a.regenerate())
+		a.addProblem(fmt.Sprintf("the Job connects to Service %s, which does not exist", name), a.regenerateAdvice())
 		return nil
 	} else if err != nil {
 		return err
 	}
+
 	instance, err := a.ArgoCD(ctx, service)
 	if err != nil {
 		return err
 	}
-	a.address, a.instance = address, instance
+
+	a.address = address
+	a.instance = instance
 	if !slices.ContainsFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return p.Port == portOf(address) }) {
-		a.problem(fmt.Sprintf("Service %s has no port %d", name, portOf(address)), a.regenerate())
+		a.addProblem(fmt.Sprintf("Service %s has no port %d", name, portOf(address)), a.regenerateAdvice())
 	}
 	if instance.Insecure {
-		a.problem("argocd-server runs with --insecure, and the Job sends its token only over TLS", a.regenerate("--argocd-server HOST_OF_ITS_INGRESS"))
+		a.addProblem("argocd-server runs with --insecure, and the Job sends its token only over TLS", a.regenerateAdvice("--argocd-server HOST_OF_ITS_INGRESS"))
 	}
 	if strings.Trim(instance.RootPath, "/") != strings.Trim(address.Path, "/") {
-		a.problem(fmt.Sprintf("argocd-server has the root path %q, and the Job's address has %q", instance.RootPath, address.Path), a.regenerate())
+		a.addProblem(fmt.Sprintf("argocd-server has the root path %q, and the Job's address has %q", instance.RootPath, address.Path), a.regenerateAdvice())
 	}
 	return nil
 }
 
-func (a *argoGate) checkConnection(ctx context.Context) error {
+func (a *argoChecker) checkConnection(ctx context.Context) error {
 	if a.instance == nil {
 		return a.checkNetwork(ctx, nil, portOf(a.address))
 	}
 	return a.checkNetwork(ctx, []inspect.Server{a.instance.Server})
 }
 
-// home returns the namespace of the instance.
-func (a *argoGate) home() string {
+// argoNamespace returns the namespace that Argo CD runs in.
+func (a *argoChecker) argoNamespace() string {
 	if a.instance != nil {
 		return a.instance.Service.Namespace
 	}
@@ -108,68 +115,71 @@ func (a *argoGate) home() string {
 	return "argocd"
 }
 
-func (a *argoGate) checkApplication(ctx context.Context) (err error) {
-	if !runsIn(a.Job, "PreSync") {
-		a.problem("the Job is not a PreSync hook, so a sync does not wait for it", a.regenerate())
+// checkApplication reads the Application into a.app, and checks that its syncs run the Job.
+func (a *argoChecker) checkApplication(ctx context.Context) (err error) {
+	if !isHookOfPhase(a.Job, "PreSync") {
+		a.addProblem("the Job is not a PreSync hook, so a sync does not wait for it", a.regenerateAdvice())
 	}
+
 	target := a.Target
-	target.Namespace = cmp.Or(target.Namespace, a.home())
+	target.Namespace = cmp.Or(target.Namespace, a.argoNamespace())
 	switch a.app, err = a.Read(ctx, target); {
 	case err != nil:
 		return err
 	case a.app == nil && a.instance == nil:
 		return errors.New("it is not in this cluster")
 	case a.app == nil:
-		a.problem(describe(target)+" does not exist", "create it, or "+a.regenerate("--application NAMESPACE/NAME"))
+		a.addProblem(describe(target)+" does not exist", "create it, or "+a.regenerateAdvice("--application NAMESPACE/NAME"))
 		return nil
 	}
 	if a.app.Get("spec", "sourceHydrator").Exists() {
-		a.problem("it has spec.sourceHydrator, so the Job blocks every sync", "remove the hook, and run check in CI")
+		a.addProblem("it has spec.sourceHydrator, so the Job blocks every sync", "remove the hook, and run check in CI")
 	}
 	return cmp.Or(a.checkLastSync(), a.checkPermissions(ctx))
 }
 
 // checkPermissions checks that the project and the application controller may run the Job.
-func (a *argoGate) checkPermissions(ctx context.Context) error {
+func (a *argoChecker) checkPermissions(ctx context.Context) error {
 	if err := a.checkProject(ctx); err != nil {
 		return err
 	}
-	account, err := a.ControllerAccount(ctx, a.home())
+	account, err := a.ControllerAccount(ctx, a.argoNamespace())
 	if account == "" {
 		return err
 	}
 	jobs := []string{a.Job.Name}
-	if runsIn(a.Job, "Sync") {
+	if isHookOfPhase(a.Job, "Sync") {
 		jobs = append(jobs, install.BarrierNames(a.Target.Name)...)
 	}
-	return a.checkApplier(ctx, types.NamespacedName{Namespace: a.home(), Name: account}, jobs,
-		fmt.Sprintf("%s; with the operator you can instead label namespace %s %s=%s", a.regenerate("--argocd-account "+account), a.Job.Namespace, inspect.ManagedByLabel, a.home()))
+	return a.checkCanCreateJobs(ctx, types.NamespacedName{Namespace: a.argoNamespace(), Name: account}, jobs,
+		fmt.Sprintf("%s; with the operator you can instead label namespace %s %s=%s", a.regenerateAdvice("--argocd-account "+account), a.Job.Namespace, inspect.ManagedByLabel, a.argoNamespace()))
 }
 
-// checkLastSync finds out whether the Application has the hook, which only a sync shows.
-func (a *argoGate) checkLastSync() error {
+// checkLastSync checks that the Application has the hook, which only the record of a sync shows.
+func (a *argoChecker) checkLastSync() error {
 	state := a.app.Get("status", "operationState")
 	sync := state.Get("operation", "sync")
 	ran := slices.ContainsFunc(a.jobsOfLastSync(), func(run jobRun) bool { return run.name == a.Job.Name })
-	// Self-healing syncs selected resources, without hooks.
-	complete := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
+	// Self-heal syncs selected resources, and runs no hooks.
+	wasFullSync := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
 	switch {
 	case ran:
-	case complete && sync.Get("syncStrategy", "apply").Exists():
-		a.problem("its last sync used the apply strategy, which runs no hooks", "sync it again without --strategy apply")
-	case complete:
-		a.problem("its last sync did not run the Job", a.addHook())
-	case a.Job.UID == "": // it was read from a file
-		return errors.New("no sync has run the Job yet; " + a.addHook())
-	case a.predatesLastWholeSync():
-		a.problem("its last whole sync did not run the Job", a.addHook())
+	case wasFullSync && sync.Get("syncStrategy", "apply").Exists():
+		a.addProblem("its last sync used the apply strategy, which runs no hooks", "sync it again without --strategy apply")
+	case wasFullSync:
+		a.addProblem("its last sync did not run the Job", a.addHookAdvice())
+	case a.Job.UID == "": // The Job was read from a file.
+		return errors.New("no sync has run the Job yet; " + a.addHookAdvice())
+	case a.jobPredatesLastFullSync():
+		a.addProblem("its last whole sync did not run the Job", a.addHookAdvice())
 	}
 	return nil
 }
 
-// predatesLastWholeSync finds a Job that is left over from a removed hook. Self-heal replaces
-// the record of the last sync, but only a whole sync enters the history, and that recreates the Job.
-func (a *argoGate) predatesLastWholeSync() bool {
+// jobPredatesLastFullSync reports whether the Job is left over from a removed hook, because a full sync
+// would have recreated it. It reads the history, which lists only full syncs, as self-heal overwrites
+// the record of the last sync.
+func (a *argoChecker) jobPredatesLastFullSync() bool {
 	history := a.app.Get("status", "history").Items()
 	if len(history) == 0 {
 		return false
@@ -179,45 +189,47 @@ func (a *argoGate) predatesLastWholeSync() bool {
 	return err == nil && a.Job.CreationTimestamp.Add(clockSkew).Before(started)
 }
 
-func (a *argoGate) checkProject(ctx context.Context) (err error) {
-	ref := model.Reference{GroupKind: model.GroupKind{Group: a.Target.Group, Kind: "AppProject"}, Namespace: a.home(), Name: a.app.Get("spec", "project").Text()}
+// checkProject reads the AppProject into a.project, and checks that it permits the Job's namespace.
+func (a *argoChecker) checkProject(ctx context.Context) (err error) {
+	ref := model.Reference{GroupKind: model.GroupKind{Group: a.Target.Group, Kind: "AppProject"}, Namespace: a.argoNamespace(), Name: a.app.Get("spec", "project").Text()}
 	if a.project, err = a.Read(ctx, ref); err != nil {
 		return err
 	} else if a.project == nil {
-		a.problem(describe(ref)+" does not exist", "create it, or correct spec.project")
+		a.addProblem(describe(ref)+" does not exist", "create it, or correct spec.project")
 		return nil
 	}
 	// Negated destinations are left to Argo CD, which names them in the sync's error.
 	permitted := slices.ContainsFunc(a.project.Get("spec", "destinations").Items(), func(destination model.Value) bool {
 		pattern := destination.Get("namespace").Text()
-		return strings.HasPrefix(pattern, "!") || matches(pattern, a.Job.Namespace)
+		return strings.HasPrefix(pattern, "!") || matchesGlob(pattern, a.Job.Namespace)
 	})
 	if !permitted {
-		a.problem(fmt.Sprintf("namespace %s, where the Job runs, is not a destination of %s", a.Job.Namespace, describe(ref)), "add it to the project, or "+a.regenerate("--namespace NAME"))
+		a.addProblem(fmt.Sprintf("namespace %s, where the Job runs, is not a destination of %s", a.Job.Namespace, describe(ref)), "add it to the project, or "+a.regenerateAdvice("--namespace NAME"))
 	}
 	return nil
 }
 
-func matches(pattern, text string) bool {
+func matchesGlob(pattern, text string) bool {
 	compiled, err := glob.Compile(pattern)
 	return err == nil && compiled.Match(text)
 }
 
-// checkChildren finds Applications below the gated one, which sync by themselves.
-func (a *argoGate) checkChildren(ctx context.Context) error {
+// checkChildren reports child Applications that affect machines and have no hook. They sync
+// independently of their parent.
+func (a *argoChecker) checkChildren(ctx context.Context) error {
 	units, err := hooks.UnitsOf(ctx, a.Read, a.app)
 	if err != nil {
 		return err
 	}
-	deliveries, err := a.deliveries()
+	machineUnits, err := a.machineUnits()
 	if err != nil {
 		return err
 	}
 	for _, unit := range units[1:] {
 		ref := unit.Reference()
 		a.covered[ref] = true
-		if ref.GroupKind == manifest.Application && !a.hasGate(ref) && deliveries.ReachesMachines(unit) {
-			a.problem("its child "+describe(ref)+" applies clusters or pools, and syncs without a hook", initCommandFor(unit))
+		if ref.GroupKind == manifest.Application && !a.hasGate(ref) && machineUnits.AffectsMachines(unit) {
+			a.addProblem("its child "+describe(ref)+" applies clusters or pools, and syncs without a hook", initAdviceForUnit(unit))
 		}
 	}
 	return nil

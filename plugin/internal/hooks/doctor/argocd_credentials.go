@@ -18,17 +18,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// renewalTime is how long before its expiry a token or a self-signed certificate is a problem.
-const renewalTime = 30 * 24 * time.Hour
+// expiryWarningPeriod is how long before its expiry a token or a self-signed certificate is reported.
+const expiryWarningPeriod = 30 * 24 * time.Hour
 
-// claims are the parts of a token that Argo CD looks up. The signature is not verified.
-type claims struct {
+// tokenClaims are the JWT claims that Argo CD uses. The doctor does not verify the signature.
+type tokenClaims struct {
 	Subject string `json:"sub"`
 	ID      string `json:"jti"`
 	Expires int64  `json:"exp"`
 }
 
-func parseToken(token []byte) (c claims, ok bool) {
+func parseToken(token []byte) (c tokenClaims, ok bool) {
 	parts := strings.Split(strings.TrimSpace(string(token)), ".")
 	if len(parts) != 3 {
 		return c, false
@@ -41,8 +41,9 @@ func parseToken(token []byte) (c claims, ok bool) {
 	return c, err == nil
 }
 
-func (a *argoGate) checkToken(ctx context.Context) error {
-	file, err := a.mounted(ctx, a.pod.Flag("--argocd-token-file"))
+// checkToken checks the Argo CD token that is mounted into the Job.
+func (a *argoChecker) checkToken(ctx context.Context) error {
+	file, err := a.readMountedFile(ctx, a.pod.Flag("--argocd-token-file"))
 	if err != nil {
 		return err
 	}
@@ -51,95 +52,106 @@ func (a *argoGate) checkToken(ctx context.Context) error {
 	expiry := time.Unix(token.Expires, 0)
 	switch {
 	case len(file.content) == 0:
-		a.problem(file.String()+" is missing", fix)
+		a.addProblem(file.String()+" is missing", fix)
 	case !ok:
-		a.problem(file.String()+" is not a token", fix)
-	case token.Expires > 0 && time.Until(expiry) < renewalTime:
-		a.problem("the token in "+file.String()+" "+expires(expiry), fix)
+		a.addProblem(file.String()+" is not a token", fix)
+	case token.Expires > 0 && time.Until(expiry) < expiryWarningPeriod:
+		a.addProblem("the token in "+file.String()+" "+describeExpiry(expiry), fix)
 	case a.project != nil && strings.HasPrefix(token.Subject, "proj:"):
 		a.checkRole(token, file, fix)
 	}
 	return nil
 }
 
-func (a *argoGate) checkRole(token claims, file mount, fix string) {
+// checkRole checks that a project token is not revoked, and that its role may get the Application.
+func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string) {
 	project, name, _ := strings.Cut(strings.TrimPrefix(token.Subject, "proj:"), ":")
 	if project != a.project.Name {
-		a.problem(fmt.Sprintf("the token in %s belongs to project %s, and the Application to %s", file, project, a.project.Name), fix)
+		a.addProblem(fmt.Sprintf("the token in %s belongs to project %s, and the Application to %s", file, project, a.project.Name), fix)
 		return
 	}
+
 	roles := lists.Filter(a.project.Get("spec", "roles").Items(), func(role model.Value) bool { return role.Get("name").Text() == name })
 	if len(roles) == 0 {
-		a.problem(fmt.Sprintf("project %s has no role %s, which the token in %s belongs to", project, name, file), "create the role and a new token, as preflight init prints it")
+		a.addProblem(fmt.Sprintf("project %s has no role %s, which the token in %s belongs to", project, name, file), "create the role and a new token, as preflight init prints it")
 		return
 	}
+
 	issued := slices.Concat(roles[0].Get("jwtTokens").Items(), a.project.Get("status", "jwtTokensByRole", name, "items").Items())
 	if token.ID != "" && !slices.ContainsFunc(issued, func(t model.Value) bool { return t.Get("id").Text() == token.ID }) {
-		a.problem("the token in "+file.String()+" was revoked", fix)
+		a.addProblem("the token in "+file.String()+" was revoked", fix)
 	}
+
 	object := a.app.Name
-	if a.app.Namespace != a.home() {
+	if a.app.Namespace != a.argoNamespace() {
 		object = a.app.Namespace + "/" + object
 	}
 	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy model.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
-		a.problem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
+		a.addProblem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
 			fmt.Sprintf("run argocd proj role add-policy %s %s --action get --permission allow --object %s", project, name, object))
 	}
 }
 
-// allowsGet reads a policy of the form: p, SUBJECT, RESOURCE, ACTION, OBJECT, EFFECT.
+// allowsGet reports whether an Argo CD policy line allows getting an Application. The line has the
+// form: p, SUBJECT, RESOURCE, ACTION, OBJECT, EFFECT.
 func allowsGet(policy, object string) bool {
 	fields := lists.Map(strings.Split(policy, ","), strings.TrimSpace)
-	return len(fields) == 6 && matches(fields[2], "applications") && matches(fields[3], "get") && matches(fields[4], object) && fields[5] == "allow"
+	return len(fields) == 6 && matchesGlob(fields[2], "applications") && matchesGlob(fields[3], "get") && matchesGlob(fields[4], object) && fields[5] == "allow"
 }
 
-func expires(expiry time.Time) string {
+func describeExpiry(expiry time.Time) string {
 	if expiry.Before(time.Now()) {
 		return "expired on " + expiry.UTC().Format(time.DateOnly)
 	}
 	return "expires on " + expiry.UTC().Format(time.DateOnly)
 }
 
-func (a *argoGate) checkCertificate(ctx context.Context) error {
-	var ca mount
+// checkCertificate checks that the Job will accept the certificate of argocd-server: its expiry, its CA
+// and its name.
+func (a *argoChecker) checkCertificate(ctx context.Context) error {
+	var ca mountedFile
 	if file := a.pod.Flag("--argocd-ca-file"); file != "" {
 		var err error
-		if ca, err = a.mounted(ctx, file); err != nil {
+		if ca, err = a.readMountedFile(ctx, file); err != nil {
 			return err
 		}
 		if _, err := cert.ParseCertsPEM(ca.content); err != nil {
-			a.problem(ca.String()+" is missing or holds no certificate", "store Argo CD's CA there, as preflight init prints it")
+			a.addProblem(ca.String()+" is missing or holds no certificate", "store Argo CD's CA there, as preflight init prints it")
 			return nil //nolint:nilerr // it is reported as a problem
 		}
 	}
+
 	if a.instance == nil {
 		return errors.New("the certificate of " + a.address.Host + " is not in this cluster's Argo CD Secrets")
 	}
-	served, err := a.Certificate(ctx, a.home())
+	served, err := a.Certificate(ctx, a.argoNamespace())
 	if err != nil || a.instance.Insecure {
 		return err
 	} else if served == nil {
 		return errors.New("argocd-server has not stored a certificate yet")
 	}
-	stored := fmt.Sprintf("the certificate in Secret %s/%s", served.Namespace, served.Secret)
+
+	certificateText := fmt.Sprintf("the certificate in Secret %s/%s", served.Namespace, served.Secret)
 	// Certificates that are renewed automatically may always be close to their expiry.
 	margin := time.Duration(0)
 	if served.Secret == inspect.SelfSignedSecret {
-		margin = renewalTime
+		margin = expiryWarningPeriod
 	}
 	if time.Until(served.Expiry()) < margin {
-		a.problem(stored+" "+expires(served.Expiry()), served.Renewal(a.instance))
+		a.addProblem(certificateText+" "+describeExpiry(served.Expiry()), served.RenewalAdvice(a.instance))
 	}
+
 	switch {
 	case served.TrustedBy(ca.content):
 	case ca.content == nil:
-		a.problem("no public CA signed "+stored, "without --system-ca, "+a.regenerate())
+		a.addProblem("no public CA signed "+certificateText, "without --system-ca, "+a.regenerateAdvice())
 	default:
-		a.problem(ca.String()+" does not verify "+stored, a.regenerate()+"; then run the commands that it prints for the CA")
+		a.addProblem(ca.String()+" does not verify "+certificateText, a.regenerateAdvice()+"; then run the commands that it prints for the CA")
 	}
+
 	name := cmp.Or(a.pod.Flag("--argocd-server-name"), a.address.Hostname())
 	if valid := served.NameFor(name); valid != name {
-		a.problem(stored+" is not valid for "+name, a.regenerate("--argocd-server-name "+cmp.Or(valid, "NAME")))
+		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name "+cmp.Or(valid, "NAME")))
 	}
 	return nil
 }

@@ -16,43 +16,46 @@ import (
 )
 
 const (
-	argoAnnotation = "argocd.argoproj.io/"
-	staleResult    = ", so Argo CD can take the result of the previous sync and apply an unchecked commit"
+	argoAnnotationPrefix = "argocd.argoproj.io/"
+	staleResultRisk      = ", so Argo CD can take the result of the previous sync and apply an unchecked commit"
 )
 
-// checkRaces finds the ways in which Argo CD applies a commit that the Job has not passed.
-func (a *argoGate) checkRaces(context.Context) error {
-	if fault := a.barrierFault(); fault != "" {
-		a.problem(fault+staleResult, a.regenerate()+", and sync the Application with all Jobs of hook/job.yaml")
+// checkRaces checks that Argo CD cannot mistake the Job's result from the previous sync for the current
+// one. To prevent that, the hook runs the Job in the PreSync phase, then two barrier Jobs, and then the
+// Job again in the Sync phase, before any pool is applied.
+func (a *argoChecker) checkRaces(context.Context) error {
+	if problem := a.barrierProblem(); problem != "" {
+		a.addProblem(problem+staleResultRisk, a.regenerateAdvice()+", and sync the Application with all Jobs of hook/job.yaml")
 	}
 
 	if a.app == nil {
 		return errors.New("the Application was not read; make sure that it syncs its pools after the Job")
 	}
-	if runsIn(a.Job, "Sync") {
+	if isHookOfPhase(a.Job, "Sync") {
 		a.checkWaves()
 	}
 	return nil
 }
 
-// barrierFault is "" if nothing shows a fault. Barriers are deleted when a sync ends, so the record
-// of the last sync proves their order, and only a file or a leftover shows their annotations.
-func (a *argoGate) barrierFault() string {
-	if !runsIn(a.Job, "Sync") || a.syncedWithoutBarriers() {
+// barrierProblem describes what is wrong with the barrier Jobs, or returns "". Barriers are deleted
+// when a sync ends, so their order is read from the record of the last sync. Their annotations can be
+// checked only in a file or a leftover Job.
+func (a *argoChecker) barrierProblem() string {
+	if !isHookOfPhase(a.Job, "Sync") || a.syncedWithoutBarriers() {
 		return "the hook does not run again behind two barrier Jobs"
 	}
 
 	previous := a.Job
 	for _, barrier := range a.knownBarriers() {
-		if fault := annotationFault(barrier, previous); fault != "" {
-			return "Job " + barrier.Name + " " + fault
+		if problem := barrierAnnotationProblem(barrier, previous); problem != "" {
+			return "Job " + barrier.Name + " " + problem
 		}
 		previous = barrier
 	}
 	return ""
 }
 
-func annotationFault(barrier, previous batchv1.Job) string {
+func barrierAnnotationProblem(barrier, previous batchv1.Job) string {
 	options := annotationList(barrier, "sync-options")
 	switch {
 	case !slices.Equal(annotationList(barrier, "hook"), []string{"PreSync"}):
@@ -69,8 +72,9 @@ func annotationFault(barrier, previous batchv1.Job) string {
 	return ""
 }
 
-// knownBarriers prefers a live Job to its file. Kustomize adds to all names of the hook alike.
-func (a *argoGate) knownBarriers() []batchv1.Job {
+// knownBarriers returns the barrier Jobs that were found, preferring a live Job to its manifest. A
+// prefix or suffix that kustomize added to the Job's name applies to the barriers too.
+func (a *argoChecker) knownBarriers() []batchv1.Job {
 	prefix, suffix, found := strings.Cut(a.Job.Name, install.JobName(a.Target.Name))
 	if !found {
 		prefix = ""
@@ -89,8 +93,9 @@ func (a *argoGate) knownBarriers() []batchv1.Job {
 	return barriers
 }
 
-// syncedWithoutBarriers reports whether the last sync ran the Job, but not before and after the barriers.
-func (a *argoGate) syncedWithoutBarriers() bool {
+// syncedWithoutBarriers reports whether the last sync ran the Job, but not in the order Job, barriers,
+// Job.
+func (a *argoChecker) syncedWithoutBarriers() bool {
 	if a.app == nil || a.app.Get("status", "operationState", "phase").Text() != "Succeeded" {
 		return false
 	}
@@ -98,31 +103,32 @@ func (a *argoGate) syncedWithoutBarriers() bool {
 	runs := a.jobsOfLastSync()
 	first := slices.IndexFunc(runs, func(run jobRun) bool { return run.name == a.Job.Name })
 	if first < 0 {
-		return false // checkLastSync answers for that
+		return false // checkLastSync reports this case.
 	}
 
-	// Argo CD may watch each namespace separately, so a barrier elsewhere proves nothing.
+	// Argo CD may watch each namespace separately, so only barriers in the Job's namespace count.
 	namespace := runs[first].namespace
-	missing := len(install.BarrierNames(a.Target.Name))
+	missingBarriers := len(install.BarrierNames(a.Target.Name))
 	for _, run := range runs[first+1:] {
 		switch {
 		case run.namespace != namespace:
 		case run.phase == "PreSync" && install.IsBarrier(run.name):
-			missing--
+			missingBarriers--
 		case run.phase == "Sync" && run.name == a.Job.Name:
-			return missing > 0
+			return missingBarriers > 0
 		}
 	}
 	return true
 }
 
-// checkWaves finds what Argo CD applies before the Job's second run has ended.
-func (a *argoGate) checkWaves() {
+// checkWaves reports machine-related resources that Argo CD applies before the Job's second run has
+// ended.
+func (a *argoChecker) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
 		ref := referenceOf(resource)
-		shapesMachines := kinds.Describes(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
-		if shapesMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
+		affectsMachines := kinds.Describes(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
+		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
 			early = append(early, describe(ref))
 		}
 	}
@@ -134,11 +140,11 @@ func (a *argoGate) checkWaves() {
 	if len(early) > 1 {
 		subject += fmt.Sprintf(" and %d more", len(early)-1)
 	}
-	a.problem("it syncs "+subject+" without waiting for the Job's second run"+staleResult,
+	a.addProblem("it syncs "+subject+" without waiting for the Job's second run"+staleResultRisk,
 		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower one", waveOf(a.Job)))
 }
 
-// referenceOf reads an entry of an Application's status.resources.
+// referenceOf converts an entry of an Application's status.resources.
 func referenceOf(resource model.Value) model.Reference {
 	kind := model.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
 	return model.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
@@ -147,8 +153,8 @@ func referenceOf(resource model.Value) model.Reference {
 // jobRun is a Job in the record of a sync.
 type jobRun struct{ namespace, name, phase string }
 
-// jobsOfLastSync are in the order in which they were started.
-func (a *argoGate) jobsOfLastSync() []jobRun {
+// jobsOfLastSync returns the Jobs of the last sync, in the order in which they started.
+func (a *argoChecker) jobsOfLastSync() []jobRun {
 	var runs []jobRun
 	for _, resource := range a.app.Get("status", "operationState", "syncResult", "resources").Items() {
 		if resource.Get("kind").Text() == "Job" {
@@ -158,24 +164,24 @@ func (a *argoGate) jobsOfLastSync() []jobRun {
 	return runs
 }
 
-// runsIn reports whether a Job is a hook of a phase.
-func runsIn(job batchv1.Job, phase string) bool {
+// isHookOfPhase reports whether a Job is an Argo CD hook of the given phase.
+func isHookOfPhase(job batchv1.Job, phase string) bool {
 	return slices.Contains(annotationList(job, "hook"), phase)
 }
 
 // annotationList returns the sorted items of one of Argo CD's annotations.
 func annotationList(job batchv1.Job, name string) []string {
 	var items []string
-	for item := range strings.SplitSeq(job.Annotations[argoAnnotation+name], ",") {
+	for item := range strings.SplitSeq(job.Annotations[argoAnnotationPrefix+name], ",") {
 		items = append(items, strings.TrimSpace(item))
 	}
 	slices.Sort(items)
 	return items
 }
 
-func waveOf(job batchv1.Job) int { return parseWave(job.Annotations[argoAnnotation+"sync-wave"]) }
+func waveOf(job batchv1.Job) int { return parseWave(job.Annotations[argoAnnotationPrefix+"sync-wave"]) }
 
 func parseWave(text string) int {
-	wave, _ := strconv.Atoi(text) // anything else is wave 0 to Argo CD too
+	wave, _ := strconv.Atoi(text) // Argo CD treats an invalid wave as 0 too.
 	return wave
 }

@@ -18,9 +18,9 @@ import (
 // resourcesFinalizer makes Argo CD delete an Application's objects with it. A propagation policy may follow.
 const resourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
-// membersOf returns the live Applications that --application names: the one of that name,
-// else those of the set of that name, or those that match the pattern.
-func membersOf(ctx context.Context, cluster *inspect.Cluster, target model.Reference) ([]*model.Object, error) {
+// matchingApplications returns the live Applications that match the name or pattern of --application.
+// If none does, it returns those of the ApplicationSet with that name.
+func matchingApplications(ctx context.Context, cluster *inspect.Cluster, target model.Reference) ([]*model.Object, error) {
 	apps, err := cluster.ArgoObjects(ctx, manifest.Application)
 	if err != nil {
 		return nil, fmt.Errorf("list the Applications: %w", err)
@@ -29,55 +29,57 @@ func membersOf(ctx context.Context, cluster *inspect.Cluster, target model.Refer
 
 	members := lists.Filter(apps, func(app *model.Object) bool { return inspect.MatchesPattern(target.Name, app.Name) })
 	if len(members) == 0 {
-		members = lists.Filter(apps, func(app *model.Object) bool { return inspect.SetOf(app) == target.Name })
+		members = lists.Filter(apps, func(app *model.Object) bool { return inspect.ApplicationSetOf(app) == target.Name })
 	}
 	slices.SortFunc(members, func(a, b *model.Object) int { return strings.Compare(nameOf(a.Reference()), nameOf(b.Reference())) })
 	return members, nil
 }
 
-// jobsFor replaces the manifests of a shared hook with the Jobs of each Application.
-func jobsFor(manifests []batchv1.Job, members []*model.Object) []batchv1.Job {
+// expandSharedJobs replaces each Job of a hook that several Applications share with one Job for each of
+// apps.
+func expandSharedJobs(manifests []batchv1.Job, apps []*model.Object) []batchv1.Job {
 	var jobs []batchv1.Job
 	for _, job := range manifests {
 		if !install.IsShared(job) {
 			jobs = append(jobs, job)
 			continue
 		}
-		for _, app := range members {
+		for _, app := range apps {
 			jobs = append(jobs, install.JobFor(job, app.Name))
 		}
 	}
 	return jobs
 }
 
-// initCommandFor gates the whole set of a generated Application, as the set would undo an edit of one.
-func initCommandFor(unit *model.Object) string {
+// initAdviceForUnit says how to gate a unit. For a generated Application it names the whole
+// ApplicationSet, which would undo an edit of one Application.
+func initAdviceForUnit(unit *model.Object) string {
 	ref := unit.Reference()
-	if set := inspect.SetOf(unit); set != "" && ref.GroupKind == manifest.Application {
+	if set := inspect.ApplicationSetOf(unit); set != "" && ref.GroupKind == manifest.Application {
 		ref.Name = set
 	}
-	return initCommand(ref)
+	return initAdviceFor(ref)
 }
 
-// addHook says how the Application gets the hook.
-func (a *argoGate) addHook() string {
-	if set := inspect.SetOf(a.app); set != "" {
+func (a *argoChecker) addHookAdvice() string {
+	if set := inspect.ApplicationSetOf(a.app); set != "" {
 		return "add the source that preflight init prints to the template of ApplicationSet " + set + ", and sync the Application"
 	}
 	return "add hook/job.yaml to its manifests or sources, and sync it"
 }
 
-// checkRemoval finds out whether the objects of a generated Application go with its element.
-func (a *argoGate) checkRemoval(ctx context.Context) error {
-	deletes := func(finalizer model.Value) bool { return strings.HasPrefix(finalizer.Text(), resourcesFinalizer) }
-	if !slices.ContainsFunc(a.app.Get("metadata", "finalizers").Items(), deletes) {
+// checkRemoval warns if removing a generated Application from its ApplicationSet would delete its
+// clusters, because no hook runs on deletion.
+func (a *argoChecker) checkRemoval(ctx context.Context) error {
+	deletesResources := func(finalizer model.Value) bool { return strings.HasPrefix(finalizer.Text(), resourcesFinalizer) }
+	if !slices.ContainsFunc(a.app.Get("metadata", "finalizers").Items(), deletesResources) {
 		return nil
 	}
 
-	ref := model.Reference{GroupKind: manifest.ApplicationSet, Namespace: a.app.Namespace, Name: inspect.SetOf(a.app)}
+	ref := model.Reference{GroupKind: manifest.ApplicationSet, Namespace: a.app.Namespace, Name: inspect.ApplicationSetOf(a.app)}
 	set, err := a.Read(ctx, ref)
 	if err != nil || set == nil {
-		set = &model.Object{} // the advice below holds without it
+		set = &model.Object{} // The warning below applies without the set too.
 	}
 
 	message := "removing its element from " + describe(ref) + " deletes its clusters and pools without a preflight"
@@ -85,9 +87,9 @@ func (a *argoGate) checkRemoval(ctx context.Context) error {
 		message += ", unless the controller lets the set choose applicationsSync"
 	}
 	fix := "set spec.syncPolicy.preserveResourcesOnDeletion: true in the set"
-	if slices.ContainsFunc(set.Get("spec", "template", "metadata", "finalizers").Items(), deletes) {
+	if slices.ContainsFunc(set.Get("spec", "template", "metadata", "finalizers").Items(), deletesResources) {
 		fix += ", and take " + resourcesFinalizer + " out of its template"
 	}
-	a.warn(message, fix)
+	a.addWarning(message, fix)
 	return nil //nolint:nilerr // the warning does not depend on the set
 }

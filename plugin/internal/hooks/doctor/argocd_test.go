@@ -23,7 +23,7 @@ status:
 	lastWholeSync := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
 	for created, problems := range map[time.Duration]int{-4 * time.Hour: 1, -5 * time.Second: 0, 20 * time.Second: 0} {
-		a := argoGate{examination: &examination{}, app: model.NewObject(node.Content[0], model.Origin{})}
+		a := argoChecker{checker: &checker{}, app: model.NewObject(node.Content[0], model.Origin{})}
 		a.Job.ObjectMeta = metav1.ObjectMeta{Name: "rollout-pin-fleet", UID: "1", CreationTimestamp: metav1.NewTime(lastWholeSync.Add(created))}
 
 		require.NoError(t, a.checkLastSync())

@@ -1,5 +1,8 @@
-// Package doctor checks that an installed preflight can run, and that nothing gets around
-// it. It talks only to the API server, and changes nothing.
+// Package doctor checks that an installed preflight can run, and that no change can bypass it. A
+// preflight is a Job that Flux or Argo CD runs before it applies a revision, and the gated object is
+// the Kustomization or Application that waits for it.
+//
+// The package talks only to the API server, and changes nothing.
 package doctor
 
 import (
@@ -34,7 +37,7 @@ type Result struct {
 	Fix     string `json:"fix,omitempty"`
 }
 
-// Warning is a way around the preflight, or a way in which syncs stall, that an installation may accept.
+// Warning describes an acceptable risk: a way to bypass the preflight, or a way for syncs to stall.
 type Warning struct {
 	Check   string `json:"check"`
 	Message string `json:"message"`
@@ -66,17 +69,17 @@ func (r *Report) Count(status Status) (count int) {
 	return count
 }
 
-// Write prints the report. clean makes text from the cluster safe to print.
-func (r *Report) Write(w io.Writer, clean func(string) string) error {
+// Write prints the report. sanitize makes text from the cluster safe to print.
+func (r *Report) Write(w io.Writer, sanitize func(string) string) error {
 	var out strings.Builder
 	warnings := 0
 	for _, section := range r.Sections {
-		fmt.Fprintln(&out, clean(section.Subject))
+		fmt.Fprintln(&out, sanitize(section.Subject))
 		for _, result := range section.Results {
-			out.WriteString(result.text(clean))
+			out.WriteString(result.text(sanitize))
 		}
 		for _, warning := range section.Warnings {
-			out.WriteString(Result{Check: warning.Check, Status: "warning", Message: warning.Message, Fix: warning.Fix}.text(clean))
+			out.WriteString(Result{Check: warning.Check, Status: "warning", Message: warning.Message, Fix: warning.Fix}.text(sanitize))
 			warnings++
 		}
 		fmt.Fprintln(&out)
@@ -91,69 +94,70 @@ func (r *Report) Write(w io.Writer, clean func(string) string) error {
 	return err
 }
 
-func (r Result) text(clean func(string) string) string {
+func (r Result) text(sanitize func(string) string) string {
 	text := fmt.Sprintf("  %-11s  %s", r.Status, r.Check)
 	if r.Message != "" {
-		text += ": " + clean(r.Message)
+		text += ": " + sanitize(r.Message)
 	}
 	if r.Fix != "" {
-		text += fmt.Sprintf("\n%15sfix: %s", "", clean(r.Fix))
+		text += fmt.Sprintf("\n%15sfix: %s", "", sanitize(r.Fix))
 	}
 	return text + "\n"
 }
 
-// examination collects the results for one section.
-type examination struct {
+// checker runs the checks for one section of the report. Each section gets a copy with its own Gate and
+// section. The copies share the other fields.
+type checker struct {
 	*inspect.Cluster
 	Gate
-	section Section
-	// check is the name of the running check.
-	check string
-	// gates are all known ones. covered are the units that some preflight looks at.
-	gates   []Gate
+	section      Section
+	currentCheck string
+	// gates are all preflights that were found.
+	gates []Gate
+	// covered marks the Kustomizations, HelmReleases and Applications that the checks of some gate have
+	// seen.
 	covered map[model.Reference]bool
-	// jobs are those of the cluster, followed by those of the files.
+	// jobs are the cluster's Jobs, followed by those from files.
 	jobs []batchv1.Job
-	// approvalsDir must be in the artifacts of Flux.
+	// approvalsDir is the folder of approvals, which Flux artifacts must include.
 	approvalsDir string
-	// deliveries reads the pools once.
-	deliveries func() (*hooks.Deliveries, error)
-	// admission reads the admission policies once.
-	admission func() (*admission, error)
-	// denied has the answers of checkRBAC, as the Applications of a set share one account.
-	denied map[accountUse][]string
+	// machineUnits and admissionPolicies read the cluster on their first call.
+	machineUnits      func() (*hooks.MachineUnits, error)
+	admissionPolicies func() (*admissionPolicies, error)
+	// deniedByAccount caches the results of checkRBAC, because the Applications of a set share one
+	// account.
+	deniedByAccount map[accountKey][]string
 }
 
-// run records a check as passed unless it reports something or cannot finish.
-func (e *examination) run(ctx context.Context, name string, check func(context.Context) error) {
-	e.check = name
-	before := len(e.section.Results) + len(e.section.Warnings)
+// run runs a check. An error is recorded as NotChecked, and a check that reported nothing as OK.
+func (c *checker) run(ctx context.Context, name string, check func(context.Context) error) {
+	c.currentCheck = name
+	before := len(c.section.Results) + len(c.section.Warnings)
 	err := check(ctx)
 	if refused, ok := errors.AsType[*hooks.ForbiddenError](err); ok {
-		err = refused // without the advice that is meant for the Job
+		err = refused // Drop the wrapping advice, which is meant for the Job.
 	}
 	switch {
 	case err != nil:
-		e.section.Results = append(e.section.Results, Result{Check: name, Status: NotChecked, Message: err.Error()})
-	case len(e.section.Results)+len(e.section.Warnings) == before:
-		e.section.Results = append(e.section.Results, Result{Check: name, Status: OK})
+		c.section.Results = append(c.section.Results, Result{Check: name, Status: NotChecked, Message: err.Error()})
+	case len(c.section.Results)+len(c.section.Warnings) == before:
+		c.section.Results = append(c.section.Results, Result{Check: name, Status: OK})
 	}
 }
 
-func (e *examination) problem(message, fix string) {
-	e.section.Results = append(e.section.Results, Result{Check: e.check, Status: Problem, Message: message, Fix: fix})
+func (c *checker) addProblem(message, fix string) {
+	c.section.Results = append(c.section.Results, Result{Check: c.currentCheck, Status: Problem, Message: message, Fix: fix})
 }
 
-func (e *examination) warn(message, fix string) {
-	e.section.Warnings = append(e.section.Warnings, Warning{Check: e.check, Message: message, Fix: fix})
+func (c *checker) addWarning(message, fix string) {
+	c.section.Warnings = append(c.section.Warnings, Warning{Check: c.currentCheck, Message: message, Fix: fix})
 }
 
-// pass records a check as passed, with what it does not cover.
-func (e *examination) pass(message string) {
-	e.section.Results = append(e.section.Results, Result{Check: e.check, Status: OK, Message: message})
+func (c *checker) passWithCaveat(message string) {
+	c.section.Results = append(c.section.Results, Result{Check: c.currentCheck, Status: OK, Message: message})
 }
 
-// regenerate is the fix for whatever init gets right by itself, or with the given flags.
-func (e *examination) regenerate(flags ...string) string {
+// regenerateAdvice tells the user to run `preflight init` again, with the given extra flags.
+func (c *checker) regenerateAdvice(flags ...string) string {
 	return "repeat your preflight init command with " + strings.Join(append([]string{"--overwrite"}, flags...), " ") + ", then commit and apply its folder"
 }

@@ -21,13 +21,13 @@ import (
 
 // Options say what to examine.
 type Options struct {
-	// Target is the gated Kustomization or Application, whose namespace may be empty.
-	// The name of an Application may also be that of an ApplicationSet, or a pattern.
-	// Without a name, all are examined, and so is what delivers machines without a gate.
+	// Target is the gated Kustomization or Application. Its namespace may be empty. An Application's
+	// name may also be the name of an ApplicationSet, or a pattern. Without a name, all preflights are
+	// examined, and ungated units that affect machines are reported.
 	Target model.Reference
 	// Namespace limits the search for Jobs.
 	Namespace string
-	// Jobs are manifests. Each stands in for a Job that the cluster does not have yet.
+	// Jobs are read from manifests, for preflights that the cluster does not have yet.
 	Jobs []batchv1.Job
 	// ApprovalsDir is relative to the root of the repository.
 	ApprovalsDir string
@@ -42,99 +42,102 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 
 	var members []*model.Object
 	if o.Target.Name != "" && o.Target.GroupKind == manifest.Application {
-		members, err = membersOf(ctx, cluster, o.Target)
+		members, err = matchingApplications(ctx, cluster, o.Target)
 	}
-	// The check of a single Application needs no right to list them.
+	// A single Application can be checked without the permission to list Applications.
 	if err != nil && (inspect.IsPattern(o.Target.Name) || slices.ContainsFunc(o.Jobs, install.IsShared)) {
 		return nil, err
 	}
 
-	jobs := slices.Concat(live.Items, jobsFor(o.Jobs, members))
-	shared := examination{
+	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, members))
+	root := checker{
 		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
-		deliveries: sync.OnceValues(func() (*hooks.Deliveries, error) { return hooks.ReadDeliveries(ctx, cluster.Objects) }),
-		admission:  sync.OnceValues(func() (*admission, error) { return readAdmission(ctx, cluster) }),
-		denied:     map[accountUse][]string{},
+		machineUnits:      sync.OnceValues(func() (*hooks.MachineUnits, error) { return hooks.NewMachineUnits(ctx, cluster.Objects) }),
+		admissionPolicies: sync.OnceValues(func() (*admissionPolicies, error) { return readAdmissionPolicies(ctx, cluster) }),
+		deniedByAccount:   map[accountKey][]string{},
 	}
 	if o.Target.Name == "" {
-		return &Report{Sections: shared.examineAll(ctx, o.Namespace)}, ctx.Err()
+		return &Report{Sections: root.examineAll(ctx, o.Namespace)}, ctx.Err()
 	}
-	return &Report{Sections: shared.examineNamed(ctx, o.Target, members)}, ctx.Err()
+	return &Report{Sections: root.examineNamed(ctx, o.Target, members)}, ctx.Err()
 }
 
-func (e *examination) examineAll(ctx context.Context, namespace string) []Section {
-	sections := e.examineGates(ctx, e.gates)
+// examineAll checks every preflight. Without a namespace, it adds a section about units that have none.
+func (c *checker) examineAll(ctx context.Context, namespace string) []Section {
+	sections := c.examineGates(ctx, c.gates)
 	switch {
 	case namespace == "":
-		rest := *e
-		rest.section.Subject = "Cluster"
-		rest.run(ctx, "coverage", rest.checkCoverage)
-		return append(sections, rest.section)
+		clusterChecker := *c
+		clusterChecker.section.Subject = "Cluster"
+		clusterChecker.run(ctx, "coverage", clusterChecker.checkCoverage)
+		return append(sections, clusterChecker.section)
 	case len(sections) == 0:
-		return []Section{missingJob("Namespace "+namespace, "it has no preflight Job", "run kubectl rollout-pin preflight init, or leave out --namespace")}
+		return []Section{missingJobSection("Namespace "+namespace, "it has no preflight Job", "run kubectl rollout-pin preflight init, or leave out --namespace")}
 	}
 	return sections
 }
 
-// examineNamed takes the live Applications that the target stands for, if there are any.
-func (e *examination) examineNamed(ctx context.Context, target model.Reference, members []*model.Object) []Section {
+// examineNamed checks the preflights of the target. members are the live Applications that the target
+// matches, if any.
+func (c *checker) examineNamed(ctx context.Context, target model.Reference, members []*model.Object) []Section {
 	if len(members) == 0 && inspect.IsPattern(target.Name) {
-		return []Section{missingJob(describe(target), "no Application matches this pattern", "correct the pattern or its namespace")}
+		return []Section{missingJobSection(describe(target), "no Application matches this pattern", "correct the pattern or its namespace")}
 	}
-	// Namesakes in other namespaces need no gate.
-	named := !slices.ContainsFunc(members, func(app *model.Object) bool { return app.Name != target.Name })
-	if len(members) == 0 || named && e.hasGate(target) {
-		return e.examineTarget(ctx, target, initCommand(target))
+	// If the target has a gate, Applications of the same name in other namespaces need none.
+	allHaveTargetName := !slices.ContainsFunc(members, func(app *model.Object) bool { return app.Name != target.Name })
+	if len(members) == 0 || allHaveTargetName && c.hasGate(target) {
+		return c.examineTarget(ctx, target, initAdviceFor(target))
 	}
 
 	var sections []Section
 	for _, app := range members {
-		sections = append(sections, e.examineTarget(ctx, app.Reference(), initCommandFor(app))...)
+		sections = append(sections, c.examineTarget(ctx, app.Reference(), initAdviceForUnit(app))...)
 	}
 	return sections
 }
 
-func (e *examination) examineTarget(ctx context.Context, target model.Reference, init string) []Section {
-	gates := lists.Filter(e.gates, func(g Gate) bool { return g.guards(target) })
+func (c *checker) examineTarget(ctx context.Context, target model.Reference, initAdvice string) []Section {
+	gates := lists.Filter(c.gates, func(g Gate) bool { return g.guards(target) })
 	if len(gates) == 0 {
-		return []Section{missingJob(describe(target), "no preflight Job checks it", init+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")}
+		return []Section{missingJobSection(describe(target), "no preflight Job checks it", initAdvice+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")}
 	}
-	return e.examineGates(ctx, gates)
+	return c.examineGates(ctx, gates)
 }
 
-func missingJob(subject, message, fix string) Section {
+func missingJobSection(subject, message, fix string) Section {
 	return Section{Subject: subject, Results: []Result{{Check: "job", Status: Problem, Message: message, Fix: fix}}}
 }
 
-func (e *examination) examineGates(ctx context.Context, gates []Gate) []Section {
+func (c *checker) examineGates(ctx context.Context, gates []Gate) []Section {
 	var sections []Section
 	for _, gate := range gates {
-		one := *e
-		one.Gate = gate
-		one.section.Subject = describe(gate.Target)
-		one.examineGate(ctx)
-		sections = append(sections, one.section)
+		gateChecker := *c
+		gateChecker.Gate = gate
+		gateChecker.section.Subject = describe(gate.Target)
+		gateChecker.examineGate(ctx)
+		sections = append(sections, gateChecker.section)
 	}
 	return sections
 }
 
-func (e *examination) examineGate(ctx context.Context) {
-	e.run(ctx, "job", e.checkJob)
-	e.run(ctx, "rbac", e.checkRBAC)
-	if e.Target.GroupKind == manifest.Application {
-		e.examineArgoCD(ctx)
+func (c *checker) examineGate(ctx context.Context) {
+	c.run(ctx, "job", c.checkJob)
+	c.run(ctx, "rbac", c.checkRBAC)
+	if c.Target.GroupKind == manifest.Application {
+		c.checkArgoCDGate(ctx)
 	} else {
-		e.examineFlux(ctx)
+		c.checkFluxGate(ctx)
 	}
 }
 
-// checkCoverage finds the units that apply machines and that no preflight looks at.
-func (e *examination) checkCoverage(ctx context.Context) error {
-	if len(e.gates) == 0 {
-		e.problem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd. "+
+// checkCoverage reports the Kustomizations, HelmReleases and Applications that affect machines and have
+// no preflight.
+func (c *checker) checkCoverage(ctx context.Context) error {
+	if len(c.gates) == 0 {
+		c.addProblem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd. "+
 			"To check a Job that the cluster does not have yet, pass --kustomization or --application in the root of the repository")
 	}
-	deliveries, err := e.deliveries()
+	machineUnits, err := c.machineUnits()
 	if err != nil {
 		return err
 	}
@@ -143,24 +146,25 @@ func (e *examination) checkCoverage(ctx context.Context) error {
 		{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease"},
 		{Group: "argoproj.io", Name: "applications", Kind: "Application"},
 	} {
-		units, err := e.List(ctx, resource)
+		units, err := c.List(ctx, resource)
 		if err != nil {
 			return err
 		}
 		for _, unit := range units {
-			if ref := unit.Reference(); !e.covered[ref] && !e.hasGate(ref) && deliveries.ReachesMachines(unit) {
-				e.problem(describe(ref)+" applies clusters or pools, and no preflight checks it", initCommandFor(unit))
+			if ref := unit.Reference(); !c.covered[ref] && !c.hasGate(ref) && machineUnits.AffectsMachines(unit) {
+				c.addProblem(describe(ref)+" applies clusters or pools, and no preflight checks it", initAdviceForUnit(unit))
 			}
 		}
 	}
 	return nil
 }
 
-func (e *examination) hasGate(ref model.Reference) bool {
-	return slices.ContainsFunc(e.gates, func(g Gate) bool { return g.guards(ref) })
+func (c *checker) hasGate(ref model.Reference) bool {
+	return slices.ContainsFunc(c.gates, func(g Gate) bool { return g.guards(ref) })
 }
 
-func initCommand(ref model.Reference) string {
+// initAdviceFor says how to add a preflight to an object.
+func initAdviceFor(ref model.Reference) string {
 	switch ref.GroupKind {
 	case manifest.HelmRelease:
 		return "gate the Kustomization that applies it"

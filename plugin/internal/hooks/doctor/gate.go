@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// Gate is a preflight Job, and the object that its arguments name.
+// Gate is a preflight Job, and the Kustomization or Application that it checks.
 type Gate struct {
 	Target model.Reference
 	Job    batchv1.Job
@@ -29,6 +29,7 @@ func IsPreflight(job batchv1.Job) bool {
 	return found
 }
 
+// gateOf reads the target from a Job's arguments. It returns false for a Job that is not a preflight.
 func gateOf(job batchv1.Job) (Gate, bool) {
 	g := Gate{Job: job, pod: inspect.PodOf(job.Namespace, job.Spec.Template)}
 	kustomization, application := g.pod.Flag("--kustomization"), g.pod.Flag("--application")
@@ -43,7 +44,7 @@ func gateOf(job batchv1.Job) (Gate, bool) {
 	return g, g.Target.Name != ""
 }
 
-// guards reports whether this is the gate of an object. An empty namespace matches any.
+// guards reports whether ref is the gate's target. An empty namespace on either side matches any.
 func (g Gate) guards(ref model.Reference) bool {
 	if g.Target.Namespace == "" || ref.Namespace == "" {
 		ref.Namespace = g.Target.Namespace
@@ -55,20 +56,20 @@ func (g Gate) account() types.NamespacedName {
 	return types.NamespacedName{Namespace: g.Job.Namespace, Name: cmp.Or(g.pod.Spec.ServiceAccountName, "default")}
 }
 
-// enabled returns the value of one of the Job's boolean flags.
-func (g Gate) enabled(flag string, otherwise bool) bool {
+// boolFlag returns the value of one of the Job's boolean flags.
+func (g Gate) boolFlag(flag string, defaultValue bool) bool {
 	value, err := strconv.ParseBool(g.pod.Flag(flag))
 	if err != nil {
-		return otherwise
+		return defaultValue
 	}
 	return value
 }
 
-func splitName(value, otherwise string) (namespace, name string) {
+func splitName(value, defaultNamespace string) (namespace, name string) {
 	if namespace, name, found := strings.Cut(value, "/"); found {
 		return namespace, name
 	}
-	return otherwise, value
+	return defaultNamespace, value
 }
 
 func nameOf(ref model.Reference) string { return path.Join(ref.Namespace, ref.Name) }

@@ -13,33 +13,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// checkNetwork evaluates the NetworkPolicies between the Job and what it connects to.
-// ports are those of hosts outside the cluster.
-func (e *examination) checkNetwork(ctx context.Context, servers []inspect.Server, ports ...int32) error {
+// checkNetwork checks that NetworkPolicies let the preflight Job reach the servers, the API server, and
+// hosts outside the cluster on externalPorts.
+func (c *checker) checkNetwork(ctx context.Context, servers []inspect.Server, externalPorts ...int32) error {
 	namespaces := lists.Map(servers, func(s inspect.Server) string { return s.Service.Namespace })
-	network, err := e.Network(ctx, append(namespaces, e.Job.Namespace)...)
+	network, err := c.Network(ctx, append(namespaces, c.Job.Namespace)...)
 	if err != nil {
 		return err
 	}
 	for _, server := range servers {
-		e.checkServer(network, server)
+		c.checkServerReachable(network, server)
 	}
-	for _, port := range ports {
-		if !opensPort(network.Isolating(e.pod, networkingv1.PolicyTypeEgress), port) {
-			e.problem(fmt.Sprintf("no policy lets the Job connect to port %d", port), e.regenerate())
+	for _, port := range externalPorts {
+		if !opensPort(network.IsolatingPolicies(c.pod, networkingv1.PolicyTypeEgress), port) {
+			c.addProblem(fmt.Sprintf("no policy lets the Job connect to port %d", port), c.regenerateAdvice())
 		}
 	}
-	endpoints, err := e.APIEndpoints(ctx)
+	endpoints, err := c.APIEndpoints(ctx)
 	for _, endpoint := range endpoints {
-		if !network.AllowsEgress(e.pod, inspect.Pod{IP: endpoint.IP}, endpoint.Port) {
-			e.problem(fmt.Sprintf("no policy lets the Job connect to the API server on port %d", endpoint.Port), e.regenerate())
+		if !network.AllowsEgress(c.pod, inspect.Pod{IP: endpoint.IP}, endpoint.Port) {
+			c.addProblem(fmt.Sprintf("no policy lets the Job connect to the API server on port %d", endpoint.Port), c.regenerateAdvice())
 			break
 		}
 	}
 	return err
 }
 
-// opensPort ignores the peers of the rules, because the address of the host is not known.
+// opensPort reports whether egress policies allow a port. It ignores the rules' peers, because the
+// host's address is unknown.
 func opensPort(policies []networkingv1.NetworkPolicy, port int32) bool {
 	for _, policy := range policies {
 		for _, rule := range policy.Spec.Egress {
@@ -51,24 +52,25 @@ func opensPort(policies []networkingv1.NetworkPolicy, port int32) bool {
 	return len(policies) == 0
 }
 
-func (e *examination) checkServer(network inspect.Network, server inspect.Server) {
+func (c *checker) checkServerReachable(network inspect.Network, server inspect.Server) {
 	if len(server.Pods) == 0 {
-		e.problem(fmt.Sprintf("Service %s selects no pod", server), "start that server, or "+e.regenerate())
+		c.addProblem(fmt.Sprintf("Service %s selects no pod", server), "start that server, or "+c.regenerateAdvice())
 		return
 	}
 	port := server.TargetPort
-	if slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsEgress(e.pod, pod, port) }) {
-		e.problem(fmt.Sprintf("the Job's egress rules (%s) do not cover port %d of the pods of Service %s, which have the labels %s",
-			policyNames(network.Isolating(e.pod, networkingv1.PolicyTypeEgress)), port, server, server.Pods[0].Labels), e.regenerate())
+	if slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsEgress(c.pod, pod, port) }) {
+		c.addProblem(fmt.Sprintf("the Job's egress rules (%s) do not cover port %d of the pods of Service %s, which have the labels %s",
+			policyNames(network.IsolatingPolicies(c.pod, networkingv1.PolicyTypeEgress)), port, server, server.Pods[0].Labels), c.regenerateAdvice())
 	}
-	ingress := network.Isolating(server.Pods[0], networkingv1.PolicyTypeIngress)
-	foreign := network.Without(install.IsServerPolicy).Isolating(server.Pods[0], networkingv1.PolicyTypeIngress)
+
+	ingress := network.IsolatingPolicies(server.Pods[0], networkingv1.PolicyTypeIngress)
+	otherIngress := network.Without(install.IsServerPolicy).IsolatingPolicies(server.Pods[0], networkingv1.PolicyTypeIngress)
 	switch {
-	case len(ingress) > 0 && len(foreign) == 0:
-		e.problem(fmt.Sprintf("only the preflight's own policy selects the pods of Service %s, so it cuts off their other clients", server),
-			fmt.Sprintf("run kubectl delete networkpolicy -n %s %s, and %s", server.Service.Namespace, policyNames(ingress), e.regenerate()))
-	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(e.pod, pod, port) }):
-		e.problem(fmt.Sprintf("the policies of Service %s (%s) do not admit the Job to port %d", server, policyNames(ingress), port), e.regenerate())
+	case len(ingress) > 0 && len(otherIngress) == 0:
+		c.addProblem(fmt.Sprintf("only the preflight's own policy selects the pods of Service %s, so it cuts off their other clients", server),
+			fmt.Sprintf("run kubectl delete networkpolicy -n %s %s, and %s", server.Service.Namespace, policyNames(ingress), c.regenerateAdvice()))
+	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(c.pod, pod, port) }):
+		c.addProblem(fmt.Sprintf("the policies of Service %s (%s) do not admit the Job to port %d", server, policyNames(ingress), port), c.regenerateAdvice())
 	}
 }
 

@@ -19,45 +19,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// checkRBAC asks the API server for each permission that init would grant today.
-func (e *examination) checkRBAC(ctx context.Context) error {
-	account := e.account()
-	_, err := e.Kube.CoreV1().ServiceAccounts(account.Namespace).Get(ctx, account.Name, metav1.GetOptions{})
+// checkRBAC checks that the Job's ServiceAccount has each permission that `preflight init` would grant
+// today.
+func (c *checker) checkRBAC(ctx context.Context) error {
+	account := c.account()
+	_, err := c.Kube.CoreV1().ServiceAccounts(account.Namespace).Get(ctx, account.Name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		e.problem(fmt.Sprintf("ServiceAccount %s does not exist", account), "run kubectl apply -k on the folder that preflight init wrote")
+		c.addProblem(fmt.Sprintf("ServiceAccount %s does not exist", account), "run kubectl apply -k on the folder that preflight init wrote")
 		return nil
 	} else if err != nil {
 		return err
 	}
 
-	use := accountUse{account, e.Target.GroupKind}
-	denied, known := e.denied[use]
+	key := accountKey{account, c.Target.GroupKind}
+	denied, known := c.deniedByAccount[key]
 	if !known {
-		if denied, err = e.deniedRequests(ctx, account); err != nil {
+		if denied, err = c.deniedRequests(ctx, account); err != nil {
 			return err
 		}
-		e.denied[use] = denied
+		c.deniedByAccount[key] = denied
 	}
 	if len(denied) > 0 {
-		e.problem(fmt.Sprintf("ServiceAccount %s may not %s", account, lists.Few(lists.Distinct(denied), 5)), e.regenerate())
+		c.addProblem(fmt.Sprintf("ServiceAccount %s may not %s", account, lists.Few(lists.Distinct(denied), 5)), c.regenerateAdvice())
 	}
 	return nil
 }
 
-// accountUse is a ServiceAccount, and the kind of object that its Job gates.
-type accountUse struct {
-	account types.NamespacedName
-	gates   model.GroupKind
+// accountKey identifies a ServiceAccount and the kind of object that its Job gates.
+type accountKey struct {
+	account    types.NamespacedName
+	targetKind model.GroupKind
 }
 
-func (e *examination) deniedRequests(ctx context.Context, account types.NamespacedName) ([]string, error) {
-	rules, err := e.neededRules(ctx)
+func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedName) ([]string, error) {
+	rules, err := c.neededRules(ctx)
 	if err != nil {
 		return nil, err
 	}
 	var denied []string
 	for _, request := range lists.Concat(rules, requestsOf) {
-		allowed, err := e.Can(ctx, account, request)
+		allowed, err := c.Can(ctx, account, request)
 		if err != nil {
 			return nil, err
 		}
@@ -68,25 +69,26 @@ func (e *examination) deniedRequests(ctx context.Context, account types.Namespac
 	return denied, nil
 }
 
-// neededRules leaves out the API groups that the cluster does not have.
-func (e *examination) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, err error) {
+// neededRules returns the RBAC rules that the Job needs, without the API groups that the cluster does
+// not serve.
+func (c *checker) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, err error) {
 	var hook install.Hook
-	if e.Target.GroupKind != manifest.Application {
+	if c.Target.GroupKind != manifest.Application {
 		hook.Flux = &install.Flux{}
 	}
-	if hook.Providers, err = e.ProviderResources(ctx); err != nil {
+	if hook.Providers, err = c.ProviderResources(ctx); err != nil {
 		return nil, err
 	}
 	if rules, err = hook.Rules(); err != nil {
 		return nil, err
 	}
-	served, err := e.Kube.Discovery().ServerGroups()
+	served, err := c.Kube.Discovery().ServerGroups()
 	if err != nil {
 		return nil, err
 	}
 	return lists.Filter(rules, func(rule rbacv1.PolicyRule) bool {
 		if rule.APIGroups[0] == kinds.AgentProvider && slices.Equal(rule.Resources, []string{"agentmachinetemplates"}) {
-			return false // older roles lack it, and the few verdicts that need it say so
+			return false // Older roles lack this rule, and the few verdicts that need it report that themselves.
 		}
 		return slices.ContainsFunc(served.Groups, func(group metav1.APIGroup) bool { return group.Name == rule.APIGroups[0] })
 	}), nil
@@ -105,16 +107,16 @@ func requestsOf(rule rbacv1.PolicyRule) (requests []authorizationv1.ResourceAttr
 	return requests
 }
 
-// checkApplier checks that the account of Flux or Argo CD may create the hook's Jobs.
-func (e *examination) checkApplier(ctx context.Context, account types.NamespacedName, jobs []string, fix string) error {
+// checkCanCreateJobs checks that the account of Flux or Argo CD may create and replace the hook's Jobs.
+func (c *checker) checkCanCreateJobs(ctx context.Context, account types.NamespacedName, jobs []string, fix string) error {
 	for _, name := range jobs {
-		job := types.NamespacedName{Namespace: e.Job.Namespace, Name: name}
-		allowed, err := e.CanRunJob(ctx, account, job)
+		job := types.NamespacedName{Namespace: c.Job.Namespace, Name: name}
+		allowed, err := c.CanRunJob(ctx, account, job)
 		if err != nil {
 			return err
 		}
 		if !allowed {
-			e.problem(fmt.Sprintf("ServiceAccount %s may not create and replace Job %s", account, job), fix)
+			c.addProblem(fmt.Sprintf("ServiceAccount %s may not create and replace Job %s", account, job), fix)
 			break
 		}
 	}

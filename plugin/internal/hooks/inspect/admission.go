@@ -16,7 +16,8 @@ const (
 	mutatingPolicies   = "mutatingadmissionpolicies"
 )
 
-// PolicyVersions are the most stable API versions in which a cluster serves admission policies. "" is none.
+// PolicyVersions holds the most stable API version in which a cluster serves each kind of admission
+// policy, or "" if it serves none.
 type PolicyVersions struct{ Validating, Mutating string }
 
 // Policy is a validating or mutating admission policy, in any API version.
@@ -28,11 +29,11 @@ type Policy struct {
 			JSONPatch struct{ Expression string }
 		}
 	}
-	// Bindings are those that name the policy.
+	// Bindings are the bindings that refer to the policy.
 	Bindings []admissionv1.ValidatingAdmissionPolicyBindingSpec `json:"-"`
 }
 
-// PolicyVersions asks the API server's discovery.
+// PolicyVersions discovers the served versions of admission policies.
 func (c *Cluster) PolicyVersions(ctx context.Context) (PolicyVersions, error) {
 	var served PolicyVersions
 	for _, version := range []string{"v1alpha1", "v1beta1", "v1"} {
@@ -54,12 +55,13 @@ func (c *Cluster) PolicyVersions(ctx context.Context) (PolicyVersions, error) {
 	return served, nil
 }
 
-// ValidatingPolicies lists the policies with their bindings, in a version that may be "".
+// ValidatingPolicies lists the validating policies with their bindings. It returns none if version is
+// "".
 func (c *Cluster) ValidatingPolicies(ctx context.Context, version string) ([]Policy, error) {
 	return c.policies(ctx, version, validatingPolicies, "validatingadmissionpolicybindings")
 }
 
-// MutatingPolicies is like ValidatingPolicies.
+// MutatingPolicies is like ValidatingPolicies, for mutating policies.
 func (c *Cluster) MutatingPolicies(ctx context.Context, version string) ([]Policy, error) {
 	return c.policies(ctx, version, mutatingPolicies, "mutatingadmissionpolicybindings")
 }
@@ -73,7 +75,7 @@ func (c *Cluster) policies(ctx context.Context, version, policyResource, binding
 	if err := c.getAdmission(ctx, &policies, version, policyResource); err != nil {
 		return nil, fmt.Errorf("list %s: %w", policyResource, err)
 	}
-	// A mutating binding has the same fields, but for the actions.
+	// A mutating binding has the same fields, except for validationActions.
 	var bindings admissionv1.ValidatingAdmissionPolicyBindingList
 	if err := c.getAdmission(ctx, &bindings, version, bindingResource); err != nil {
 		return nil, fmt.Errorf("list %s: %w", bindingResource, err)

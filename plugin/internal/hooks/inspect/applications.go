@@ -15,8 +15,8 @@ func (c *Cluster) ArgoObjects(ctx context.Context, kind model.GroupKind) ([]*mod
 	return c.List(ctx, source.Resource{Group: kind.Group, Name: strings.ToLower(kind.Kind) + "s", Kind: kind.Kind})
 }
 
-// SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no
-// hooks, and a new commit can be taken for drift.
+// SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no hooks, and
+// Argo CD can mistake a new commit for drift.
 func SelfHeals(app *model.Object) bool {
 	automated := app.Get("spec", "syncPolicy", "automated")
 	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
@@ -25,8 +25,8 @@ func SelfHeals(app *model.Object) bool {
 	return manifest.True(automated.Get("selfHeal"))
 }
 
-// SetOf returns the name of the ApplicationSet that generated an Application, or "".
-func SetOf(app *model.Object) string {
+// ApplicationSetOf returns the name of the ApplicationSet that generated an Application, or "".
+func ApplicationSetOf(app *model.Object) string {
 	for _, owner := range app.Get("metadata", "ownerReferences").Items() {
 		if owner.Get("kind").Text() == manifest.ApplicationSet.Kind {
 			return owner.Get("name").Text()
@@ -37,13 +37,14 @@ func SetOf(app *model.Object) string {
 
 // Generates reports whether an Application belongs to a set.
 func Generates(set, app *model.Object) bool {
-	return app.Namespace == set.Namespace && SetOf(app) == set.Name
+	return app.Namespace == set.Namespace && ApplicationSetOf(app) == set.Name
 }
 
 // IsPattern reports whether a name has a *, the only wildcard that Argo CD's project roles allow.
 func IsPattern(name string) bool { return strings.Contains(name, "*") }
 
-// PatternRegexp has no backslash, so that it needs no escapes in CEL.
+// PatternRegexp converts a pattern to a regular expression. The result has no backslash, so that it
+// needs no escaping in CEL.
 func PatternRegexp(pattern string) string {
 	return "^" + strings.NewReplacer(".", "[.]", "*", ".*").Replace(pattern) + "$"
 }

@@ -17,8 +17,9 @@ const (
 	// ManagedByLabel makes the operator grant an instance access to a namespace.
 	ManagedByLabel = "argocd.argoproj.io/managed-by"
 
-	// argoComponent selects a component in the plain manifests, the Helm chart and the operator alike.
-	argoComponent = "app.kubernetes.io/part-of=argocd,app.kubernetes.io/component="
+	// componentSelectorPrefix, followed by a component's name, selects that component however Argo CD
+	// was installed.
+	componentSelectorPrefix = "app.kubernetes.io/part-of=argocd,app.kubernetes.io/component="
 )
 
 // ArgoCD is an instance of Argo CD.
@@ -30,9 +31,9 @@ type ArgoCD struct {
 	RootPath string
 }
 
-// ArgoCDServices lists the Services of API servers in a namespace, or in all for "".
+// ArgoCDServices lists the Services of argocd-server in a namespace, or in all namespaces for "".
 func (c *Cluster) ArgoCDServices(ctx context.Context, namespace string) ([]corev1.Service, error) {
-	list, err := c.Kube.CoreV1().Services(namespace).List(ctx, metav1.ListOptions{LabelSelector: argoComponent + "server"})
+	list, err := c.Kube.CoreV1().Services(namespace).List(ctx, metav1.ListOptions{LabelSelector: componentSelectorPrefix + "server"})
 	if err != nil {
 		return nil, err
 	}
@@ -42,29 +43,31 @@ func (c *Cluster) ArgoCDServices(ctx context.Context, namespace string) ([]corev
 
 // ArgoCD describes the instance behind a Service.
 func (c *Cluster) ArgoCD(ctx context.Context, service *corev1.Service) (*ArgoCD, error) {
-	// The server tells HTTP from HTTPS by the first bytes, so any of its ports will do.
+	// Prefer the HTTPS port. Any port works, because the server detects TLS from the first bytes.
 	var port corev1.ServicePort
 	for _, p := range service.Spec.Ports {
 		if port.Port == 0 || p.Name == "https" || p.Port == 443 {
 			port = p
 		}
 	}
-	server, err := c.server(ctx, service, port, ArgoCDPort)
+
+	server, err := c.resolveServer(ctx, service, port, ArgoCDPort)
 	argo := &ArgoCD{Server: server}
 	if err != nil || len(server.Pods) == 0 {
 		return argo, err
 	}
-	insecure, err := c.setting(ctx, server.Pods[0], "--insecure", "ARGOCD_SERVER_INSECURE")
+
+	insecure, err := c.flagOrEnv(ctx, server.Pods[0], "--insecure", "ARGOCD_SERVER_INSECURE")
 	if err != nil {
 		return argo, err
 	}
 	argo.Insecure, _ = strconv.ParseBool(insecure)
-	argo.RootPath, err = c.setting(ctx, server.Pods[0], "--rootpath", "ARGOCD_SERVER_ROOTPATH")
+	argo.RootPath, err = c.flagOrEnv(ctx, server.Pods[0], "--rootpath", "ARGOCD_SERVER_ROOTPATH")
 	return argo, err
 }
 
-// setting returns a flag, or the environment variable that is its default.
-func (c *Cluster) setting(ctx context.Context, pod Pod, flag, variable string) (string, error) {
+// flagOrEnv returns the value of a pod's flag or, without the flag, of an environment variable.
+func (c *Cluster) flagOrEnv(ctx context.Context, pod Pod, flag, variable string) (string, error) {
 	if value := pod.Flag(flag); value != "" {
 		return value, nil
 	}
@@ -82,7 +85,7 @@ func (c *Cluster) setting(ctx context.Context, pod Pod, flag, variable string) (
 	return "", nil
 }
 
-// ConfigMapValue returns "" for a missing ConfigMap or key.
+// ConfigMapValue returns the value of a key, or "" if the ConfigMap or the key is missing.
 func (c *Cluster) ConfigMapValue(ctx context.Context, namespace, name, key string) (string, error) {
 	configMap, err := c.Kube.CoreV1().ConfigMaps(namespace).Get(ctx, name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -105,7 +108,7 @@ func (a *ArgoCD) UsesServiceCA() bool {
 
 // ControllerAccount returns the ServiceAccount of the application controller in a namespace, or "".
 func (c *Cluster) ControllerAccount(ctx context.Context, namespace string) (string, error) {
-	options := metav1.ListOptions{LabelSelector: argoComponent + "application-controller"}
+	options := metav1.ListOptions{LabelSelector: componentSelectorPrefix + "application-controller"}
 	sets, err := c.Kube.AppsV1().StatefulSets(namespace).List(ctx, options)
 	if err != nil {
 		return "", err

@@ -17,11 +17,11 @@ import (
 const (
 	// SelfSignedSecret holds the certificate that argocd-server generates.
 	SelfSignedSecret = "argocd-secret"
-	// externalTLSSecret takes precedence, if it exists.
+	// externalTLSSecret takes precedence over SelfSignedSecret, if it exists.
 	externalTLSSecret = "argocd-server-tls"
 )
 
-// Certificate is what argocd-server presents.
+// Certificate is the TLS certificate of argocd-server.
 type Certificate struct {
 	// Namespace and Secret say where it is stored.
 	Namespace, Secret string
@@ -73,8 +73,8 @@ func (c *Certificate) TrustedBy(ca []byte) bool {
 // Expiry is when the server's own certificate expires.
 func (c *Certificate) Expiry() time.Time { return c.Chain[0].NotAfter }
 
-// NameFor returns host if the certificate is valid for it, else another name that it is
-// valid for, or "" if it has none.
+// NameFor returns a server name that the certificate is valid for. It prefers host, and then a name
+// other than localhost. It returns "" if the certificate has no DNS names.
 func (c *Certificate) NameFor(host string) string {
 	if c.Chain[0].VerifyHostname(host) == nil {
 		return host
@@ -87,8 +87,8 @@ func (c *Certificate) NameFor(host string) string {
 	return strings.Replace(names[i], "*", "argocd", 1)
 }
 
-// Renewal says how to get a new certificate.
-func (c *Certificate) Renewal(argo *ArgoCD) string {
+// RenewalAdvice says how to get a new certificate.
+func (c *Certificate) RenewalAdvice(argo *ArgoCD) string {
 	switch {
 	case c.Secret == externalTLSSecret:
 		return fmt.Sprintf("renew the certificate in Secret %s/%s", c.Namespace, c.Secret)

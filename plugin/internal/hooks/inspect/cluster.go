@@ -22,7 +22,7 @@ import (
 
 const connectTimeout = 15 * time.Second
 
-// Cluster is a cluster that answers.
+// Cluster is a connection to a reachable cluster.
 type Cluster struct {
 	// Kube reads the built-in kinds. Objects and Read read custom ones.
 	Kube    kubernetes.Interface
@@ -30,18 +30,20 @@ type Cluster struct {
 	Read    hooks.Reader
 }
 
-// Connect fails if the API server does not answer.
+// Connect returns a Cluster, or an error if the API server does not answer.
 func Connect(ctx context.Context, getter source.Getter, objects *source.Cluster) (*Cluster, error) {
 	config, err := getter.ToRESTConfig()
 	if err != nil {
 		return nil, err
 	}
 	config = rest.CopyConfig(config)
-	config.QPS, config.WarningHandlerWithContext = -1, rest.NoWarnings{}
+	config.QPS = -1 // Disable client-side rate limiting.
+	config.WarningHandlerWithContext = rest.NoWarnings{}
 	kube, err := kubernetes.NewForConfig(config)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, done := context.WithTimeout(ctx, connectTimeout)
 	defer done()
 	if err := kube.Discovery().RESTClient().Get().AbsPath("/api").Do(ctx).Error(); err != nil {
@@ -55,7 +57,8 @@ func (c *Cluster) List(ctx context.Context, resource source.Resource) ([]*model.
 	return live.All(ctx, c.Objects, resource)
 }
 
-// Can asks the API server whether a ServiceAccount may make a request. A review is not stored.
+// Can asks the API server whether a ServiceAccount may make a request. The SubjectAccessReview that it
+// creates is not stored.
 func (c *Cluster) Can(ctx context.Context, account types.NamespacedName, request authorizationv1.ResourceAttributes) (bool, error) {
 	review, err := c.Kube.AuthorizationV1().SubjectAccessReviews().Create(ctx, &authorizationv1.SubjectAccessReview{
 		Spec: authorizationv1.SubjectAccessReviewSpec{
@@ -81,8 +84,8 @@ func (c *Cluster) CanRunJob(ctx context.Context, account, job types.NamespacedNa
 	return true, nil
 }
 
-// ProviderResources returns, by API group, the resources of the installed Cluster API
-// providers. A group of Cluster API's own domain is given as a whole.
+// ProviderResources returns the resources of the installed Cluster API providers, by API group. For a
+// subgroup of cluster.x-k8s.io it returns "*".
 func (c *Cluster) ProviderResources(ctx context.Context) (map[string][]string, error) {
 	definitions, err := c.List(ctx, source.Resource{
 		Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",

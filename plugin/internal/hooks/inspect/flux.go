@@ -44,7 +44,8 @@ func ArtifactService(source *model.Object) (types.NamespacedName, bool) {
 	return ServiceOf(address)
 }
 
-// Flux describes the installation in a namespace. source may be nil.
+// Flux describes the installation in a namespace. If source is not nil, the Service that publishes its
+// artifact is included whatever its name.
 func (c *Cluster) Flux(ctx context.Context, namespace string, source *model.Object) (*Flux, error) {
 	flux := &Flux{}
 	services, err := c.Kube.CoreV1().Services(namespace).List(ctx, metav1.ListOptions{})
@@ -60,12 +61,13 @@ func (c *Cluster) Flux(ctx context.Context, namespace string, source *model.Obje
 		if len(service.Spec.Selector) == 0 || len(service.Spec.Ports) == 0 {
 			continue
 		}
-		server, err := c.server(ctx, service, service.Spec.Ports[0], ArtifactPort)
+		server, err := c.resolveServer(ctx, service, service.Spec.Ports[0], ArtifactPort)
 		if err != nil {
 			return flux, err
 		}
 		flux.Servers = append(flux.Servers, server)
 	}
+
 	deployments, err := c.Kube.AppsV1().Deployments(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return flux, err
@@ -86,7 +88,7 @@ func publishesArtifacts(service string) bool {
 func (f *Flux) ShardLabels(kustomization *model.Object) map[string]string {
 	keys := []string{ShardLabel}
 	for _, controller := range f.controllers {
-		requirements, _ := labels.ParseToRequirements(controller.Flag("--watch-label-selector")) // the controller would not have started
+		requirements, _ := labels.ParseToRequirements(controller.Flag("--watch-label-selector")) // The controller would not start with an invalid selector.
 		for _, requirement := range requirements {
 			keys = append(keys, requirement.Key())
 		}
@@ -100,8 +102,8 @@ func (f *Flux) ShardLabels(kustomization *model.Object) map[string]string {
 	return found
 }
 
-// Account returns the ServiceAccount that Flux impersonates for a Kustomization, if any.
-func (f *Flux) Account(kustomization *model.Object) (types.NamespacedName, bool) {
+// ImpersonatedAccount returns the ServiceAccount that Flux impersonates for a Kustomization, if any.
+func (f *Flux) ImpersonatedAccount(kustomization *model.Object) (types.NamespacedName, bool) {
 	account := types.NamespacedName{Namespace: kustomization.Namespace, Name: kustomization.Get("spec", "serviceAccountName").Text()}
 	for _, controller := range f.controllers {
 		if account.Name == "" {
@@ -111,9 +113,9 @@ func (f *Flux) Account(kustomization *model.Object) (types.NamespacedName, bool)
 	return account, account.Name != ""
 }
 
-// LeftOut names the setting by which a source's artifact lacks a file, or returns "".
-// ignoreFile is the content of the repository's .sourceignore.
-func LeftOut(source *model.Object, ignoreFile, file string) string {
+// ExcludingSetting returns the name of the setting that excludes a file from a source's artifact, or ""
+// if none does. ignoreFile is the content of the repository's .sourceignore.
+func ExcludingSetting(source *model.Object, ignoreFile, file string) string {
 	folders := manifest.Texts(source.Get("spec", "sparseCheckout"))
 	if len(folders) > 0 && !slices.ContainsFunc(folders, func(folder string) bool { return revision.Within(file, path.Clean(folder)) }) {
 		return "spec.sparseCheckout"
@@ -121,10 +123,10 @@ func LeftOut(source *model.Object, ignoreFile, file string) string {
 	ignores := func(patterns string) bool {
 		return sourceignore.NewMatcher(sourceignore.ReadPatterns(strings.NewReader(patterns), nil)).Match(strings.Split(file, "/"), false)
 	}
-	switch own := source.Get("spec", "ignore").Text(); {
-	case !ignores(ignoreFile + "\n" + own):
+	switch specIgnore := source.Get("spec", "ignore").Text(); {
+	case !ignores(ignoreFile + "\n" + specIgnore):
 		return ""
-	case ignores(own):
+	case ignores(specIgnore):
 		return "spec.ignore"
 	}
 	return sourceignore.IgnoreFile

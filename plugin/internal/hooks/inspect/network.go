@@ -44,14 +44,14 @@ func (c *Cluster) Network(ctx context.Context, namespaces ...string) (Network, e
 	return n, nil
 }
 
-// Without returns the network as it would be without the policies of some names.
+// Without returns a copy of the network without the policies for whose names drop is true.
 func (n Network) Without(drop func(name string) bool) Network {
 	n.policies = slices.DeleteFunc(slices.Clone(n.policies), func(p networkingv1.NetworkPolicy) bool { return drop(p.Name) })
 	return n
 }
 
-// Isolating returns the policies that restrict one direction of a pod's traffic.
-func (n Network) Isolating(pod Pod, direction networkingv1.PolicyType) []networkingv1.NetworkPolicy {
+// IsolatingPolicies returns the policies that restrict one direction of a pod's traffic.
+func (n Network) IsolatingPolicies(pod Pod, direction networkingv1.PolicyType) []networkingv1.NetworkPolicy {
 	var found []networkingv1.NetworkPolicy
 	for _, policy := range n.policies {
 		if policy.Namespace == pod.Namespace && slices.Contains(policy.Spec.PolicyTypes, direction) && selects(&policy.Spec.PodSelector, pod.Labels) {
@@ -63,7 +63,7 @@ func (n Network) Isolating(pod Pod, direction networkingv1.PolicyType) []network
 
 // AllowsEgress reports whether the client's policies let it connect.
 func (n Network) AllowsEgress(client, server Pod, port int32) bool {
-	policies := n.Isolating(client, networkingv1.PolicyTypeEgress)
+	policies := n.IsolatingPolicies(client, networkingv1.PolicyTypeEgress)
 	for _, policy := range policies {
 		for _, rule := range policy.Spec.Egress {
 			if HasPort(rule.Ports, server, port) && n.hasPeer(rule.To, policy.Namespace, server) {
@@ -76,7 +76,7 @@ func (n Network) AllowsEgress(client, server Pod, port int32) bool {
 
 // AllowsIngress reports whether the server's policies admit the client.
 func (n Network) AllowsIngress(client, server Pod, port int32) bool {
-	policies := n.Isolating(server, networkingv1.PolicyTypeIngress)
+	policies := n.IsolatingPolicies(server, networkingv1.PolicyTypeIngress)
 	for _, policy := range policies {
 		for _, rule := range policy.Spec.Ingress {
 			if HasPort(rule.Ports, server, port) && n.hasPeer(rule.From, policy.Namespace, client) {
@@ -96,7 +96,7 @@ func HasPort(ports []networkingv1.NetworkPolicyPort, server Pod, port int32) boo
 		case p.Port == nil:
 			return true
 		case p.Port.Type == intstr.String:
-			return server.port(p.Port.StrVal) == port
+			return server.portNumber(p.Port.StrVal) == port
 		case p.EndPort != nil:
 			return p.Port.IntVal <= port && port <= *p.EndPort
 		}
@@ -104,23 +104,25 @@ func HasPort(ports []networkingv1.NetworkPolicyPort, server Pod, port int32) boo
 	})
 }
 
-func (n Network) hasPeer(peers []networkingv1.NetworkPolicyPeer, home string, pod Pod) bool {
+// hasPeer reports whether the peers of a rule include a pod. A rule without peers includes all.
+func (n Network) hasPeer(peers []networkingv1.NetworkPolicyPeer, policyNamespace string, pod Pod) bool {
 	return len(peers) == 0 || slices.ContainsFunc(peers, func(peer networkingv1.NetworkPolicyPeer) bool {
 		switch {
 		case peer.IPBlock != nil:
 			return inBlock(peer.IPBlock.CIDR, pod.IP) && !slices.ContainsFunc(peer.IPBlock.Except, func(cidr string) bool { return inBlock(cidr, pod.IP) })
-		case pod.Namespace == "": // an address outside the pod network
+		case pod.Namespace == "": // The address is outside the pod network.
 			return false
 		case peer.PodSelector != nil && !selects(peer.PodSelector, pod.Labels):
 			return false
 		case peer.NamespaceSelector == nil:
-			return pod.Namespace == home
+			return pod.Namespace == policyNamespace
 		}
 		return selects(peer.NamespaceSelector, n.namespaces[pod.Namespace])
 	})
 }
 
-// inBlock counts an unknown address only for a block that holds every address.
+// inBlock reports whether a CIDR block contains ip. An unknown address is only in a block that contains
+// every address.
 func inBlock(cidr, ip string) bool {
 	block, err := netip.ParsePrefix(cidr)
 	if err != nil {
@@ -144,7 +146,7 @@ type Endpoint struct {
 	Port int32
 }
 
-// APIEndpoints returns what the Service kubernetes forwards to.
+// APIEndpoints returns the endpoints of the Service default/kubernetes.
 func (c *Cluster) APIEndpoints(ctx context.Context) ([]Endpoint, error) {
 	list, err := c.Kube.DiscoveryV1().EndpointSlices(metav1.NamespaceDefault).List(ctx, metav1.ListOptions{LabelSelector: discoveryv1.LabelServiceName + "=kubernetes"})
 	if err != nil {

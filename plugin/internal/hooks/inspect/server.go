@@ -14,10 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Server is a Service that the Job connects to.
+// Server is a Service that the preflight Job connects to.
 type Server struct {
 	Service *corev1.Service
-	// Port is the Service's. Network policies see TargetPort, which is the pods'.
+	// Port is the Service's port. TargetPort is the pods' port, which NetworkPolicies see.
 	Port, TargetPort int32
 	// Pods are the running pods, or else those that Deployments would start. There may be none.
 	Pods []Pod
@@ -42,14 +42,15 @@ func ServiceOf(address *url.URL) (types.NamespacedName, bool) {
 	return types.NamespacedName{Namespace: parts[1], Name: parts[0]}, true
 }
 
-// server finds the pods behind a port. usualPort stands in for a named port that no pod resolves.
-func (c *Cluster) server(ctx context.Context, service *corev1.Service, port corev1.ServicePort, usualPort int32) (Server, error) {
+// resolveServer finds the pods and the target port behind a Service port. defaultPort is used for a
+// named port that no pod defines.
+func (c *Cluster) resolveServer(ctx context.Context, service *corev1.Service, port corev1.ServicePort, defaultPort int32) (Server, error) {
 	pods, err := c.podsOf(ctx, service)
-	server := Server{Service: service, Port: port.Port, TargetPort: usualPort, Pods: pods}
+	server := Server{Service: service, Port: port.Port, TargetPort: defaultPort, Pods: pods}
 	if port.TargetPort.Type == intstr.Int {
 		server.TargetPort = port.TargetPort.IntVal
 	} else if len(pods) > 0 {
-		server.TargetPort = cmp.Or(pods[0].port(port.TargetPort.StrVal), usualPort)
+		server.TargetPort = cmp.Or(pods[0].portNumber(port.TargetPort.StrVal), defaultPort)
 	}
 	return server, err
 }
@@ -87,8 +88,8 @@ func PodOf(namespace string, template corev1.PodTemplateSpec) Pod {
 	return Pod{Namespace: namespace, Labels: template.Labels, Spec: template.Spec}
 }
 
-// port returns the number of a named port, or 0.
-func (p Pod) port(name string) int32 {
+// portNumber returns the number of a named port, or 0.
+func (p Pod) portNumber(name string) int32 {
 	for _, container := range p.Spec.Containers {
 		for _, port := range container.Ports {
 			if port.Name == name {

@@ -11,24 +11,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// placeholder stands for the name of the Application in the Jobs of a hook that several share.
-// Such a hook is a chart, which fills it in. A nameSuffix of kustomize would not do: a set
-// without goTemplate cannot shorten a name to the 63 characters that a Job may have.
-const placeholder = "__APPLICATION__"
+// appNamePlaceholder stands for the Application's name in the Jobs of a shared hook, a preflight hook
+// that several Applications use. A shared hook is a Helm chart, which fills in the name. kustomize's
+// nameSuffix would not work, because an ApplicationSet without goTemplate cannot shorten a name to a
+// Job's 63 characters.
+const appNamePlaceholder = "__APPLICATION__"
 
-// HookName returns what the files and objects of a hook are named after, for a name or a pattern.
+// HookName turns an Application's name or a pattern into the base name of the hook's files and objects.
 func HookName(pattern string) string { return strings.ReplaceAll(pattern, "*", "all") }
 
 // IsShared reports whether a Job is the manifest of a hook that several Applications share.
-func IsShared(job batchv1.Job) bool { return strings.HasSuffix(job.Name, placeholder) }
+func IsShared(job batchv1.Job) bool { return strings.HasSuffix(job.Name, appNamePlaceholder) }
 
 // JobFor returns a shared Job as its chart renders it for an Application.
 func JobFor(shared batchv1.Job, application string) batchv1.Job {
 	job := *shared.DeepCopy()
-	job.Name = shorten(strings.ReplaceAll(job.Name, placeholder, application))
+	job.Name = shorten(strings.ReplaceAll(job.Name, appNamePlaceholder, application))
 	for _, container := range job.Spec.Template.Spec.Containers {
 		for i, arg := range container.Args {
-			container.Args[i] = strings.ReplaceAll(arg, placeholder, application)
+			container.Args[i] = strings.ReplaceAll(arg, appNamePlaceholder, application)
 		}
 	}
 	return job
@@ -36,15 +37,15 @@ func JobFor(shared batchv1.Job, application string) batchv1.Job {
 
 func (h Hook) isShared() bool { return h.ArgoCD != nil && h.ArgoCD.Pattern != "" }
 
-// gatedName is the name of the gated object, as the Jobs have it.
+// gatedName returns the name of the gated object as it is written in the Jobs.
 func (h Hook) gatedName() string {
 	if h.isShared() {
-		return placeholder
+		return appNamePlaceholder
 	}
 	return h.Target.Name
 }
 
-// argoFiles are those that only a hook of Argo CD has.
+// argoFiles returns the files that only an Argo CD hook has.
 func (h Hook) argoFiles() []File {
 	files := []File{
 		{Path: "policies/kustomization.yaml", template: "policies.yaml", Optional: true},
@@ -59,8 +60,8 @@ func (h Hook) argoFiles() []File {
 		File{Path: "hook/templates/jobs.yaml", template: "chart-template.yaml", Optional: true})
 }
 
-// gatedCondition selects the gated Applications, in CEL. Those of a set are found by their
-// owner, because the pattern of their names may match others too.
+// gatedCondition returns a CEL expression that selects the gated Applications. Those of an
+// ApplicationSet are selected by their owner, because their name pattern may match others too.
 func (h Hook) gatedCondition() string {
 	selects := fmt.Sprintf("object.metadata.name == '%s'", h.Target.Name)
 	switch {
@@ -72,7 +73,7 @@ func (h Hook) gatedCondition() string {
 	return fmt.Sprintf("request.namespace == '%s' && %s", h.Target.Namespace, selects)
 }
 
-// roleObject names the gated Applications in a policy of their project.
+// roleObject returns the object of an Argo CD project policy that matches the gated Applications.
 func (h Hook) roleObject() string {
 	object := cmp.Or(h.ArgoCD.Pattern, h.Target.Name)
 	if h.Target.Namespace == h.ArgoCD.Namespace {
@@ -81,16 +82,16 @@ func (h Hook) roleObject() string {
 	return path.Join(h.Target.Namespace, object)
 }
 
-// selection is the value of --application that names what the hook gates.
-func (h Hook) selection() string {
+// applicationFlagValue returns the value of --application that selects the gated Applications.
+func (h Hook) applicationFlagValue() string {
 	if h.isShared() && !h.ArgoCD.Set {
 		return path.Join(h.Target.Namespace, h.ArgoCD.Pattern)
 	}
 	return h.Target.String()
 }
 
-// shellWord quotes a pattern. Valid names need no quotes.
-func shellWord(name string) string {
+// quotePattern quotes a pattern for a shell. A plain name needs no quotes.
+func quotePattern(name string) string {
 	if inspect.IsPattern(name) {
 		return "'" + name + "'"
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// completion fills in a hook from a cluster. What the user has set is kept.
-type completion struct {
+// hookCompleter fills in the fields of a Hook that the user has not set.
+type hookCompleter struct {
 	*Hook
 	// cluster is nil if there is none to read.
 	cluster    *inspect.Cluster
@@ -20,10 +20,11 @@ type completion struct {
 	notes      []string
 }
 
-// Complete fills in the unset fields from the cluster, which may be nil, else from the repository, else with
-// the defaults of a stock installation. The notes say what it found, assumed or warns about.
+// Complete fills in the unset fields of the hook. It takes them from the cluster, which may be nil, or
+// else from the repository, or else from the defaults of a stock installation. The notes tell the user
+// what it found and assumed.
 func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster, repository Repository) (notes []string, err error) {
-	c := &completion{Hook: h, cluster: cluster, repository: repository}
+	c := &hookCompleter{Hook: h, cluster: cluster, repository: repository}
 	if h.Flux != nil {
 		err = c.completeFlux(ctx)
 	} else {
@@ -32,46 +33,51 @@ func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster, repositor
 	if err != nil || cluster == nil {
 		return c.notes, err
 	}
+
 	providers, err := cluster.ProviderResources(ctx)
-	c.unread(err, "the providers' API groups", "--api-group")
+	c.warnIfReadFailed(err, "the providers' API groups", "--api-group")
 	for group, resources := range providers {
 		if h.Providers[group] == nil {
 			h.Providers[group] = resources
 		}
 	}
+
 	endpoints, err := cluster.APIEndpoints(ctx)
-	c.unread(err, "the API server's port", "--egress-port")
+	c.warnIfReadFailed(err, "the API server's port", "--egress-port")
 	for _, endpoint := range endpoints {
 		h.Ports = append(h.Ports, int(endpoint.Port))
 	}
 	return c.notes, ctx.Err()
 }
 
-func (c *completion) note(format string, args ...any) {
+func (c *hookCompleter) note(format string, args ...any) {
 	c.notes = append(c.notes, fmt.Sprintf(format, args...))
 }
 
-// unread notes a failed read, if err is one. It is not fatal, as the defaults may be right.
-func (c *completion) unread(err error, what, flags string) bool {
+// warnIfReadFailed adds a warning if err is not nil, and reports whether it did. A failed read is not
+// fatal, because the defaults may be right.
+func (c *hookCompleter) warnIfReadFailed(err error, what, flags string) bool {
 	if err != nil {
 		c.note("Warning: could not read %s, so the defaults apply. If they are wrong, pass %s. (%v)", what, flags, err)
 	}
 	return err != nil
 }
 
-func (c *completion) job() types.NamespacedName {
+func (c *hookCompleter) jobName() types.NamespacedName {
 	return types.NamespacedName{Namespace: c.Namespace, Name: JobName(c.Target.Name)}
 }
 
-// addServers adds live servers, which are all in one namespace.
-func (c *completion) addServers(ctx context.Context, servers ...inspect.Server) {
+// addServers adds live servers to the hook, and records whether their NetworkPolicies admit the Job.
+// The servers must be in one namespace.
+func (c *hookCompleter) addServers(ctx context.Context, servers ...inspect.Server) {
 	network, err := c.cluster.Network(ctx, c.Namespace, servers[0].Service.Namespace)
 	if err != nil {
 		c.note("Warning: could not read the network policies. (%v)", err)
 	}
-	// Those of an earlier run must not decide whether they are needed.
+
+	// Ignore the policies that an earlier run generated, or they would appear to be unnecessary.
 	network = network.Without(IsServerPolicy)
-	job := inspect.Pod{Namespace: c.Namespace, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin", JobLabel: c.job().Name}}
+	job := inspect.Pod{Namespace: c.Namespace, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin", JobLabel: c.jobName().Name}}
 	for _, live := range servers {
 		server := Server{Namespace: live.Service.Namespace, Name: live.Service.Name, Labels: live.Service.Spec.Selector, Port: live.TargetPort}
 		pods := live.Pods
@@ -90,14 +96,15 @@ func (c *completion) addServers(ctx context.Context, servers ...inspect.Server) 
 	}
 }
 
-// assumedIngress follows the stock policies. Argo CD's admits every client. Flux's admit
-// only its own namespace, but are optional.
-func (c *completion) assumedIngress() Ingress {
+// assumedIngress assumes the stock NetworkPolicies. Those of Argo CD admit every client. Those of Flux
+// admit only its own namespace, but may not be installed.
+func (c *hookCompleter) assumedIngress() Ingress {
 	if c.Flux != nil && c.Flux.Namespace != c.Namespace {
 		return IngressUnknown
 	}
 	return IngressAllowed
 }
 
-// IsServerPolicy reports whether a NetworkPolicy is one that admits a Job to a server.
+// IsServerPolicy reports whether name is that of a generated NetworkPolicy, which admits a preflight
+// Job to a server.
 func IsServerPolicy(name string) bool { return strings.HasPrefix(name, globalPrefix) }

@@ -13,24 +13,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// completeTarget finds out what --application names. An Application goes before a set of
-// the same name, and the cluster before the repository.
-func (c *completion) completeTarget(ctx context.Context) error {
-	apps := c.list(ctx, manifest.Application)
+// completeTarget resolves --application to an Application, an ApplicationSet or a pattern, and fills in
+// the hook from it. An Application wins over a set of the same name, and the cluster wins over the
+// repository.
+func (c *hookCompleter) completeTarget(ctx context.Context) error {
+	apps := c.listLive(ctx, manifest.Application)
 	if c.isShared() {
 		return c.completePattern(apps)
 	}
 
-	app, err := c.named(apps)
+	app, err := c.findByTargetName(apps)
 	if err != nil {
 		return err
 	}
-	set, err := c.named(c.list(ctx, manifest.ApplicationSet))
+	set, err := c.findByTargetName(c.listLive(ctx, manifest.ApplicationSet))
 	if err != nil && app == nil {
 		return err
 	}
 	if app == nil && set == nil {
-		if app, set, err = c.declaredTarget(); err != nil {
+		if app, set, err = c.targetInRepository(); err != nil {
 			return err
 		}
 	}
@@ -44,17 +45,17 @@ func (c *completion) completeTarget(ctx context.Context) error {
 	return nil
 }
 
-func (c *completion) list(ctx context.Context, kind model.GroupKind) []*model.Object {
+func (c *hookCompleter) listLive(ctx context.Context, kind model.GroupKind) []*model.Object {
 	if c.cluster == nil {
 		return nil
 	}
 	objects, err := c.cluster.ArgoObjects(ctx, kind)
-	c.unread(err, "the "+kind.Kind+"s", "--project")
+	c.warnIfReadFailed(err, "the "+kind.Kind+"s", "--project")
 	return objects
 }
 
-// named returns the object that has the target's name, or nil.
-func (c *completion) named(objects []*model.Object) (*model.Object, error) {
+// findByTargetName returns the object that has the target's name, or nil.
+func (c *hookCompleter) findByTargetName(objects []*model.Object) (*model.Object, error) {
 	found, err := c.inOneNamespace(lists.Filter(objects, func(o *model.Object) bool { return o.Name == c.Target.Name }))
 	if len(found) == 0 {
 		return nil, err
@@ -62,12 +63,13 @@ func (c *completion) named(objects []*model.Object) (*model.Object, error) {
 	return found[0], nil
 }
 
-// inOneNamespace keeps the objects of the namespace that the flags name, else of the stock one, else of the only one.
-func (c *completion) inOneNamespace(objects []*model.Object) ([]*model.Object, error) {
+// inOneNamespace narrows objects down to one namespace: the one that the flags name, or else "argocd",
+// or else the only one. It fails if several namespaces remain.
+func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object, error) {
 	wanted := cmp.Or(c.Target.Namespace, c.ArgoCD.Namespace)
-	near := lists.Filter(objects, func(o *model.Object) bool { return o.Namespace == cmp.Or(wanted, stockNamespace) })
-	if len(near) > 0 || wanted != "" {
-		return near, nil
+	preferred := lists.Filter(objects, func(o *model.Object) bool { return o.Namespace == cmp.Or(wanted, defaultArgoNamespace) })
+	if len(preferred) > 0 || wanted != "" {
+		return preferred, nil
 	}
 
 	namespaces := lists.Set(lists.Map(objects, func(o *model.Object) string { return o.Namespace }))
@@ -78,28 +80,28 @@ func (c *completion) inOneNamespace(objects []*model.Object) ([]*model.Object, e
 	return objects, nil
 }
 
-// completeApplication takes a set of the same name, if there is one.
-func (c *completion) completeApplication(app, namesake *model.Object) {
-	c.adopt(app)
+// completeApplication fills in the hook for a single Application. setOfSameName may be nil.
+func (c *hookCompleter) completeApplication(app, setOfSameName *model.Object) {
+	c.takeNamespacesFrom(app)
 	c.ArgoCD.Project = cmp.Or(c.ArgoCD.Project, projectOf(app))
 
-	if set := cmp.Or(inspect.SetOf(app), declaredSetOf(app)); set != "" && set != app.Name {
+	if set := cmp.Or(inspect.ApplicationSetOf(app), generatingSetOf(app)); set != "" && set != app.Name {
 		c.note("Warning: ApplicationSet %s generates Application %s, and undoes edits of it. To gate the whole set, pass --application %s/%[1]s.", set, app.Name, app.Namespace)
 	}
-	if namesake != nil {
-		c.note("Gating the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, shellWord(patternOf(namesake)))
+	if setOfSameName != nil {
+		c.note("Gating the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, quotePattern(namePatternOf(setOfSameName)))
 	}
 }
 
-// adopt takes the namespaces from an Application or a set.
-func (c *completion) adopt(o *model.Object) {
-	c.Target.Namespace = cmp.Or(c.Target.Namespace, writtenNamespace(o))
+func (c *hookCompleter) takeNamespacesFrom(o *model.Object) {
+	c.Target.Namespace = cmp.Or(c.Target.Namespace, explicitNamespace(o))
 	c.ArgoCD.Namespace = cmp.Or(c.ArgoCD.Namespace, o.Get("status", "controllerNamespace").Text())
 }
 
-func (c *completion) completePattern(apps []*model.Object) error {
+// completePattern fills in a hook that all Applications matching a pattern share.
+func (c *hookCompleter) completePattern(apps []*model.Object) error {
 	if c.cluster == nil {
-		apps = c.declaredMembers()
+		apps = c.matchingAppsInRepository()
 	}
 
 	pattern := c.ArgoCD.Pattern
@@ -114,17 +116,18 @@ func (c *completion) completePattern(apps []*model.Object) error {
 	default:
 		c.note("Found no Application that matches %s. Assuming --project %s.", pattern, cmp.Or(c.ArgoCD.Project, "default"))
 	}
-	return c.adoptMembers(members)
+	return c.completeFromMembers(members)
 }
 
-func (c *completion) completeSet(set *model.Object, apps []*model.Object) error {
+// completeSet fills in a hook that the Applications of an ApplicationSet share.
+func (c *hookCompleter) completeSet(set *model.Object, apps []*model.Object) error {
 	argo := c.ArgoCD
 	argo.Set = true
-	argo.Pattern = patternOf(set)
-	c.adopt(set)
+	argo.Pattern = namePatternOf(set)
+	c.takeNamespacesFrom(set)
 
 	members := lists.Filter(apps, func(app *model.Object) bool { return inspect.Generates(set, app) })
-	if err := c.adoptMembers(members); err != nil {
+	if err := c.completeFromMembers(members); err != nil {
 		return err
 	}
 
@@ -136,15 +139,16 @@ func (c *completion) completeSet(set *model.Object, apps []*model.Object) error 
 	return nil
 }
 
-// projectOfSet prefers a project that is already known to the template's, which may be a variable.
-func (c *completion) projectOfSet(set *model.Object) string {
+// projectOfSet returns the project that is already known, or else that of the set's template, which may
+// be a variable.
+func (c *hookCompleter) projectOfSet(set *model.Object) string {
 	return cmp.Or(c.ArgoCD.Project, set.Get("spec", "template", "spec", "project").Text())
 }
 
-// adoptMembers reads the Applications that share the hook.
-func (c *completion) adoptMembers(members []*model.Object) error {
+// completeFromMembers takes the namespaces and the project from the Applications that share the hook.
+func (c *hookCompleter) completeFromMembers(members []*model.Object) error {
 	for _, app := range members {
-		c.adopt(app)
+		c.takeNamespacesFrom(app)
 	}
 
 	projects := lists.Set(lists.Map(members, projectOf))
@@ -160,11 +164,11 @@ func (c *completion) adoptMembers(members []*model.Object) error {
 
 func projectOf(app *model.Object) string { return app.Get("spec", "project").Text() }
 
-// patternOf matches every name that a set can generate. Only the text before and after all
-// template actions is certain, and nothing is if a generator or a patch can set the name.
-func patternOf(set *model.Object) string {
+// namePatternOf returns a pattern that matches every name that an ApplicationSet can generate:
+// "prod-{{.name}}" becomes "prod-*". It returns "*" if a generator or a patch can override the name.
+func namePatternOf(set *model.Object) string {
 	spec := set.Get("spec")
-	namesItself := func(generator model.Value) bool {
+	overridesName := func(generator model.Value) bool {
 		for _, settings := range generator.Fields() {
 			if settings.Get("template", "metadata", "name").Text() != "" {
 				return true
@@ -172,7 +176,7 @@ func patternOf(set *model.Object) string {
 		}
 		return false
 	}
-	if slices.ContainsFunc(spec.Get("generators").Items(), namesItself) || strings.Contains(spec.Get("templatePatch").Text(), "metadata") {
+	if slices.ContainsFunc(spec.Get("generators").Items(), overridesName) || strings.Contains(spec.Get("templatePatch").Text(), "metadata") {
 		return "*"
 	}
 
@@ -189,7 +193,7 @@ func patternOf(set *model.Object) string {
 }
 
 // completePolicies finds out which admission policies the cluster serves.
-func (c *completion) completePolicies(ctx context.Context) {
+func (c *hookCompleter) completePolicies(ctx context.Context) {
 	if c.cluster == nil {
 		return
 	}

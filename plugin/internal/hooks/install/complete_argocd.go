@@ -17,66 +17,76 @@ import (
 )
 
 const (
-	stockNamespace = "argocd"
-	stockService   = "argocd-server"
+	defaultArgoNamespace = "argocd"
+	defaultArgoService   = "argocd-server"
 	// openShiftInstance is the name and the namespace of OpenShift GitOps' default instance.
 	openShiftInstance = "openshift-gitops"
 )
 
-func (c *completion) completeArgoCD(ctx context.Context) error {
+// completeArgoCD fills in an Argo CD hook. Values that are already set always win, which is why the
+// code uses cmp.Or.
+func (c *hookCompleter) completeArgoCD(ctx context.Context) error {
 	argo := c.ArgoCD
 	if argo.Server != nil {
 		if service, found := inspect.ServiceOf(argo.Server); found {
-			argo.Namespace, argo.Service = cmp.Or(argo.Namespace, service.Namespace), cmp.Or(argo.Service, service.Name)
+			argo.Namespace = cmp.Or(argo.Namespace, service.Namespace)
+			argo.Service = cmp.Or(argo.Service, service.Name)
 		}
 	}
 	if err := c.completeTarget(ctx); err != nil {
 		return err
 	}
+
 	service, err := c.findArgoCD(ctx)
 	if err != nil {
 		return err
 	}
 	if service != nil {
-		argo.Namespace, argo.Service = service.Namespace, service.Name
+		argo.Namespace = service.Namespace
+		argo.Service = service.Name
 	}
 	if argo.Namespace == "" && c.Target.Namespace == openShiftInstance {
 		argo.Namespace = openShiftInstance
 	}
-	if argo.Namespace == "" && cmp.Or(c.Target.Namespace, stockNamespace) != stockNamespace {
-		c.note("Assuming that Argo CD runs in namespace %s. If it runs beside the Application, pass --argocd-namespace %s.", stockNamespace, c.Target.Namespace)
+	if argo.Namespace == "" && cmp.Or(c.Target.Namespace, defaultArgoNamespace) != defaultArgoNamespace {
+		c.note("Assuming that Argo CD runs in namespace %s. If it runs beside the Application, pass --argocd-namespace %s.", defaultArgoNamespace, c.Target.Namespace)
 	}
-	argo.Namespace, argo.Project = cmp.Or(argo.Namespace, stockNamespace), cmp.Or(argo.Project, "default")
+
+	argo.Namespace = cmp.Or(argo.Namespace, defaultArgoNamespace)
+	argo.Project = cmp.Or(argo.Project, "default")
 	c.Target.Namespace = cmp.Or(c.Target.Namespace, argo.Namespace)
 	c.Namespace = cmp.Or(c.Namespace, c.Target.Namespace)
+
 	if service == nil {
 		c.assumeArgoCD()
 	} else if err := c.discoverArgoCD(ctx, service); err != nil {
 		return err
 	}
-	argo.CASecret, argo.CAKey = cmp.Or(argo.CASecret, inspect.SelfSignedSecret), cmp.Or(argo.CAKey, corev1.TLSCertKey)
+
+	argo.CASecret = cmp.Or(argo.CASecret, inspect.SelfSignedSecret)
+	argo.CAKey = cmp.Or(argo.CAKey, corev1.TLSCertKey)
 	argo.CA = cmp.Or(argo.CA, SecretCA)
 	c.completePolicies(ctx)
 	return nil
 }
 
-// findArgoCD returns the Service of the Application's instance. That is nil if the cluster
-// does not show it, as when Argo CD runs in another one.
-func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
+// findArgoCD returns the Service of the argocd-server that manages the Application. It returns nil if
+// none is found, as when Argo CD runs in another cluster.
+func (c *hookCompleter) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 	if c.cluster == nil {
 		return nil, nil
 	}
 	argo := c.ArgoCD
 	services, err := c.cluster.ArgoCDServices(ctx, argo.Namespace)
-	if c.unread(err, "Argo CD's Service", "--argocd-namespace and --argocd-service") {
+	if c.warnIfReadFailed(err, "Argo CD's Service", "--argocd-namespace and --argocd-service") {
 		return nil, nil
 	}
 	if argo.Service != "" {
 		services = lists.Filter(services, func(s corev1.Service) bool { return s.Name == argo.Service })
 	}
-	likely := cmp.Or(c.Target.Namespace, stockNamespace)
-	if near := lists.Filter(services, func(s corev1.Service) bool { return s.Namespace == likely }); len(near) > 0 {
-		services = near
+	likelyNamespace := cmp.Or(c.Target.Namespace, defaultArgoNamespace)
+	if preferred := lists.Filter(services, func(s corev1.Service) bool { return s.Namespace == likelyNamespace }); len(preferred) > 0 {
+		services = preferred
 	}
 	switch len(services) {
 	case 0:
@@ -89,53 +99,57 @@ func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 	return nil, fmt.Errorf("several Services belong to Argo CD (%s): choose one with --argocd-namespace and --argocd-service", strings.Join(names, ", "))
 }
 
-// assumeArgoCD derives the rest from the namespace and the name of the Service.
-func (c *completion) assumeArgoCD() {
+// assumeArgoCD fills in the server's address, CA and pods by convention, when no live server was found.
+func (c *hookCompleter) assumeArgoCD() {
 	argo := c.ArgoCD
 	if argo.Service == "" && argo.Namespace == openShiftInstance {
 		argo.Service = openShiftInstance + "-server"
 	}
-	argo.Service = cmp.Or(argo.Service, stockService)
+	argo.Service = cmp.Or(argo.Service, defaultArgoService)
 	if argo.Server == nil {
 		argo.Server = &url.URL{Scheme: "https", Host: argo.Service + "." + argo.Namespace + ".svc"}
 	}
-	_, direct := inspect.ServiceOf(argo.Server)
-	if direct && argo.Service == openShiftInstance+"-server" {
+
+	_, isService := inspect.ServiceOf(argo.Server)
+	if isService && argo.Service == openShiftInstance+"-server" {
 		argo.CA = cmp.Or(argo.CA, ServiceCA)
 	}
 	onOpenShift := argo.CA == ServiceCA || argo.Namespace == openShiftInstance
 	if onOpenShift && c.Namespace != argo.Namespace {
 		argo.Account = cmp.Or(argo.Account, strings.TrimSuffix(argo.Service, "-server")+"-argocd-application-controller")
 	}
-	if direct {
+	if isService {
 		c.assumeServerName()
 	}
-	// The operator labels the pods with the Service's name, and the Helm chart with the stock one.
-	for _, name := range lists.Distinct([]string{argo.Service, stockService}) {
+
+	// The operator labels the pods with the Service's name, and the Helm chart with "argocd-server".
+	for _, name := range lists.Distinct([]string{argo.Service, defaultArgoService}) {
 		c.Servers = append(c.Servers, Server{Namespace: argo.Namespace, Name: name, Labels: map[string]string{"app.kubernetes.io/name": name}, Port: inspect.ArgoCDPort})
 	}
 }
 
-// assumeServerName relies on the self-signed certificate having the stock name, whatever the Service's is.
-func (c *completion) assumeServerName() {
-	if argo := c.ArgoCD; argo.CA == "" && argo.Service != stockService {
-		argo.ServerName = cmp.Or(argo.ServerName, stockService)
+// assumeServerName expects the name "argocd-server" in the certificate. The self-signed certificate has
+// that name, whatever the Service is called.
+func (c *hookCompleter) assumeServerName() {
+	if argo := c.ArgoCD; argo.CA == "" && argo.Service != defaultArgoService {
+		argo.ServerName = cmp.Or(argo.ServerName, defaultArgoService)
 	}
 }
 
-func (c *completion) discoverArgoCD(ctx context.Context, service *corev1.Service) error {
+// discoverArgoCD fills in the server's address, CA and pods from the live server.
+func (c *hookCompleter) discoverArgoCD(ctx context.Context, service *corev1.Service) error {
 	argo := c.ArgoCD
 	live, err := c.cluster.ArgoCD(ctx, service)
-	c.unread(err, "the settings of argocd-server", "--argocd-server")
+	c.warnIfReadFailed(err, "the settings of argocd-server", "--argocd-server")
 	c.note("Found Argo CD at Service %s.", live)
 	c.addServers(ctx, live.Server)
 	c.discoverAccount(ctx, live)
 	if argo.Server == nil {
-		if argo.Server, err = c.addressOf(ctx, live); err != nil {
+		if argo.Server, err = c.serverAddress(ctx, live); err != nil {
 			return err
 		}
 	}
-	if _, direct := inspect.ServiceOf(argo.Server); !direct {
+	if _, isService := inspect.ServiceOf(argo.Server); !isService {
 		return nil
 	}
 	if live.UsesServiceCA() {
@@ -146,7 +160,9 @@ func (c *completion) discoverArgoCD(ctx context.Context, service *corev1.Service
 	return nil
 }
 
-func (c *completion) addressOf(ctx context.Context, live *inspect.ArgoCD) (*url.URL, error) {
+// serverAddress returns the URL of the Service or, if the server runs without TLS, the public URL from
+// argocd-cm.
+func (c *hookCompleter) serverAddress(ctx context.Context, live *inspect.ArgoCD) (*url.URL, error) {
 	if !live.Insecure {
 		address := &url.URL{Scheme: "https", Host: live.Service.Name + "." + live.Service.Namespace + ".svc", Path: live.RootPath}
 		if live.Port != 443 {
@@ -154,7 +170,7 @@ func (c *completion) addressOf(ctx context.Context, live *inspect.ArgoCD) (*url.
 		}
 		return address, nil
 	}
-	public, _ := c.cluster.ConfigMapValue(ctx, live.Service.Namespace, "argocd-cm", "url") // the error below has the remedy
+	public, _ := c.cluster.ConfigMapValue(ctx, live.Service.Namespace, "argocd-cm", "url") // After an error, parsing fails below.
 	address, err := hooks.ParseServer(public)
 	if err != nil {
 		return nil, fmt.Errorf("%s runs with --insecure, and the token is only sent over TLS: pass the HTTPS address of its ingress with --argocd-server, and --system-ca if a public CA signed that", live)
@@ -164,10 +180,10 @@ func (c *completion) addressOf(ctx context.Context, live *inspect.ArgoCD) (*url.
 	return address, nil
 }
 
-func (c *completion) discoverCertificate(ctx context.Context, live *inspect.ArgoCD) {
+func (c *hookCompleter) discoverCertificate(ctx context.Context, live *inspect.ArgoCD) {
 	argo := c.ArgoCD
 	certificate, err := c.cluster.Certificate(ctx, argo.Namespace)
-	if c.unread(err, "Argo CD's certificate", "--argocd-server-name") || certificate == nil {
+	if c.warnIfReadFailed(err, "Argo CD's certificate", "--argocd-server-name") || certificate == nil {
 		c.assumeServerName()
 		return
 	}
@@ -182,13 +198,14 @@ func (c *completion) discoverCertificate(ctx context.Context, live *inspect.Argo
 		argo.CA = cmp.Or(argo.CA, SystemCA)
 	}
 	if certificate.Expiry().Before(time.Now()) {
-		c.note("Warning: Argo CD's certificate expired on %s, so the Job would block every sync. Fix: %s.", certificate.Expiry().Format(time.DateOnly), certificate.Renewal(live))
+		c.note("Warning: Argo CD's certificate expired on %s, so the Job would block every sync. Fix: %s.", certificate.Expiry().Format(time.DateOnly), certificate.RenewalAdvice(live))
 	}
 }
 
-// discoverAccount decides from the namespace's label and not from an access review, which
-// would find the Role of an earlier run and drop it.
-func (c *completion) discoverAccount(ctx context.Context, live *inspect.ArgoCD) {
+// discoverAccount records the application controller's account if it needs a Role to create the Job. It
+// decides by the namespace's managed-by label. An access review would see the Role of an earlier run,
+// and conclude that none is needed.
+func (c *hookCompleter) discoverAccount(ctx context.Context, live *inspect.ArgoCD) {
 	argo := c.ArgoCD
 	if argo.Account != "" || !live.OperatorManaged() || c.Namespace == argo.Namespace {
 		return
@@ -198,5 +215,5 @@ func (c *completion) discoverAccount(ctx context.Context, live *inspect.ArgoCD) 
 		return
 	}
 	argo.Account, err = c.cluster.ControllerAccount(ctx, argo.Namespace)
-	c.unread(err, "the application controller", "--argocd-account")
+	c.warnIfReadFailed(err, "the application controller", "--argocd-account")
 }

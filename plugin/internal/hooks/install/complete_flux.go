@@ -17,7 +17,8 @@ import (
 // FluxNamespace is where Flux is installed by default.
 const FluxNamespace = "flux-system"
 
-func (c *completion) completeFlux(ctx context.Context) error {
+// completeFlux fills in a Flux hook from the cluster or the repository, and then from defaults.
+func (c *hookCompleter) completeFlux(ctx context.Context) error {
 	flux := c.Flux
 	c.Namespace = cmp.Or(c.Namespace, c.Target.Namespace)
 	source := &model.Object{}
@@ -27,8 +28,9 @@ func (c *completion) completeFlux(ctx context.Context) error {
 			return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
 		}
 	} else {
-		c.readDeclaredKustomization()
+		c.completeFluxFromRepository()
 	}
+
 	flux.Namespace = cmp.Or(flux.Namespace, FluxNamespace)
 	if flux.Source.Name == "" {
 		flux.Source = model.Reference{GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
@@ -41,15 +43,18 @@ func (c *completion) completeFlux(ctx context.Context) error {
 	return nil
 }
 
-// discoverFlux returns the live source, or an empty object if that is not known.
-func (c *completion) discoverFlux(ctx context.Context) (*model.Object, error) {
-	flux, read := c.Flux, c.cluster.Read
+// discoverFlux fills in the hook from the live Kustomization. It returns that Kustomization's source,
+// or an empty object if the source cannot be read.
+func (c *hookCompleter) discoverFlux(ctx context.Context) (*model.Object, error) {
+	flux := c.Flux
+	read := c.cluster.Read
 	live, err := read.Require(ctx, hooks.KustomizationRef(c.Target.Namespace, c.Target.Name))
 	if err != nil {
 		return nil, err
 	}
 	flux.Source = hooks.SourceOf(live)
 	c.warnAboutLockout(live)
+
 	secrets, err := hooks.SecretsOf(ctx, read, live)
 	if err != nil {
 		return nil, err
@@ -57,31 +62,34 @@ func (c *completion) discoverFlux(ctx context.Context) (*model.Object, error) {
 	for _, secret := range secrets {
 		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
 	}
+
 	source, err := read(ctx, flux.Source)
-	c.unread(err, "the source", "--flux-namespace")
+	c.warnIfReadFailed(err, "the source", "--flux-namespace")
 	publisher, _ := inspect.ArtifactService(source)
 	flux.Namespace = cmp.Or(flux.Namespace, publisher.Namespace, FluxNamespace)
 
 	installed, err := c.cluster.Flux(ctx, flux.Namespace, source)
-	if !c.unread(err, "Flux's controllers", "--shard") && len(installed.Servers) > 0 {
+	if !c.warnIfReadFailed(err, "Flux's controllers", "--shard") && len(installed.Servers) > 0 {
 		c.addServers(ctx, installed.Servers...)
 	}
 	if len(flux.Labels) == 0 {
 		flux.Labels = installed.ShardLabels(live)
 	}
+
 	flux.ServiceAccount = cmp.Or(flux.ServiceAccount, live.Get("spec", "serviceAccountName").Text())
-	account, _ := installed.Account(live)
-	if account.Name = cmp.Or(flux.ServiceAccount, account.Name); account.Name != "" {
-		// This is not granted here: whoever can create Jobs can act as every account of their namespace.
-		if allowed, err := c.cluster.CanRunJob(ctx, account, c.job()); err == nil && !allowed {
+	account, _ := installed.ImpersonatedAccount(live)
+	account.Name = cmp.Or(flux.ServiceAccount, account.Name)
+	if account.Name != "" {
+		// Warn instead of granting the permission: whoever can create Jobs can act as every account of their namespace.
+		if allowed, err := c.cluster.CanRunJob(ctx, account, c.jobName()); err == nil && !allowed {
 			c.note("Warning: Flux applies the Job as ServiceAccount %s, which may not manage Jobs in namespace %s. Grant that, or pass another --service-account or --namespace.", account, c.Namespace)
 		}
 	}
 	return cmp.Or(source, &model.Object{}), nil
 }
 
-// warnAboutLockout warns if the gated Kustomization would deliver a repair of its own gate.
-func (c *completion) warnAboutLockout(gated *model.Object) {
+// warnAboutLockout warns if a fix to the gate would itself have to pass the gate.
+func (c *hookCompleter) warnAboutLockout(gated *model.Object) {
 	if owner, found := hooks.AppliedBy(gated); found && owner == gated.Reference() {
 		c.note("Warning: Kustomization %s applies itself, so no commit could remove the gate while it blocks. Move the clusters to a Kustomization of their own, and gate that.", c.Target)
 		return
@@ -92,7 +100,7 @@ func (c *completion) warnAboutLockout(gated *model.Object) {
 }
 
 // assumeArtifactServers adds the servers of a stock installation, and those of the shard.
-func (c *completion) assumeArtifactServers() {
+func (c *hookCompleter) assumeArtifactServers() {
 	names := []string{"source-controller", "source-watcher"}
 	if shard := c.Flux.Labels[inspect.ShardLabel]; shard != "" {
 		names = append(names, "source-controller-"+shard, "source-watcher-"+shard)
@@ -104,20 +112,22 @@ func (c *completion) assumeArtifactServers() {
 	}
 }
 
-func (c *completion) warnAboutArtifact(source *model.Object) {
+// warnAboutArtifact warns if the source's artifact may lack the hook or the approvals.
+func (c *hookCompleter) warnAboutArtifact(source *model.Object) {
 	flux := c.Flux
 	name := flux.Source.Kind + " " + path.Join(flux.Source.Namespace, flux.Source.Name)
 	if flux.Source.Kind != "GitRepository" {
 		c.note("The artifact of %s must hold %s/hook and %s under these paths. If it is built from a subfolder, run this command there.", name, c.Dir, flux.ApprovalsDir)
 	}
 	for _, file := range NeededFiles(c.Dir+"/hook", flux.ApprovalsDir) {
-		if setting := inspect.LeftOut(source, flux.IgnoreFile, file); setting != "" {
+		if setting := inspect.ExcludingSetting(source, flux.IgnoreFile, file); setting != "" {
 			c.note("Warning: %s leaves %s out of the artifact of %s. Include that folder.", setting, path.Dir(file), name)
 		}
 	}
 }
 
-// NeededFiles returns a file of each folder that a preflight needs in the artifact.
+// NeededFiles returns a sample file from each folder that the artifact must include, to test ignore
+// rules with.
 func NeededFiles(hookDir, approvalsDir string) []string {
 	return []string{path.Join(hookDir, "job.yaml"), path.Join(approvalsDir, "approval-example.yaml")}
 }

@@ -1,4 +1,5 @@
-// Package install generates the manifests that set up a preflight hook.
+// Package install generates the manifests that set up a preflight hook: a Job that Flux or Argo CD runs
+// to check a revision before it applies it.
 package install
 
 import (
@@ -34,13 +35,14 @@ const (
 	JobLabel = "rollout-pin.dev/preflight"
 	// globalPrefix starts the names of objects outside the Job's namespace.
 	globalPrefix = "rollout-pin."
-	// barrierPrefix starts no name that JobName gives.
+	// barrierPrefix starts the names of barrier Jobs. It cannot collide with a name from JobName.
 	barrierPrefix = "barrier-rollout-pin-"
-	// maxName is the length of a label value.
-	maxName = 63
+	// maxNameLength is the limit for a label value.
+	maxNameLength = 63
 )
 
-// Hook describes a preflight hook. Exactly one of Flux and ArgoCD is set.
+// Hook describes a preflight hook, and is the data of the templates. Exactly one of Flux and ArgoCD is
+// set.
 type Hook struct {
 	// Target is the Kustomization or Application to gate.
 	Target types.NamespacedName
@@ -69,8 +71,8 @@ type Server struct {
 	Ingress         Ingress
 }
 
-// Ingress is what a server's present network policies do with the Job's connections. The
-// first policy that selects a pod cuts off all other clients, so one is added only if they are denied.
+// Ingress says whether a server's current NetworkPolicies admit the Job. A policy is added only if they
+// deny it, because the first policy that selects a pod cuts off all other clients.
 type Ingress int
 
 // The states of Ingress.
@@ -91,7 +93,7 @@ type Flux struct {
 	ServiceAccount string
 	// Secrets lists, by namespace, the Secrets that hold variables or Helm values.
 	Secrets map[string][]string
-	// Fetch is true if the Job downloads charts, with the logins in the Secret ChartCredentials, if any.
+	// Fetch is true if the Job downloads charts. ChartCredentials may name a Secret with the logins.
 	Fetch            bool
 	ChartCredentials string
 	// ApprovalsDir must be in the artifact. IgnoreFile is the content of the repository's .sourceignore.
@@ -104,9 +106,9 @@ type ArgoCD struct {
 	// ServerName is the name in the certificate, if it is not the host of Server.
 	ServerName string
 	Project    string
-	// Namespace and Service are those of argocd-server.
+	// Namespace and Service locate argocd-server.
 	Namespace, Service string
-	// Account is the application controller's, if it needs a Role to create the Job.
+	// Account is the application controller's ServiceAccount, if it needs a Role to create the Job.
 	Account string
 	CA      CA
 	// CASecret and CAKey say where in Namespace a SecretCA is copied from.
@@ -115,7 +117,7 @@ type ArgoCD struct {
 	Pattern string
 	// Set is true if the hook's target is an ApplicationSet.
 	Set bool
-	// MutatingVersion is the one in which the cluster serves MutatingAdmissionPolicies, if that is known.
+	// MutatingVersion is the API version of the cluster's MutatingAdmissionPolicies, if known.
 	MutatingVersion string
 	// ReportOnly keeps the admission policies from refusing or changing anything.
 	ReportOnly bool
@@ -128,9 +130,9 @@ type CA string
 const (
 	// SecretCA is ca.crt in the Job's Secret.
 	SecretCA CA = "secret"
-	// ServiceCA is OpenShift's, which it publishes and rotates in every namespace.
+	// ServiceCA is OpenShift's service CA, which it publishes and rotates in every namespace.
 	ServiceCA CA = "service"
-	// SystemCA are the public authorities.
+	// SystemCA means the public certificate authorities.
 	SystemCA CA = "system"
 )
 
@@ -138,7 +140,8 @@ const (
 type File struct {
 	Path    string
 	Content []byte
-	// Optional is true if the instructions say when to apply it.
+	// Optional is true if the file is not applied with the others. The instructions say when to apply
+	// it.
 	Optional bool
 	template string
 }
@@ -152,7 +155,7 @@ func BarrierNames(target string) []string {
 	return []string{shorten(barrierPrefix + target), shorten("second-" + barrierPrefix + target)}
 }
 
-// IsBarrier reports whether a Job has the name of a barrier, to which kustomize may have added.
+// IsBarrier reports whether name is that of a barrier Job, possibly with a kustomize prefix or suffix.
 func IsBarrier(name string) bool { return strings.Contains(name, barrierPrefix) }
 
 // serverPolicy is a NetworkPolicy that admits the Job to a server.
@@ -171,9 +174,10 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 	if err != nil {
 		return nil, "", err
 	}
+
 	optional := h.serverPolicies(IngressUnknown)
 	t, err := template.New("").Funcs(template.FuncMap{
-		"yaml":             scalar,
+		"yaml":             yamlScalar,
 		"rules":            func() string { return strings.TrimSpace(string(rulesText)) },
 		"name":             func() string { return JobName(h.Target.Name) },
 		"barrierNames":     func() []string { return BarrierNames(h.gatedName()) },
@@ -182,8 +186,8 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 		"gatedCondition":   h.gatedCondition,
 		"policyName":       func() string { return globalPrefix + h.Target.Namespace + "." + shorten(h.Target.Name) },
 		"roleObject":       h.roleObject,
-		"selection":        h.selection,
-		"shell":            shellWord,
+		"selection":        h.applicationFlagValue,
+		"shell":            quotePattern,
 		"sharedRelease":    func() string { return hooks.SharedHookRelease },
 		"globalName":       h.globalName,
 		"preflightName":    func() string { return hooks.RunnerName(h.Target.Name) },
@@ -195,6 +199,7 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 	if err != nil {
 		return nil, "", err
 	}
+
 	files = []File{
 		{Path: "kustomization.yaml", template: "kustomization.yaml"},
 		{Path: "install.yaml", template: "install.yaml"},
@@ -206,19 +211,23 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 	if len(optional) > 0 {
 		files = append(files, File{Path: "source-access.yaml", template: "source-access.yaml", Optional: true})
 	}
+
 	for i, file := range files {
 		var out bytes.Buffer
 		if err := t.ExecuteTemplate(&out, file.template+".tmpl", h); err != nil {
 			return nil, "", err
 		}
-		files[i].Path, files[i].Content = path.Join(h.Dir, file.Path), out.Bytes()
+		files[i].Path = path.Join(h.Dir, file.Path)
+		files[i].Content = out.Bytes()
 	}
+
 	var out strings.Builder
 	err = t.ExecuteTemplate(&out, "instructions.tmpl", h)
 	return files, out.String(), err
 }
 
-// globalName keeps objects outside the Job's namespace from colliding with another hook's.
+// globalName returns a name for objects outside the Job's namespace that cannot collide with another
+// hook's.
 func (h Hook) globalName() string { return globalPrefix + h.Namespace + "." + shorten(h.Target.Name) }
 
 func (h Hook) serverPolicies(ingress Ingress) (policies []serverPolicy) {
@@ -235,7 +244,7 @@ func (h Hook) serverPolicies(ingress Ingress) (policies []serverPolicy) {
 	return policies
 }
 
-// Rules returns the read permissions of check, and those that the hook needs besides.
+// Rules returns the RBAC rules of the Job: the read permissions of `check`, adjusted for a hook.
 func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	roles, err := source.Roles()
 	if err != nil {
@@ -245,14 +254,16 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	if err := yaml.Unmarshal(roles["check.yaml"], &role); err != nil {
 		return nil, err
 	}
-	// A preflight gets its own units by name, and needs no list of all.
+
+	// A preflight gets its Kustomizations or Applications by name, so it need not list them.
 	role.Rules = slices.DeleteFunc(role.Rules, func(rule rbacv1.PolicyRule) bool {
 		return slices.ContainsFunc(inventory.Kinds, func(gk model.GroupKind) bool { return gk.Group == rule.APIGroups[0] })
 	})
-	// It forecasts no drains either.
+	// It does not forecast drains.
 	for i, rule := range role.Rules {
 		role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return name == "machinedrainrules" })
 	}
+
 	get := map[string][]string{"argoproj.io": {"applications", "applicationsets"}}
 	if h.Flux != nil {
 		// These are not limited by name, or each new HelmRelease would need an RBAC change.
@@ -264,7 +275,7 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 		}
 	}
 	for group, resources := range h.Providers {
-		if !slices.ContainsFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return getsAll(rule, group) }) {
+		if !slices.ContainsFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return allowsGetOnGroup(rule, group) }) {
 			get[group] = append(get[group], resources...)
 		}
 	}
@@ -274,11 +285,12 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	return role.Rules, nil
 }
 
-func getsAll(rule rbacv1.PolicyRule, group string) bool {
+func allowsGetOnGroup(rule rbacv1.PolicyRule, group string) bool {
 	return slices.Contains(rule.APIGroups, group) && slices.Contains(rule.Resources, "*") && slices.Contains(rule.Verbs, "get")
 }
 
-// egressPorts are the usual ports of the Kubernetes API, and that of Argo CD's address.
+// egressPorts returns the usual ports of the Kubernetes API, the extra ports, and the port of Argo CD's
+// address.
 func (h Hook) egressPorts() []int {
 	ports := append([]int{443, 6443, 8443}, h.Ports...)
 	if h.ArgoCD != nil {
@@ -290,17 +302,18 @@ func (h Hook) egressPorts() []int {
 	return slices.Compact(ports)
 }
 
-// shorten makes a name that is valid for a Job, a label value and an Argo CD role.
+// shorten makes a name valid for a Job, a label value and an Argo CD role. A name that is too long or
+// has dots gets a hash, so that it stays unique.
 func shorten(name string) string {
-	if len(name) <= maxName && !strings.Contains(name, ".") {
+	if len(name) <= maxNameLength && !strings.Contains(name, ".") {
 		return name
 	}
 	sum := sha256.Sum256([]byte(name))
-	return fmt.Sprintf("%s-%x", strings.ReplaceAll(name[:min(len(name), maxName-9)], ".", "-"), sum[:4])
+	return fmt.Sprintf("%s-%x", strings.ReplaceAll(name[:min(len(name), maxNameLength-9)], ".", "-"), sum[:4])
 }
 
-// scalar writes text as a one-line YAML string, quoted where necessary.
-func scalar(text string) (string, error) {
+// yamlScalar writes text as a one-line YAML string, quoted where necessary.
+func yamlScalar(text string) (string, error) {
 	out, err := yaml.Marshal(text)
 	if bytes.Count(out, []byte("\n")) > 1 {
 		out, err = json.Marshal(text)
@@ -308,7 +321,8 @@ func scalar(text string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// Print writes the manifests that are safe to apply as one YAML stream, with the instructions as a comment.
+// Print writes the manifests that are not optional as one YAML stream, with the instructions as a
+// comment.
 func Print(w io.Writer, files []File, instructions string) error {
 	var out bytes.Buffer
 	for line := range strings.Lines("Run this command with --write to create the files. Then:\n\n" + instructions) {

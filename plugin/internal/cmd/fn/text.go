@@ -10,9 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// lines are the report for people: the verdict, then the findings with their fixes, worst
-// first. It is all that kustomize shows of a function.
-func (c *fnCall) lines(doc *report.Check) string {
+// textReport returns the report for standard error, which is all that kustomize shows.
+func (c *invocation) textReport(doc *report.Check) string {
 	var lines []string
 	verdict, notes := c.verdict(doc)
 	if verdict != "" {
@@ -46,25 +45,25 @@ func (c *fnCall) lines(doc *report.Check) string {
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
 }
 
-// verdict also returns the notes that need lines of their own. It says nothing of machines without
-// a base, where everything looks new.
-func (c *fnCall) verdict(doc *report.Check) (string, []model.NotEvaluated) {
+// verdict returns the verdict line, and the not-evaluated notes that it does not include. Without a
+// base (a previous state) everything looks new, so the verdict then says nothing about machines.
+func (c *invocation) verdict(doc *report.Check) (string, []model.NotEvaluated) {
 	switch {
 	case c.hasBase():
 		return doc.Verdict(), doc.NotEvaluated()
-	case c.holdsWithoutBase(doc):
-		return plainPass(doc)
-	case doc.Summary.Errors > 0: // the missing base must not read as the reason for the failure
+	case c.passesWithoutBase(doc):
+		return verdictWithoutBase(doc)
+	case doc.Summary.Errors > 0: // Do not mention the missing base, which is not why the check failed.
 		return coverage.Of(doc).Without(coverage.Rollouts).Caveat(), doc.NotEvaluated()
 	}
 	return coverage.Of(doc).Caveat(), doc.NotEvaluated()
 }
 
-func (c *fnCall) findingLine(f *model.Finding) string {
+func (c *invocation) findingLine(f *model.Finding) string {
 	parts := []string{string(f.Severity), f.Rule}
 	if f.Object != nil {
 		parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
-		if file := c.file(f.Object); file != nil {
+		if file := c.sourceFile(f.Object); file != nil {
 			parts = append(parts, "("+file.Path+")")
 		}
 	}
@@ -76,7 +75,7 @@ func (c *fnCall) findingLine(f *model.Finding) string {
 	return strings.Join(parts, " ") + ": " + f.Message
 }
 
-// fixOf is the finding's own fix. An error or warning without one gets that of its rule.
+// fixOf returns the finding's advice or, for an error or warning without any, its rule's.
 func fixOf(f *model.Finding) string {
 	rule, _ := catalog.Named(f.Rule)
 	var fix string
@@ -87,7 +86,7 @@ func fixOf(f *model.Finding) string {
 		fix = rule.Fix
 	}
 
-	if f.Rule == "config/placeholder" && fix == rule.Fix { // which names flags that a function lacks
+	if f.Rule == "config/placeholder" && fix == rule.Fix { // The rule's advice names flags that a function lacks.
 		return "give the values under set or setFrom in the functionConfig"
 	}
 	return fix

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ConcealReplaced hides the secret values that live objects lose, which a report would
-// show as old values: a variable is rotated, or is no longer used.
+// ConcealReplaced calls conceal for each secret value that the change removes from a live object, as
+// when a variable is rotated or no longer used. A report would otherwise print it as the old value.
 func (p *Plan) ConcealReplaced(change *pipeline.Change, conceal func(name, value string)) {
 	variables := lists.Map(p.secrets, manifest.Data)
 	for _, scope := range change.Scopes {
@@ -30,7 +30,8 @@ func concealReplaced(live, desired *model.Object, variables []map[string]string,
 	}
 	for _, data := range variables {
 		for name, value := range data {
-			if value = strings.TrimSpace(value); live.Get("spec").Mentions(value) && !desired.Mentions(value) {
+			value = strings.TrimSpace(value)
+			if live.Get("spec").Mentions(value) && !desired.Mentions(value) {
 				conceal(name, value)
 			}
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
-// WarnOfMisreadFlags warns of flags that are valid, but do not do what their user probably expects.
-func WarnOfMisreadFlags(cmd *cobra.Command) {
+// WarnOfMisusedFlags warns about flags that are valid but probably do not do what the user expects.
+func WarnOfMisusedFlags(cmd *cobra.Command) {
 	// explain and wait have a --cluster of their own, which does select pools.
 	cluster := cmd.InheritedFlags().Lookup("cluster")
 	namesKubeconfigCluster := cluster != nil && cluster.Changed
@@ -20,7 +20,7 @@ func WarnOfMisreadFlags(cmd *cobra.Command) {
 	globs, _ := cmd.Flags().GetStringArray("ignore")
 	for _, glob := range globs {
 		if _, isRule := catalog.Named(glob); isRule {
-			fmt.Fprintf(cmd.ErrOrStderr(), "warning: --ignore skips paths, but %s is a rule: %s\n", glob, aboutSuppressions)
+			fmt.Fprintf(cmd.ErrOrStderr(), "warning: --ignore skips paths, but %s is a rule: %s\n", glob, suppressionsAdvice)
 		}
 	}
 }

@@ -15,74 +15,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// manyWatched is the number of pools from which --watch follows states alone, not every
-// machine and secret, and tells of pools that do the same in one line.
-const manyWatched = 50
+// largeFleetSize is the number of pools above which --watch prints only grouped changes of state.
+const largeFleetSize = 50
 
-// follower prints what changes from one look to the next.
-type follower struct {
+// changePrinter prints what changes in the pools from one poll to the next.
+type changePrinter struct {
 	out  io.Writer
 	json bool
-	// brief leaves out what only -o wide and JSON tell: payloads, single Secrets, and the states
-	// of Cluster API's pools, which repeat their health.
-	brief bool
-	// many tells that the first look found so many pools.
-	many bool
-	// limit is how many of the pools that do the same are named, 0 for all.
-	limit int
-	// last has every pool, and shown those that the filters select.
+	// brief omits what only -o wide and JSON show: payloads, single Secrets and Cluster API states.
+	brief      bool
+	largeFleet bool
+	// maxNames limits the pools that a grouped line names. 0 means all.
+	maxNames int
+	// last has every pool of the previous poll, and shown marks those that the filters select.
 	last           []pool.Status
 	shown          map[pool.ID]bool
-	looks, changes int
+	polls, changes int
 }
 
-// take compares a look with the one before; of the first one every pool is told. A change
-// is told if the pool is shown before or after it.
-func (f *follower) take(all []pool.Status, shown map[pool.ID]bool, now time.Time) error {
-	if f.looks == 0 {
-		f.many = !f.json && len(shown) > manyWatched
+// update prints the changes since the previous poll, or every pool on the first poll. A change is
+// printed if the filters select the pool before or after it.
+func (cp *changePrinter) update(all []pool.Status, shown map[pool.ID]bool, now time.Time) error {
+	if cp.polls == 0 {
+		cp.largeFleet = !cp.json && len(shown) > largeFleetSize
 	}
 	var events []feed.Event
-	for _, c := range pool.Diff(f.last, all) {
+	for _, c := range pool.Diff(cp.last, all) {
 		id := c.Latest().ID
-		if !shown[id] && !f.shown[id] {
+		if !shown[id] && !cp.shown[id] {
 			continue
 		}
-		if e := f.event(c); e.Message != "" {
+		if e := cp.eventFor(c); e.Message != "" {
 			e.Time = now
 			events = append(events, e)
 		}
 	}
-	if f.looks > 0 {
-		f.changes += len(events)
+	if cp.polls > 0 {
+		cp.changes += len(events)
 	}
-	f.last, f.shown = all, shown
-	f.looks++
-	return f.tell(events)
+	cp.last, cp.shown = all, shown
+	cp.polls++
+	return cp.printEvents(events)
 }
 
-// event has no message if nothing that is followed has changed.
-func (f *follower) event(c pool.Change) feed.Event {
+// eventFor describes a change. The message is empty if there is nothing to print.
+func (cp *changePrinter) eventFor(c pool.Change) feed.Event {
 	if c.Now == nil {
 		return feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"}
 	}
 	e := feed.Event{Type: feed.Changed, Status: *c.Now}
 	switch {
-	case f.brief:
-		e.Message = f.healthLine(c)
+	case cp.brief:
+		e.Message = cp.healthLine(c)
 	case c.Before == nil:
-		e.Message = f.describe(c.Now)
+		e.Message = cp.describe(c.Now)
 	default:
-		e.Message = strings.Join(f.differences(c.Before, c.Now), "; ")
+		e.Message = strings.Join(cp.differences(c.Before, c.Now), "; ")
 	}
-	if c.Before == nil && f.looks > 0 {
+	if c.Before == nil && cp.polls > 0 {
 		e.Message = "is new: " + e.Message
 	}
 	return e
 }
 
-// healthLine gives a pool's health, and of the rest only what is new. It is empty if nothing is.
-func (f *follower) healthLine(c pool.Change) string {
+// healthLine returns a pool's health followed by what is new, or "" if nothing is new.
+func (cp *changePrinter) healthLine(c pool.Change) string {
 	now := c.Now
 	before := cmp.Or(c.Before, &pool.Status{})
 
@@ -90,14 +87,14 @@ func (f *follower) healthLine(c pool.Change) string {
 	if c.Before != nil && before.Health != now.Health {
 		head = fmt.Sprintf("%s becomes %s", before.Health, now.Health)
 	}
-	if f.many {
+	if cp.largeFleet {
 		if before.Health == now.Health {
 			return ""
 		}
 		return head
 	}
 
-	if machines := feed.Machines(*now); machines != "" && machines != feed.Machines(*before) {
+	if machines := feed.MachineCounts(*now); machines != "" && machines != feed.MachineCounts(*before) {
 		head += " (" + machines + ")"
 	}
 	var news []string
@@ -107,8 +104,8 @@ func (f *follower) healthLine(c pool.Change) string {
 	if now.Cause != nil && !pool.SameCause(before.Cause, now.Cause) {
 		news = append(news, "cause: "+now.Cause.String())
 	}
-	if now.IsNodePool() && f.state(now) != f.state(before) {
-		news = append(news, "secret state "+f.state(now))
+	if now.IsNodePool() && cp.stateName(now) != cp.stateName(before) {
+		news = append(news, "secret state "+cp.stateName(now))
 	}
 
 	switch {
@@ -120,36 +117,36 @@ func (f *follower) healthLine(c pool.Change) string {
 	return head
 }
 
-// state leaves programs the released name.
-func (f *follower) state(p *pool.Status) string {
-	if f.json {
+// stateName returns the pool's state. JSON keeps the released name, which programs depend on.
+func (cp *changePrinter) stateName(p *pool.Status) string {
+	if cp.json {
 		return p.State
 	}
 	return cmp.Or(p.Rollout.SecretState, p.State)
 }
 
-// tell writes a line for each pool, or for all that do the same.
-func (f *follower) tell(events []feed.Event) error {
-	if f.json {
+// printEvents prints a line for each event or, in a large fleet, for each distinct message.
+func (cp *changePrinter) printEvents(events []feed.Event) error {
+	if cp.json {
 		for _, e := range events {
-			if err := feed.WriteJSON(f.out, e); err != nil {
+			if err := feed.WriteJSON(cp.out, e); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	same := map[string][]string{}
+	poolsByMessage := map[string][]string{}
 	for _, e := range events {
-		same[e.Message] = append(same[e.Message], lineName(e.ID))
+		poolsByMessage[e.Message] = append(poolsByMessage[e.Message], lineName(e.ID))
 	}
 	for _, e := range events {
-		at, name, names := e.Time.Format(time.RFC3339), lineName(e.ID), same[e.Message]
+		at, name, names := e.Time.Format(time.RFC3339), lineName(e.ID), poolsByMessage[e.Message]
 		switch {
-		case !f.many || len(names) == 1:
-			fmt.Fprint(f.out, feed.Line(f.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message)))
+		case !cp.largeFleet || len(names) == 1:
+			fmt.Fprint(cp.out, feed.WrapLine(cp.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message)))
 		case names[0] == name:
-			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(names), report.Clean(e.Message), report.Some(names, f.limit))
-			fmt.Fprint(f.out, feed.Line(f.out, line))
+			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(names), report.Clean(e.Message), report.Some(names, cp.maxNames))
+			fmt.Fprint(cp.out, feed.WrapLine(cp.out, line))
 		}
 	}
 	return nil
@@ -162,25 +159,23 @@ func lineName(id pool.ID) string {
 	return id.String()
 }
 
-// summary is the last line.
-func (f *follower) summary() string {
+func (cp *changePrinter) summary() string {
 	healths := map[string]int{}
-	for _, p := range f.last {
-		if f.shown[p.ID] {
+	for _, p := range cp.last {
+		if cp.shown[p.ID] {
 			healths[string(p.Health)]++
 		}
 	}
 	parts := lists.Map(sortedNames(healths), func(s string) string { return fmt.Sprintf("%d %s", healths[s], s) })
-	return fmt.Sprintf("%d polls, %d changes; pools at the end: %s", f.looks, f.changes, cmp.Or(strings.Join(parts, ", "), "none"))
+	return fmt.Sprintf("%d polls, %d changes; pools at the end: %s", cp.polls, cp.changes, cmp.Or(strings.Join(parts, ", "), "none"))
 }
 
-// describe is a pool in one line.
-func (f *follower) describe(p *pool.Status) string {
-	text := string(p.Health) + ", " + f.state(p)
+func (cp *changePrinter) describe(p *pool.Status) string {
+	text := string(p.Health) + ", " + cp.stateName(p)
 	switch {
-	case f.many && p.Rollout.Blocked:
+	case cp.largeFleet && p.Rollout.Blocked:
 		return text + ", held back"
-	case f.many:
+	case cp.largeFleet:
 		return text
 	case p.IsNodePool():
 		text += ", payload " + cmp.Or(p.Rollout.Payload, "not known")
@@ -192,21 +187,20 @@ func (f *follower) describe(p *pool.Status) string {
 	return text
 }
 
-// differences says what changed.
-func (f *follower) differences(old, p *pool.Status) []string {
+func (cp *changePrinter) differences(old, p *pool.Status) []string {
 	var out []string
 	if p.Health != old.Health {
 		out = append(out, fmt.Sprintf("%s becomes %s", old.Health, p.Health))
 	}
-	if !f.many && p.Cause != nil && !pool.SameCause(old.Cause, p.Cause) {
+	if !cp.largeFleet && p.Cause != nil && !pool.SameCause(old.Cause, p.Cause) {
 		out = append(out, "cause: "+p.Cause.String())
 	}
-	if f.state(p) != f.state(old) {
-		was, _, _ := strings.Cut(f.state(old), " ") // its note has been told
-		out = append(out, was+" becomes "+f.state(p))
+	if cp.stateName(p) != cp.stateName(old) {
+		was, _, _ := strings.Cut(cp.stateName(old), " ") // Drop the state's note, which was printed before.
+		out = append(out, was+" becomes "+cp.stateName(p))
 	}
 	switch {
-	case !f.many:
+	case !cp.largeFleet:
 		return append(out, rolloutDifferences(old.Rollout, p.Rollout)...)
 	case p.Rollout.Blocked && !old.Rollout.Blocked:
 		return append(out, "is held back")

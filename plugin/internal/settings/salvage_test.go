@@ -22,14 +22,14 @@ func TestInvalidSettingsKeepTheGate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, err := config.Parse([]byte(text), config.FileName)
 			require.Error(t, err)
-			assert.True(t, Enabled(validSettings([]byte(text), config.FileName).NoRollout))
+			assert.True(t, Enabled(salvageSettings([]byte(text), config.FileName).NoRollout))
 		})
 	}
 }
 
 func TestInvalidSettingsKeepWhatIsValid(t *testing.T) {
 	text := "failOn: sometimes\nignorePaths: [docs]\nignore:\n- {reason: it has no rule}\n- {rule: pin/*, reason: known}\n"
-	kept := validSettings([]byte(text), config.FileName)
+	kept := salvageSettings([]byte(text), config.FileName)
 	assert.Empty(t, kept.FailOn)
 	assert.Nil(t, kept.NoRollout)
 	assert.Equal(t, []string{"docs"}, kept.IgnorePaths)
@@ -38,6 +38,6 @@ func TestInvalidSettingsKeepWhatIsValid(t *testing.T) {
 }
 
 func TestUnparsedSettingsWeakenNothing(t *testing.T) {
-	kept := validSettings([]byte("failOn: never\nunrelated: [a\n# noRollout: true\n"), config.FileName)
+	kept := salvageSettings([]byte("failOn: never\nunrelated: [a\n# noRollout: true\n"), config.FileName)
 	assert.Equal(t, new(config.Loaded), kept)
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // show gives the follower a look, with a filter of healths, and returns what it prints.
-func show(t *testing.T, f *follower, all []pool.Status, healths ...health.Health) string {
+func show(t *testing.T, f *changePrinter, all []pool.Status, healths ...health.Health) string {
 	t.Helper()
 	var out bytes.Buffer
 	f.out = &out
@@ -28,12 +28,12 @@ func show(t *testing.T, f *follower, all []pool.Status, healths ...health.Health
 			shown[p.ID] = true
 		}
 	}
-	require.NoError(t, f.take(slices.Clone(all), shown, time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)))
+	require.NoError(t, f.update(slices.Clone(all), shown, time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)))
 	return out.String()
 }
 
 func TestFollowerSaysWhatChanged(t *testing.T) {
-	f, now := &follower{}, demoPools(t, 2)
+	f, now := &changePrinter{}, demoPools(t, 2)
 	before := slices.Clone(now)
 	before[1].Rollout.Payload = "00000001"
 	assert.Equal(t, 2, strings.Count(show(t, f, before), "\n"))
@@ -45,7 +45,7 @@ func TestFollowerSaysWhatChanged(t *testing.T) {
 }
 
 func TestFollowerTellsEachChangeOnceInTheWordsOfHealth(t *testing.T) {
-	f := &follower{brief: true}
+	f := &changePrinter{brief: true}
 	p := pool.Status{ID: pool.ID{Kind: "MachineDeployment", Namespace: "shop", Name: "web"}, Health: health.Healthy, State: "Steady", Available: new(2)}
 	told := func() string {
 		return strings.TrimPrefix(show(t, f, []pool.Status{p}), "2026-09-20T10:00:00Z MachineDeployment shop/web ")
@@ -70,7 +70,7 @@ func TestFollowerTellsEachChangeOnceInTheWordsOfHealth(t *testing.T) {
 }
 
 func TestAPoolThatLeavesTheFilterIsNotGone(t *testing.T) {
-	f, all := &follower{}, demoPools(t, 2)
+	f, all := &changePrinter{}, demoPools(t, 2)
 	all[0].Health, all[1].Health = health.Stuck, health.Healthy
 	assert.Equal(t, 1, strings.Count(show(t, f, all, health.Stuck), "\n"))
 	all[0].Health, all[1].Health = health.Healthy, health.Stuck
@@ -81,7 +81,7 @@ func TestAPoolThatLeavesTheFilterIsNotGone(t *testing.T) {
 
 // TestFollowerIsCalm: of very many pools it tells what they have in common, and once.
 func TestFollowerIsCalm(t *testing.T) {
-	f, all := &follower{limit: 2}, demoPools(t, 5000)
+	f, all := &changePrinter{maxNames: 2}, demoPools(t, 5000)
 	out := show(t, f, all)
 	lines := strings.Count(out, "\n")
 	assert.Less(t, lines, 30, out)

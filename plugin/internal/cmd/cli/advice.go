@@ -9,34 +9,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
-// guess is what people type who know other tools, and what to do here instead.
-type guess struct {
-	// command is a path below the root: empty for the root itself.
+// commandAdvice answers subcommands or flags that users know from other tools, but that one of our
+// commands does not have.
+type commandAdvice struct {
+	// command is the command's path without the program name, or "" for the root.
 	command string
-	// typed are words and flags, separated by spaces.
+	// typed lists the unknown words and flags, separated by spaces.
 	typed string
-	// advice has PLUGIN for the name of the program, and MANUAL/ before a page.
+	// advice is the answer. PLUGIN stands for the program name, and MANUAL/ for the URL of the docs.
 	advice string
 }
 
-// flagGuess is a guess at a flag of any command.
-type flagGuess struct {
-	// typed and advice are as in guess.
+// flagAdvice answers an unknown flag of any command.
+type flagAdvice struct {
+	// typed and advice are as in commandAdvice.
 	typed, advice string
-	// needsFlag is the flag that the advice recommends, if a command may lack it.
+	// needsFlag, if set, limits the advice to commands that have this flag.
 	needsFlag string
-	// needsFormat is a value that needsFlag must offer.
+	// needsFormat, if set, is a value that needsFlag must accept.
 	needsFormat string
 }
 
 const (
-	whereApprovalsAre = "approvals are files in rollout-approvals/, or the folder of the setting approvalsDir"
-	aboutSettings     = "settings are in .rollout-pin.yaml, which 'PLUGIN init --write' creates and 'PLUGIN config print' validates: see MANUAL/settings.md"
-	aboutSuppressions = "suppress a rule with the setting ignore in .rollout-pin.yaml, or today's findings with --write-baseline"
+	approvalsAdvice    = "approvals are files in rollout-approvals/, or the folder of the setting approvalsDir"
+	settingsAdvice     = "settings are in .rollout-pin.yaml, which 'PLUGIN init --write' creates and 'PLUGIN config print' validates: see MANUAL/settings.md"
+	suppressionsAdvice = "suppress a rule with the setting ignore in .rollout-pin.yaml, or today's findings with --write-baseline"
 )
 
-// guesses are tried in order, before any similar name.
-var guesses = []guess{
+// adviceByCommand is searched in order, before similar names are suggested.
+var adviceByCommand = []commandAdvice{
 	{"", "get describe status why history events top pools nodepools np md health logs diagnose debug inspect troubleshoot", "did you mean 'PLUGIN explain'?"},
 	{"", "list ls", "did you mean 'PLUGIN explain -A'?"},
 	{"", "watch", "did you mean 'PLUGIN explain --watch'?"},
@@ -49,25 +50,25 @@ var guesses = []guess{
 	{"", "pin unpin hold", "to hold a pool at its version or release it, edit its Cluster and run 'PLUGIN check' (MANUAL/guides/hold-a-pool.md); " +
 		"to pin rendered output, run 'PLUGIN render-version pin'"},
 	{"", "pause resume undo rollback restart scale", "the plugin changes no cluster: edit the manifest, and run 'PLUGIN check' to see the effect"},
-	{"", "settings configuration", aboutSettings},
-	{"", "approvals revoke", whereApprovalsAre + ": 'PLUGIN approve' writes them"},
-	{"", "ignore suppress suppressions baseline", aboutSuppressions},
+	{"", "settings configuration", settingsAdvice},
+	{"", "approvals revoke", approvalsAdvice + ": 'PLUGIN approve' writes them"},
+	{"", "ignore suppress suppressions baseline", suppressionsAdvice},
 	{"", "exit-codes exit-code exit", "exit codes are 0 (pass), 1 (findings), 2 (the command failed) and 3 (incomplete): see MANUAL/scripting.md"},
 	{"", "formats output", "choose a format with -o: see MANUAL/scripting.md"},
 
 	{"config", "view show list get", "did you mean 'PLUGIN config print'?"},
-	{"config", "init create set unset edit validate check lint", aboutSettings},
+	{"config", "init create set unset edit validate check lint", settingsAdvice},
 	{"preflight", "install setup generate create", "did you mean 'PLUGIN preflight init'?"},
 	{"preflight", "check status verify test", "did you mean 'PLUGIN preflight doctor'?"},
 	{"render-version", "bump update set", "raise the version where the RenderPin's versionFrom points, then run 'PLUGIN render-version pin'"},
 	{"render-version", "verify status validate", "did you mean 'PLUGIN render-version check'?"},
 	{"rules", "show describe get", "did you mean 'PLUGIN rules explain'?"},
 	{"rules", "search find", "did you mean 'PLUGIN rules list'?"},
-	{"rules", "disable ignore suppress", aboutSuppressions},
+	{"rules", "disable ignore suppress", suppressionsAdvice},
 	{"admission", "install init generate", "did you mean 'PLUGIN admission print'?"},
 
-	{"approve", "list ls show status --list", whereApprovalsAre + ": read them there"},
-	{"approve", "revoke remove delete --revoke --remove --delete", whereApprovalsAre + ": delete one to revoke it"},
+	{"approve", "list ls show status --list", approvalsAdvice + ": read them there"},
+	{"approve", "revoke remove delete --revoke --remove --delete", approvalsAdvice + ": delete one to revoke it"},
 	{"approve", "-m --message --comment", "use --reason"},
 	{"approve", "--expires --expiry --ttl", "use --until"},
 	{"approve", "--all", "without a POOL, everything that the change rolls is approved"},
@@ -86,14 +87,14 @@ var guesses = []guess{
 	{"check", "--head-ref --head --to", "the new side is the work tree: check that revision out, and name the old one with --base-ref"},
 }
 
-// flagGuesses are tried in order, after the guesses for one command.
-var flagGuesses = []flagGuess{
+// commonFlagAdvice is searched in order, after adviceByCommand.
+var commonFlagAdvice = []flagAdvice{
 	{typed: "--against --from --since --old --before", advice: "use --base or --base-ref", needsFlag: "base"},
 	{typed: "--from --path --dir --input --new --after", advice: "use --filename", needsFlag: "filename"},
 	{typed: "--chunk-size", advice: "lists are always paginated"},
 	{typed: "--debug", advice: "use -v=2"},
 	{typed: "--demo", advice: "only 'PLUGIN explain --demo' has a built-in sample; for the others, run 'make demo' in the plugin's repository"},
-	{typed: "--disable --skip --ignore-rule --suppress", advice: aboutSuppressions},
+	{typed: "--disable --skip --ignore-rule --suppress", advice: suppressionsAdvice},
 	{typed: "--dry-run", advice: "this command does not change the cluster"},
 	{typed: "--exclude", advice: "use --ignore", needsFlag: "ignore"},
 	{typed: "--exit-code", advice: "findings already set the exit code, see --fail-on"},
@@ -114,34 +115,34 @@ var flagGuesses = []flagGuess{
 	{typed: "--yaml", advice: "use -o yaml", needsFlag: "output", needsFormat: "yaml"},
 }
 
-// Advice answers a word or flag that a command does not know.
+// Advice returns what to do instead of typing a word or flag that cmd does not have.
 func Advice(cmd *cobra.Command, typed string) (advice string, known bool) {
 	program := cmd.Root().CommandPath()
 	path := strings.TrimSpace(strings.TrimPrefix(cmd.CommandPath(), program))
 	placeholders := strings.NewReplacer("PLUGIN", program, "MANUAL/", project.FileURL("docs/"))
 
-	for _, g := range guesses {
-		if g.command == path && slices.Contains(strings.Fields(g.typed), typed) {
-			return placeholders.Replace(g.advice), true
+	for _, entry := range adviceByCommand {
+		if entry.command == path && slices.Contains(strings.Fields(entry.typed), typed) {
+			return placeholders.Replace(entry.advice), true
 		}
 	}
-	for _, g := range flagGuesses {
-		if slices.Contains(strings.Fields(g.typed), typed) && g.fits(cmd) {
-			return placeholders.Replace(g.advice), true
+	for _, entry := range commonFlagAdvice {
+		if slices.Contains(strings.Fields(entry.typed), typed) && entry.appliesTo(cmd) {
+			return placeholders.Replace(entry.advice), true
 		}
 	}
 	return "", false
 }
 
-// fits is false for advice to use a flag or format that the command lacks too.
-func (g flagGuess) fits(cmd *cobra.Command) bool {
-	if g.needsFlag == "" {
+// appliesTo reports whether cmd has the flag and the format that the advice recommends.
+func (entry flagAdvice) appliesTo(cmd *cobra.Command) bool {
+	if entry.needsFlag == "" {
 		return true
 	}
 
-	flag := cmd.Flag(g.needsFlag)
+	flag := cmd.Flag(entry.needsFlag)
 	if flag == nil {
 		return false
 	}
-	return g.needsFormat == "" || slices.Contains(Offered(flag), g.needsFormat)
+	return entry.needsFormat == "" || slices.Contains(Completions(flag), entry.needsFormat)
 }

@@ -19,28 +19,30 @@ import (
 // Repository lists the objects of a kind in the user's repository.
 type Repository func(model.GroupKind) ([]*model.Object, error)
 
-// declared finds the manifest of the gated object, or nil. Names lists what the hook takes from
-// it, and flags are the ones that say the same.
-func (c *completion) declared(kind model.GroupKind, names func(*model.Object) []string, flags string) *model.Object {
-	return c.agreed(c.candidates(kind, flags), names, flags)
+// findInRepository returns the manifest of the gated object, or nil. usedNames extracts the names that
+// the hook takes from it. In this file, flags is the text that tells the user which flags set those
+// names instead.
+func (c *hookCompleter) findInRepository(kind model.GroupKind, usedNames func(*model.Object) []string, flags string) *model.Object {
+	return c.firstIfConsistent(c.targetCandidates(kind, flags), usedNames, flags)
 }
 
-// candidates are the manifests that may be the gated object.
-func (c *completion) candidates(kind model.GroupKind, flags string) []*model.Object {
-	return lists.Filter(c.inRepository(kind, flags), c.mayBeTarget)
+// targetCandidates returns the repository's manifests that may be the gated object.
+func (c *hookCompleter) targetCandidates(kind model.GroupKind, flags string) []*model.Object {
+	return lists.Filter(c.listRepository(kind, flags), c.mayBeTarget)
 }
 
-// inRepository renders the repository, and notes it if that fails.
-func (c *completion) inRepository(kind model.GroupKind, flags string) []*model.Object {
+// listRepository returns the repository's objects of a kind. If rendering fails, it adds a warning.
+func (c *hookCompleter) listRepository(kind model.GroupKind, flags string) []*model.Object {
 	objects, err := c.repository(kind)
-	if c.unread(err, "the repository", flags) {
+	if c.warnIfReadFailed(err, "the repository", flags) {
 		return nil
 	}
 	return objects
 }
 
-// agreed returns the first of the objects if all have the same valid names, else nil.
-func (c *completion) agreed(objects []*model.Object, names func(*model.Object) []string, flags string) *model.Object {
+// firstIfConsistent returns the first object if usedNames returns the same valid names for all.
+// Otherwise it returns nil.
+func (c *hookCompleter) firstIfConsistent(objects []*model.Object, usedNames func(*model.Object) []string, flags string) *model.Object {
 	if len(objects) == 0 {
 		return nil
 	}
@@ -48,13 +50,13 @@ func (c *completion) agreed(objects []*model.Object, names func(*model.Object) [
 	first := objects[0]
 	title := fmt.Sprintf("%s %s in %s", first.Kind, first.Name, first.Origin.File)
 	for _, other := range objects[1:] {
-		if !slices.Equal(names(first), names(other)) {
+		if !slices.Equal(usedNames(first), usedNames(other)) {
 			c.note("Warning: %s differs from the one in %s, so the defaults apply. If they are wrong, pass %s.", title, other.Origin.File, flags)
 			return nil
 		}
 	}
 	// The names end up in manifests, and in commands that the user runs.
-	if slices.ContainsFunc(names(first), isInvalidName) {
+	if slices.ContainsFunc(usedNames(first), isInvalidName) {
 		c.note("Warning: %s has a variable or an invalid name, so the defaults apply. If they are wrong, pass %s.", title, flags)
 		return nil
 	}
@@ -63,40 +65,41 @@ func (c *completion) agreed(objects []*model.Object, names func(*model.Object) [
 	return first
 }
 
-func (c *completion) mayBeTarget(o *model.Object) bool {
+func (c *hookCompleter) mayBeTarget(o *model.Object) bool {
 	if !c.hasTargetName(o) {
 		return false
 	}
-	namespace := writtenNamespace(o)
+	namespace := explicitNamespace(o)
 	return namespace == "" || c.Target.Namespace == "" || namespace == c.Target.Namespace
 }
 
-func (c *completion) hasTargetName(o *model.Object) bool {
+func (c *hookCompleter) hasTargetName(o *model.Object) bool {
 	if c.isShared() {
 		return inspect.MatchesPattern(c.ArgoCD.Pattern, o.Name)
 	}
 	return o.Name == c.Target.Name
 }
 
-// writtenNamespace is empty for a manifest that leaves its namespace to whoever applies it.
-func writtenNamespace(o *model.Object) string { return o.Get("metadata", "namespace").Text() }
+// explicitNamespace returns metadata.namespace as written, without a default.
+func explicitNamespace(o *model.Object) string { return o.Get("metadata", "namespace").Text() }
 
 func isInvalidName(name string) bool {
 	return name != "" && len(validation.IsDNS1123Subdomain(name)) > 0
 }
 
 func namesInApplication(app *model.Object) []string {
-	return []string{writtenNamespace(app), projectOf(app), app.Get("status", "controllerNamespace").Text()}
+	return []string{explicitNamespace(app), projectOf(app), app.Get("status", "controllerNamespace").Text()}
 }
 
-// declaredTarget returns the Application or the set that the repository has under the target's name, or neither.
-func (c *completion) declaredTarget() (app, set *model.Object, err error) {
-	if apps := c.candidates(manifest.Application, "--project"); len(apps) > 0 {
-		return c.agreed(apps, namesInApplication, "--project"), nil, nil
+// targetInRepository returns the repository's Application or ApplicationSet with the target's name.
+// Both results may be nil.
+func (c *hookCompleter) targetInRepository() (app, set *model.Object, err error) {
+	if apps := c.targetCandidates(manifest.Application, "--project"); len(apps) > 0 {
+		return c.firstIfConsistent(apps, namesInApplication, "--project"), nil, nil
 	}
 
 	const flags = "a pattern as --application"
-	allSets := c.inRepository(manifest.ApplicationSet, flags)
+	allSets := c.listRepository(manifest.ApplicationSet, flags)
 	sets := lists.Filter(allSets, c.mayBeTarget)
 	if len(sets) == 0 {
 		c.note("Found no Application or ApplicationSet %s. Assuming an Application, and --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
@@ -104,21 +107,22 @@ func (c *completion) declaredTarget() (app, set *model.Object, err error) {
 		return nil, nil, nil
 	}
 
-	// A token for the Applications of the wrong set would block every sync.
+	// Refuse to guess between different sets: a token for the wrong Applications would block every
+	// sync.
 	first := sets[0]
 	for _, other := range sets[1:] {
-		if patternOf(other) != patternOf(first) || c.projectOfSet(other) != c.projectOfSet(first) {
+		if namePatternOf(other) != namePatternOf(first) || c.projectOfSet(other) != c.projectOfSet(first) {
 			return nil, nil, fmt.Errorf("ApplicationSet %s generates %s in %s, and %s in %s: pass the pattern of the one to gate as --application, and its --project",
-				first.Name, shellWord(patternOf(first)), first.Origin.File, shellWord(patternOf(other)), other.Origin.File)
+				first.Name, quotePattern(namePatternOf(first)), first.Origin.File, quotePattern(namePatternOf(other)), other.Origin.File)
 		}
 	}
 
-	names := func(o *model.Object) []string { return []string{writtenNamespace(o)} }
-	return nil, c.agreed(sets, names, flags), nil
+	names := func(o *model.Object) []string { return []string{explicitNamespace(o)} }
+	return nil, c.firstIfConsistent(sets, names, flags), nil
 }
 
-// declaredSetOf names the set that generates an Application of the repository, or is "".
-func declaredSetOf(app *model.Object) string {
+// generatingSetOf returns the name of the ApplicationSet from which an Application was rendered, or "".
+func generatingSetOf(app *model.Object) string {
 	kind, key, _ := strings.Cut(app.Origin.Unit, "/")
 	if kind != manifest.ApplicationSet.Kind {
 		return ""
@@ -126,11 +130,12 @@ func declaredSetOf(app *model.Object) string {
 	return path.Base(key)
 }
 
-// warnOfGeneratingSets is for sets whose elements are not in the repository. It goes by the names that they can generate.
-func (c *completion) warnOfGeneratingSets(sets []*model.Object) {
+// warnOfGeneratingSets warns if the name pattern of a set matches the target. That covers sets whose
+// generators cannot be evaluated from the repository.
+func (c *hookCompleter) warnOfGeneratingSets(sets []*model.Object) {
 	var names []string
 	for _, set := range sets {
-		if inspect.MatchesPattern(patternOf(set), c.Target.Name) && !isInvalidName(set.Name) {
+		if inspect.MatchesPattern(namePatternOf(set), c.Target.Name) && !isInvalidName(set.Name) {
 			names = append(names, set.Name)
 		}
 	}
@@ -139,17 +144,18 @@ func (c *completion) warnOfGeneratingSets(sets []*model.Object) {
 	}
 }
 
-// declaredMembers are the repository's Applications that match the pattern, except those with a variable or an invalid name.
-func (c *completion) declaredMembers() []*model.Object {
-	return slices.DeleteFunc(c.candidates(manifest.Application, "--project"), func(app *model.Object) bool {
+// matchingAppsInRepository returns the repository's Applications that match the pattern, except those
+// that use a variable or an invalid name.
+func (c *hookCompleter) matchingAppsInRepository() []*model.Object {
+	return slices.DeleteFunc(c.targetCandidates(manifest.Application, "--project"), func(app *model.Object) bool {
 		return slices.ContainsFunc(namesInApplication(app), isInvalidName)
 	})
 }
 
-// readDeclaredKustomization is discoverFlux without a cluster.
-func (c *completion) readDeclaredKustomization() {
+// completeFluxFromRepository fills in a Flux hook from the manifest of the gated Kustomization.
+func (c *hookCompleter) completeFluxFromRepository() {
 	kind := hooks.KustomizationRef("", "").GroupKind
-	gated := c.declared(kind, namesInKustomization, "--source, --secret, --shard and --service-account")
+	gated := c.findInRepository(kind, namesInKustomization, "--source, --secret, --shard and --service-account")
 	if gated == nil {
 		return
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// skewRules say whether the versions of one revision fit together.
+// skewRules check that Kubernetes versions fit together. They need no base (previous state).
 var skewRules = []string{
 	"pin/skew", "pin/above-control-plane", "pin/max-minor-skew", "pin/legacy-kubelet-skew", "topology/skew-pinned-worker",
 	"pin/nodepool-skew", "pin/nodepool-above-cluster", "rollout/plain-skew",
@@ -19,8 +19,9 @@ var skewRules = []string{
 
 func isSkewRule(id string) bool { return slices.Contains(skewRules, id) }
 
-// holdsWithoutBase reports whether pins and skew were checked and hold, so that only the rollouts are open.
-func (c *fnCall) holdsWithoutBase(doc *report.Check) bool {
+// passesWithoutBase reports whether the version pins and skew were checked and are valid, and only the
+// prediction of rollouts is missing, for lack of a base.
+func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 	if doc.RequireComplete {
 		return false
 	}
@@ -28,33 +29,33 @@ func (c *fnCall) holdsWithoutBase(doc *report.Check) bool {
 		return false
 	}
 
-	// Any other gap means that there are no pools, or that some could not be read.
+	// Any gap in coverage other than the missing base means that pools are missing or unreadable.
 	record := coverage.Of(doc)
 	gaps := slices.Concat(record.Gaps(coverage.Rollouts, coverage.Subject), record.Gaps(coverage.Rollouts, coverage.Part), record.Gaps(coverage.Rollouts, coverage.Whole))
 	if len(gaps) != 1 || !checkrun.LacksBase(gaps[0]) {
 		return false
 	}
 
-	// A finding that somebody accepted does not hold either.
+	// A skew finding counts even if it is suppressed.
 	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
 }
 
-// plainPass puts the missing base and the routine notes into the verdict, and returns the other notes.
-func plainPass(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
-	open := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
-	important, routine := evidence.Fold(open, doc.NodePools)
+// verdictWithoutBase words the verdict for passesWithoutBase, and returns the notes that it omits.
+func verdictWithoutBase(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
+	otherNotes := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
+	important, routine := evidence.Fold(otherNotes, doc.NodePools)
 
-	holds := "pins and skew hold"
-	if slices.ContainsFunc(open, mayHideSkew) || lacksControlPlane(doc) {
-		holds += " as far as the build shows"
+	passed := "pins and skew hold"
+	if slices.ContainsFunc(otherNotes, mayHideSkew) || lacksControlPlane(doc) {
+		passed += " as far as the build shows"
 	}
 
-	parts := []string{holds, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
+	parts := []string{passed, "rollouts need a base", coverage.Of(doc).Without(coverage.Rollouts).Caveat(), routineText(routine)}
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	return strings.Join(parts, "; "), important
 }
 
-// mayHideSkew reports whether a note may stand for versions that were not compared.
+// mayHideSkew reports whether a note may mean that some versions were not compared.
 func mayHideSkew(n model.NotEvaluated) bool {
 	return n.ID == "placeholder" || slices.ContainsFunc(n.Rules, isSkewRule)
 }
@@ -66,17 +67,17 @@ func lacksControlPlane(doc *report.Check) bool {
 		return true
 	}
 
-	hasPlane := map[[2]string]bool{}
+	hasControlPlane := map[[2]string]bool{}
 	for _, r := range doc.Rollouts {
 		if strings.HasSuffix(r.Kind, "ControlPlane") {
-			hasPlane[[2]string{r.Namespace, r.Cluster}] = true
+			hasControlPlane[[2]string{r.Namespace, r.Cluster}] = true
 		}
 	}
 
 	for _, r := range doc.Rollouts {
 		isWorker := r.Kind == "MachineDeployment" || r.Kind == "MachinePool"
-		isPlain := isWorker && r.Pool == ""
-		if isPlain && !hasPlane[[2]string{r.Namespace, r.Cluster}] {
+		isOutsideTopology := isWorker && r.Pool == ""
+		if isOutsideTopology && !hasControlPlane[[2]string{r.Namespace, r.Cluster}] {
 			return true
 		}
 	}
