@@ -22,7 +22,7 @@ type Func func(w io.Writer, doc Document, c Context) error
 // Report calls the function.
 func (f Func) Report(w io.Writer, doc Document, c Context) error { return f(w, doc, c) }
 
-// WriteFindings writes findings and missing evidence as text.
+// WriteFindings writes findings and "not evaluated" notes as text.
 //
 // Deprecated: Use the Text method of a [Document].
 func WriteFindings(w io.Writer, findings []*model.Finding, missing []model.NotEvaluated, style Style) error {

@@ -16,21 +16,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/renderversion"
 )
 
-// What all reports share.
+// Types that all reports share.
 type (
 	// Document is the result of one command.
 	Document = document.Document
 	// Base is the part that reports of kind Report share.
 	Base = document.Base
-	// Summary counts what a report holds.
+	// Summary counts the objects and findings of a report.
 	Summary = document.Summary
-	// Context is what a format may need beside the document.
+	// Context holds what a format may need besides the document, such as the text style.
 	Context = document.Context
-	// Owner is the Job that a report is made by.
+	// Owner identifies the Job that created a report, for an owner reference.
 	Owner = document.Owner
-	// Style says how text may look.
+	// Style holds the options of text output, such as width and color.
 	Style = display.Style
-	// Template prints what a value has in JSON as the user wants it.
+	// Template prints the JSON form of a value with a user's template, as kubectl does.
 	Template = printer.Template
 )
 
@@ -38,9 +38,9 @@ type (
 type (
 	// Check is the document of `check`.
 	Check = check.Check
-	// CheckedCluster is one Cluster with the answer about it.
+	// CheckedCluster is the change of one Cluster, with its evaluated outcome.
 	CheckedCluster = check.CheckedCluster
-	// Unit is something that delivers manifests.
+	// Unit is rendered and applied as a whole, such as a HelmRelease or a chart.
 	Unit = check.Unit
 	// ChangedFiles accounts for the files that differ from the base revision.
 	ChangedFiles = check.ChangedFiles
@@ -50,13 +50,13 @@ type (
 type (
 	// Explain is the document of kind ExplainReport.
 	Explain = explain.Explain
-	// Table says how pools are listed, as `kubectl get` does.
+	// Table holds the options for listing pools, as `kubectl get` has them.
 	Table = explain.Table
 	// Rows are what a table shows of some pools.
 	Rows = explain.Rows
-	// RowMaker sets rows, several at the same time.
+	// RowMaker formats table rows, and can be used concurrently.
 	RowMaker = explain.RowMaker
-	// Shard is one of the parts that an explanation is made in.
+	// Shard is one part of a run of explain that is split over several processes.
 	Shard = explain.Shard
 )
 
@@ -70,72 +70,75 @@ type (
 	Render = renderversion.Render
 	// RenderObject is the verdict for one object.
 	RenderObject = renderversion.RenderObject
-	// VersionPair holds the versions of both sides.
+	// VersionPair holds an object's version before and after a change.
 	VersionPair = renderversion.VersionPair
 	// SemanticVersionPair holds the versions that are not integers.
 	SemanticVersionPair = renderversion.SemanticVersionPair
 )
 
-// Reports that are made of others.
+// Reports that combine other reports.
 type (
 	// Merged is several reports as one.
 	Merged = merge.Merged
 	// Source is a report that was merged.
 	Source = merge.Source
-	// Joined is the explanation that shards make together.
+	// Joined is the explain report that is put together from the reports of all shards.
 	Joined = merge.Joined
 )
 
 const (
 	// APIVersion of every report.
 	APIVersion = document.APIVersion
-	// MissingShard is the id of missing evidence about shards without a report.
+	// MissingShard is the id of the "not evaluated" note about shards without a report.
 	MissingShard = document.MissingShard
-	// UnreachableContext is the id of missing evidence about clusters that could not be read.
+	// UnreachableContext is the id of the "not evaluated" note about clusters that could not be read.
 	UnreachableContext = document.UnreachableContext
 	// CompatibleLint is the format that programs which read tfcapi-lint understand.
 	CompatibleLint = lint.CompatibleLint
-	// ConfigMapKey is where a ConfigMap has the report, as JSON in gzip.
+	// ConfigMapKey is the key under which a ConfigMap stores the report, as gzipped JSON.
 	ConfigMapKey = ci.ConfigMapKey
-	// ReportLabel of a ConfigMap with a report names the command.
+	// ReportLabel is the label of a stored report. Its value names the command.
 	ReportLabel = ci.ReportLabel
 )
 
-// NewCheck makes the document of judged changes with what was found in them.
+// NewCheck returns the report for evaluated Cluster changes and their findings. The profile is the
+// version of Cluster API's rules for per-pool Kubernetes versions that was applied.
 func NewCheck(profile string, clusters []CheckedCluster, found model.Result) *Check {
 	return check.New(profile, clusters, found)
 }
 
-// CheckOf makes the document of an evaluation, whose verdicts are final.
+// CheckOf returns the report for the result of a whole evaluation.
 func CheckOf(profile string, r *evaluate.Result) *Check { return check.Of(profile, r) }
 
-// SortKeys are the orders of a Table that have a name.
+// SortKeys returns the named sort orders of a Table.
 func SortKeys() []string { return explain.SortKeys() }
 
-// States lists the names of all states, those that ask for attention first.
+// States returns the names of all pool states, those that need attention first.
 func States() []string { return explain.States() }
 
-// ParseShard reads "3/100".
+// ParseShard parses an index and a count, such as "3/100".
 func ParseShard(text string) (Shard, error) { return explain.ParseShard(text) }
 
 // IsShard reports whether a report is that of a shard.
 func IsShard(data []byte) bool { return merge.IsShard(data) }
 
-// Agreed are the findings of several runs about objects, and once those about the settings
-// that every run gave.
+// Agreed merges the findings of several runs. It keeps all findings about objects. A finding about the
+// settings is kept once, and only if every run reported it.
 func Agreed(runs [][]model.Finding) []model.Finding { return merge.Agreed(runs) }
 
 // TemplateFormats lists the formats that take a template, as in jsonpath=TEMPLATE.
 func TemplateFormats() []string { return printer.TemplateFormats() }
 
-// NewTemplate reads a format with its template; nil when the format is none of TemplateFormats.
+// NewTemplate parses a format such as jsonpath=TEMPLATE. It returns nil if the format is not one of
+// TemplateFormats.
 func NewTemplate(format string) (*Template, error) { return printer.NewTemplate(format) }
 
-// YAML prints the value whole.
+// YAML returns a Template that prints the whole value as YAML.
 func YAML() *Template { return printer.YAML() }
 
-// Conceal hides secret values in every text of a document, before a format escapes or wraps
-// them. Secrets is called only if the document shows values: finding them reads the whole input.
+// Conceal masks secret values in every text of a document. It must run before a format escapes or wraps
+// the texts. The secrets function scans the whole input, so it is called only if the document shows
+// values.
 func Conceal(doc Document, secrets func() *mask.Secrets) {
 	roots, quotesValues := []any{doc}, false
 	switch d := doc.(type) {
@@ -152,30 +155,31 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	}
 }
 
-// MaskOutput passes a finished report through hide; of JSON, only the string values.
+// MaskOutput passes a finished report through hide. In JSON, only string values are passed.
 func MaskOutput(output []byte, hide func(string) string) string {
 	return conceal.MaskOutput(output, hide)
 }
 
-// Clean redacts secrets in one line of the input, and shows what a terminal acts on as escapes.
+// Clean redacts secrets in one line of input, and escapes terminal control characters.
 func Clean(s string) string { return display.Clean(s) }
 
 // Sanitize makes text safe for a CI log: it redacts secrets and escapes the runners' commands.
 func Sanitize(text string) string { return display.Sanitize(text) }
 
-// Some names the first of a list and counts the others; limit 0 names all.
+// Some joins the first limit items of a list and counts the others. Limit 0 joins all.
 func Some(list []string, limit int) string { return display.Some(list, limit) }
 
-// About names an object and a part of it, cleaned: "Cluster default/c1, MachineDeployment/md-0".
+// About returns the printable name of an object and a part of it, such as "Cluster default/c1,
+// MachineDeployment/md-0".
 func About(o *model.ObjectRef, subject string) string { return document.About(o, subject) }
 
 // ObjectName is the name of an object as -o name prints it.
 func ObjectName(o *model.ObjectRef) string { return document.ObjectName(o) }
 
-// Place is "file:line:column", cleaned, with the template that the text came from.
+// Place returns "file:line:column" for printing, with the template that the text came from.
 func Place(at model.Position) string { return document.Place(at) }
 
-// RuleURL is the page of a rule.
+// RuleURL returns the address of a rule's documentation.
 func RuleURL(id string) string { return ci.RuleURL(id) }
 
 // Pointers returns a pointer to each element.

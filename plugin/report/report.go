@@ -26,9 +26,10 @@ type Format struct {
 	Report func(w io.Writer, doc Document, c Context) error
 	// Only limits the format to some commands; empty means all.
 	Only []string
-	// Rows tells that the format shows no more of many pools than their rows.
+	// Rows is true if the format needs only the table rows of the pools, so that their details can be
+	// dropped.
 	Rows bool
-	// Reasons tells that such a format says why something is not evaluated.
+	// Reasons is true if a Rows format also says why something was not evaluated.
 	Reasons bool
 }
 
@@ -54,7 +55,7 @@ func Formats() []Format {
 	}
 }
 
-// FormatsOf lists those that a command has.
+// FormatsOf lists the formats that a command supports.
 func FormatsOf(command string) []Format {
 	return lists.Filter(Formats(), func(f Format) bool { return len(f.Only) == 0 || slices.Contains(f.Only, command) })
 }
@@ -69,8 +70,7 @@ func Lookup(name, command string) (Format, error) {
 	return known[i], nil
 }
 
-// UnknownFormat is the error about a format that is none of the known ones, and no
-// template.
+// UnknownFormat returns the error for an unknown format name, with the closest known name.
 func UnknownFormat(name string, known []string) error {
 	known = append(slices.Clone(known), printer.TemplateFormats()...)
 	if near, ok := model.Nearest(name, known); ok {

@@ -12,9 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 )
 
-// Closest is the object whose file shares most folders with a path, nil when that does
-// not decide: folders of environments hold objects of the same names. The files may be
-// those of a revision.
+// Closest picks, among objects of the same name, the one whose file shares most leading folders with
+// the path name. It returns nil for a tie. File names may have the prefix "revision:".
 func Closest(list []*model.Object, name, revision string) *model.Object {
 	if len(list) == 1 {
 		return list[0]
@@ -22,7 +21,7 @@ func Closest(list []*model.Object, name, revision string) *model.Object {
 	var best *model.Object
 	most := -1
 	for _, o := range list {
-		switch n := together(strings.TrimPrefix(o.Origin.File, revision+":"), strings.TrimPrefix(name, revision+":")); {
+		switch n := commonFolderCount(strings.TrimPrefix(o.Origin.File, revision+":"), strings.TrimPrefix(name, revision+":")); {
 		case n > most:
 			best, most = o, n
 		case n == most:
@@ -32,18 +31,17 @@ func Closest(list []*model.Object, name, revision string) *model.Object {
 	return best
 }
 
-// Equal reports whether two objects have the same content; nil is none.
+// Equal reports whether two objects have the same content. Nil equals only nil.
 func Equal(a, b *model.Object) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	x, err := a.Plain()
-	y, problem := b.Plain()
-	return err == nil && problem == nil && reflect.DeepEqual(x, y)
+	x, errA := a.Plain()
+	y, errB := b.Plain()
+	return errA == nil && errB == nil && reflect.DeepEqual(x, y)
 }
 
-// together counts the folders that two paths share.
-func together(a, b string) int {
+func commonFolderCount(a, b string) int {
 	x, y := folders(a), folders(b)
 	n := 0
 	for n < len(x) && n < len(y) && x[n] == y[n] {
@@ -59,8 +57,8 @@ func folders(name string) []string {
 	return strings.Split(filepath.ToSlash(name), "/")
 }
 
-// Repository is the root of the git repository that holds a path, which need not
-// exist any more, relative to the working directory.
+// Repository returns the root of the git repository that holds a path, relative to the working
+// directory. The path need not exist any more.
 func Repository(ctx context.Context, name string) (string, error) {
 	dir, _, err := files.ExistingDir(name)
 	if err != nil {

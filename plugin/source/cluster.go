@@ -7,66 +7,64 @@ import (
 )
 
 type (
-	// Getter gives access to a cluster; the flags of cli-runtime do.
+	// Getter gives access to a cluster. The ConfigFlags of cli-runtime implement it.
 	Getter = cluster.Getter
 	// Cluster reads lists and single objects from one cluster. It cannot write.
 	Cluster = cluster.Cluster
 	// Resource is a kind that a command reads from clusters.
 	Resource = cluster.Resource
-	// Listing is what is wanted of one resource.
+	// Listing is a request to list one resource.
 	Listing = cluster.Listing
-	// Reading is what lists gave. It knows which kinds and namespaces could not be listed.
+	// Reading is the result of lists, with the kinds and namespaces that could not be listed.
 	Reading = cluster.Reading
-	// Watch reads one cluster for a long time, in rounds.
+	// Watch keeps the objects of one cluster up to date, for a command that reads them repeatedly.
 	Watch = cluster.Watch
-	// Change tells that a watched object came, changed or went.
+	// Change reports that a watched object was added, changed or deleted.
 	Change = cluster.Change
-	// Lease keeps watched what a result was made from.
+	// Lease keeps the objects watched from which a result was computed.
 	Lease = cluster.Lease
 )
 
-// TemplateEvidence is what is missing without the objects that others refer to.
+// TemplateEvidence is the id of the "not evaluated" note about a referenced object that could not be
+// read.
 const TemplateEvidence = cluster.TemplateEvidence
 
-// NewCluster prepares the access; the first request follows with the first list.
+// NewCluster returns a client for a cluster. It sends no request yet.
 func NewCluster(getter Getter, name string) (*Cluster, error) {
 	return cluster.NewCluster(getter, name)
 }
 
-// NewWatch prepares the access to the cluster of a context. Access is called for every
-// connection, and should load the kubeconfig again. Pause is the time from the end of a poll
-// to the next.
+// NewWatch returns a Watch for the kubeconfig context name. The access function is called for every
+// connection, and should reload the kubeconfig. The pause function returns the time between polls.
 func NewWatch(name string, access func() Getter, pause func(begun time.Time) time.Duration) *Watch {
 	return cluster.NewWatch(name, access, pause)
 }
 
-// Roles are the ClusterRoles that permit what the commands read, by file name.
+// Roles returns the ClusterRoles that the commands need, by file name.
 func Roles() (map[string][]byte, error) { return cluster.Roles() }
 
-// PoolResources are the kinds that lie beside NodePools.
+// PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return cluster.PoolResources() }
 
-// ClusterPoolResources are the kinds that own machines in Cluster API, but for
-// MachineDeployments, with their Clusters.
-func ClusterPoolResources() []Resource { return cluster.OwnPoolResources() }
+// ClusterPoolResources returns Clusters, MachinePools and control planes.
+func ClusterPoolResources() []Resource { return cluster.ClusterPoolResources() }
 
-// ClusterNames are the kinds of clusters that pools belong to, as metadata. Nothing can
-// be divided without them, but one of the two need not be installed.
-func ClusterNames() []Resource { return cluster.NamesOfClusters() }
+// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func ClusterNames() []Resource { return cluster.ClusterNames() }
 
-// PoolNames are the kinds of pools, with the clusters that they name.
+// PoolNames returns all kinds of pools, for dividing them among shards.
 func PoolNames() []Resource { return cluster.PoolNames() }
 
-// WorkerResources are MachineDeployments with what they own.
+// WorkerResources returns MachineDeployments, MachineSets and Machines.
 func WorkerResources() []Resource { return cluster.WorkerResources() }
 
-// ControlPlaneResources are the kinds of the control-plane namespaces.
+// ControlPlaneResources returns the kinds in HyperShift's control-plane namespaces.
 func ControlPlaneResources() []Resource { return cluster.ControlPlaneResources() }
 
-// SecretResource are Secrets, as metadata.
+// SecretResource returns Secrets, which are listed as metadata only.
 func SecretResource() Resource { return cluster.SecretResource() }
 
-// ConfigMapResource are ConfigMaps, read one by one.
+// ConfigMapResource returns ConfigMaps, which are read one by one.
 func ConfigMapResource() Resource { return cluster.ConfigMapResource() }
 
 // ExplainResources is everything that `explain` reads.

@@ -7,21 +7,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// Document is one prepared document, with or without apiVersion and kind: its
-// tree has no aliases, merge keys or comments, a bounded depth and the
-// positions of the file. It must not be changed.
+// Document is one parsed document, with or without apiVersion and kind. Its tree has the positions of
+// the file, a bounded depth, and no aliases, merge keys or comments. It must not be changed.
 type Document struct {
 	model.Value
 	// File as the user named it; Index counts its documents that have content,
 	// from 0.
 	File  string
 	Index int
-	// FirstLine is what stands above the content and is no mere comment, such as #cloud-config.
+	// FirstLine is a meaningful comment above the content, such as #cloud-config.
 	FirstLine string
 }
 
-// Documents reads every document of what the options name, lists as they are.
-// Kinds, Namespace and Tolerant mean nothing here. Without Inputs, kubectl's warnings are text like any other.
+// Documents reads every document that the options name, without unpacking lists. It ignores Kinds,
+// Namespace and Tolerant. Unless Inputs is set, kubectl's warnings are read as ordinary text.
 func Documents(ctx context.Context, o Options) ([]Document, error) {
 	o.Tolerant = false
 	var out []Document
@@ -29,15 +28,14 @@ func Documents(ctx context.Context, o Options) ([]Document, error) {
 		out = append(out, publicDocument(d, file, index))
 		return nil
 	}}
-	if _, err := read(ctx, o, m, false); err != nil {
+	if _, err := read(ctx, o, m, asDocuments); err != nil {
 		return nil, err
 	}
 	return out, nil
 }
 
-// ParseDocuments reads the documents of a text in memory, for example one that
-// was embedded in another. The name stands in positions and errors, which are
-// of type *Error.
+// ParseDocuments parses a text in memory, such as one embedded in another document. The name appears in
+// positions and in errors, which are of type *Error.
 func ParseDocuments(name string, text []byte, limits Limits) ([]Document, error) {
 	trees, err := yamlscan.Parse(name, text, limits)
 	if err != nil {

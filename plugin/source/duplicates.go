@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// takeLast corrects the identity of an object whose apiVersion or kind stands
-// twice: kubectl takes the last one.
-func takeLast(o *model.Object) {
+// useLastTypeMeta takes the last apiVersion and kind of an object that repeats these keys, as kubectl
+// does.
+func useLastTypeMeta(o *model.Object) {
 	if len(o.Repeats()) == 0 {
 		return
 	}
@@ -24,14 +24,13 @@ func takeLast(o *model.Object) {
 	}
 }
 
-// ambiguous reports whether an object could be of another kind.
-func ambiguous(o *model.Object) bool {
+func hasAmbiguousKind(o *model.Object) bool {
 	return slices.ContainsFunc(o.Repeats(), func(r tree.Repeat) bool { return r.Key == "apiVersion" || r.Key == "kind" })
 }
 
-// errTwice is the error about a key of a list. Its objects cannot tell about it,
-// since which of them are meant is not known.
-func errTwice(r tree.Repeat, origin model.Origin) error {
+// repeatedListKeyError returns the error for a List with a repeated key. It cannot be a finding about
+// the items, since it is unknown which items are meant.
+func repeatedListKeyError(r tree.Repeat, origin model.Origin) error {
 	first, second := r.First, r.Second
 	if second.Line < first.Line {
 		first, second = second, first

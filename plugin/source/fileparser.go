@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// fileParser parses whole files in memory for the repository pipeline.
+// fileParser parses whole files in memory for package pipeline, which renders a repository.
 type fileParser struct {
 	kinds  func(model.GroupKind) bool
 	limits Limits
@@ -27,16 +27,19 @@ type fileParser struct {
 
 func newFileParser(kinds func(model.GroupKind) bool, limits Limits) manifest.Parser {
 	if kinds != nil {
-		kinds = askedOnce(kinds)
+		kinds = memoizeKinds(kinds)
 	}
 	return (&fileParser{kinds: kinds, limits: input.WithDefaults(limits)}).parse
 }
 
 var aliasToken = regexp.MustCompile(`(?m)(^|[\s,\[{])\*[\w-]`)
 
-// fewAliases can make a text at most some thousand times larger.
+// fewAliases is the number of YAML aliases from which a broken file counts as unsafe. Fewer can expand
+// a text only some thousand times.
 const fewAliases = 20
 
+// parse implements manifest.Parser. The text begins at the given line of its file; 0 means rendered
+// text.
 func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 	f := &manifest.File{
 		Encrypted:     bytes.Contains(text, []byte("kind: "+manifest.Ciphertext)),
@@ -44,9 +47,9 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		SkipRendering: bytes.Contains(text, []byte("+argocd:skip-file-rendering")),
 	}
 	if line > 0 && (!files.IsText(name, text) || int64(len(text)) > p.limits.ParseBytes) {
-		p.stream(f, name, text)
+		p.parseAsStream(f, name, text)
 	} else {
-		p.documents(f, name, text, line)
+		p.parseDocuments(f, name, text, line)
 	}
 	if f.Err == nil {
 		f.Stats.Files = 1
@@ -59,7 +62,7 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 	return f
 }
 
-func (p *fileParser) documents(f *manifest.File, name string, text []byte, line int) {
+func (p *fileParser) parseDocuments(f *manifest.File, name string, text []byte, line int) {
 	scanner, ok := p.scanners.Get().(*yamlscan.Scanner)
 	if !ok {
 		scanner = yamlscan.NewScanner(p.limits)
@@ -68,7 +71,7 @@ func (p *fileParser) documents(f *manifest.File, name string, text []byte, line 
 
 	index := 0
 	take := func(d yamlscan.Document) {
-		p.take(f, name, index, d)
+		p.addDocument(f, name, index, d)
 		index++
 	}
 	fail := func(err error, broken []byte) {
@@ -77,10 +80,10 @@ func (p *fileParser) documents(f *manifest.File, name string, text []byte, line 
 	scanner.Scan(name, text, line, take, fail)
 }
 
-// stream reads archives, other encodings and lists that are too long to parse at once.
-func (p *fileParser) stream(f *manifest.File, name string, text []byte) {
+// parseAsStream reads archives, other encodings and lists that are too long to parse at once.
+func (p *fileParser) parseAsStream(f *manifest.File, name string, text []byte) {
 	m := &yamlscan.Merger{Document: func(file string, index int, d yamlscan.Document) error {
-		p.take(f, file, index, d)
+		p.addDocument(f, file, index, d)
 		return nil
 	}}
 	stream := yamlscan.NewStream(yamlscan.Options{Limits: p.limits, Workers: 1, Objects: true, Drop: input.Unwanted(p.kinds)})
@@ -95,7 +98,8 @@ func (p *fileParser) stream(f *manifest.File, name string, text []byte) {
 // kustomizeGroups are those of documents that configure kustomize and reach no cluster.
 var kustomizeGroups = []string{"kustomize.config.k8s.io", "builtin", "viaduct.ai"}
 
-func (p *fileParser) take(f *manifest.File, name string, index int, d yamlscan.Document) {
+// addDocument adds the objects of a document to the file, and records what sort of content they are.
+func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yamlscan.Document) {
 	if group, _, _ := strings.Cut(d.Find("apiVersion").Text(), "/"); slices.Contains(kustomizeGroups, group) {
 		f.Other = append(f.Other, d.Value)
 		f.Stats.Documents++
@@ -103,15 +107,18 @@ func (p *fileParser) take(f *manifest.File, name string, index int, d yamlscan.D
 	}
 	c := collector{kinds: p.kinds, origin: model.Origin{File: name, Document: index, Template: d.Template}}
 	c.skip = func(o *model.Object) { manifest.Skip(f, o) }
-	if c.document(d); c.err != nil {
+	c.addDocument(d)
+	if c.err != nil {
 		recordError(f, name, c.err, true)
 	}
 	if c.out.stats.Documents == 0 {
 		f.Other = append(f.Other, d.Value)
 	}
+
 	f.Stats.Add(c.out.stats)
 	for _, o := range c.out.objects {
-		f.Objects, f.Content = append(f.Objects, o), f.Content|manifest.ContentOf(o.GroupKind())
+		f.Objects = append(f.Objects, o)
+		f.Content |= manifest.ContentOf(o.GroupKind())
 		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.Describes(model.GroupKind{Group: group}) {
 			f.Content |= manifest.Machines
 		}
@@ -126,5 +133,6 @@ func recordError(f *manifest.File, name string, err error, relevant bool) {
 	if known, ok := errors.AsType[*Error](input.FileError(name, err)); ok && (f.Err == nil || relevant && !f.Relevant) {
 		f.Err = &manifest.Error{Position: known.Position, Problem: known.Problem, Err: known.Err}
 	}
-	f.Relevant, f.Unsafe = f.Relevant || relevant, f.Unsafe || errors.Is(err, ErrLimit)
+	f.Relevant = f.Relevant || relevant
+	f.Unsafe = f.Unsafe || errors.Is(err, ErrLimit)
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 )
 
-// MergeBase finds the commit that A...B stands for: the last one that both have, which a
-// branch is compared with. B must be checked out. Any other revision is returned as it is.
+// MergeBase resolves "A...B" to the merge base of A and B, in the repository around the path near. B
+// must be checked out. Any other revision is returned unchanged.
 func MergeBase(ctx context.Context, near, ref string) (string, error) {
 	a, b, between := strings.Cut(ref, "...")
 	if !between {
@@ -28,7 +28,7 @@ func MergeBase(ctx context.Context, near, ref string) (string, error) {
 	return out[:min(len(out), 12)], nil
 }
 
-// Ahead reports whether a revision has commits that the working tree is not made from.
+// Ahead reports whether a revision has commits that HEAD lacks.
 func Ahead(ctx context.Context, near, ref string) bool {
 	dir, _, err := files.ExistingDir(near)
 	if err != nil {
@@ -38,14 +38,14 @@ func Ahead(ctx context.Context, near, ref string) bool {
 	return err == nil && out != ""
 }
 
-// Tracked reports whether the repository around a file has it now.
+// Tracked reports whether git tracks a file.
 func Tracked(ctx context.Context, name string) bool {
 	out, err := git.Run(ctx, filepath.Dir(name), "ls-files", "--", filepath.Base(name))
 	return err == nil && out != ""
 }
 
-// Differs reports whether a file or folder is not what a revision has. What git cannot
-// compare counts as different.
+// Differs reports whether a file or folder differs from a revision. What git cannot compare counts as
+// different.
 func Differs(ctx context.Context, ref, name string) bool {
 	dir, rest, err := files.ExistingDir(name)
 	if err == nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// Budgets of a module tree. Pool modules are a few dozen files of a few
-// kilobytes; the limits only stop what cannot be one.
+// Limits of a module tree. Pool modules have a few dozen small files, so these only stop the wrong
+// directory from being read.
 const (
 	moduleFileLimit = 4 << 20
 	moduleTreeLimit = 256 << 20
@@ -22,10 +22,9 @@ const (
 	moduleDepth     = 32
 )
 
-// ModuleTree reads a directory of Terraform or OpenTofu modules into memory.
-// Links are followed inside the directory only; what leads out of it or nowhere
-// is listed as refused. Hidden directories are skipped, and so are large files
-// that no runtime reads.
+// ModuleTree reads a directory of Terraform or OpenTofu modules into memory. Symlinks that are broken
+// or lead outside are listed as refused. Hidden entries are skipped, and so are large files that
+// Terraform does not read.
 func ModuleTree(dir string) (*module.Tree, error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -35,7 +34,7 @@ func ModuleTree(dir string) (*module.Tree, error) {
 	r := &moduleReader{root: root, tree: &module.Tree{
 		Name: filepath.ToSlash(filepath.Clean(dir)), Files: map[string][]byte{}, Refused: map[string]string{},
 	}}
-	if err := r.directory(".", nil); err != nil {
+	if err := r.readDir(".", nil); err != nil {
 		return nil, fmt.Errorf("read module %s: %w", dir, err)
 	}
 	return r.tree, nil
@@ -47,34 +46,33 @@ type moduleReader struct {
 	size int64
 }
 
-// directory reads one directory; above are the directories on the way to it,
-// so that a link cannot lead in circles.
-func (r *moduleReader) directory(dir string, above []fs.FileInfo) error {
+// readDir reads one directory. The ancestors serve to detect symlink loops.
+func (r *moduleReader) readDir(dir string, ancestors []fs.FileInfo) error {
 	info, err := r.root.Stat(dir)
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(above, func(a fs.FileInfo) bool { return os.SameFile(a, info) }) {
+	if slices.ContainsFunc(ancestors, func(a fs.FileInfo) bool { return os.SameFile(a, info) }) {
 		r.tree.Refused[dir] = "symlink loop"
 		return nil
 	}
-	if len(above) >= moduleDepth {
+	if len(ancestors) >= moduleDepth {
 		return fmt.Errorf("%s: more than %d directories deep", dir, moduleDepth)
 	}
 	entries, err := fs.ReadDir(r.root.FS(), dir)
 	if err != nil {
 		return err
 	}
-	above = append(slices.Clone(above), info)
+	ancestors = append(slices.Clone(ancestors), info)
 	for _, e := range entries {
-		if err := r.entry(path.Join(dir, e.Name()), e, above); err != nil {
+		if err := r.readEntry(path.Join(dir, e.Name()), e, ancestors); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *moduleReader) entry(name string, e fs.DirEntry, above []fs.FileInfo) error {
+func (r *moduleReader) readEntry(name string, e fs.DirEntry, ancestors []fs.FileInfo) error {
 	if strings.HasPrefix(e.Name(), ".") {
 		return nil
 	}
@@ -86,14 +84,14 @@ func (r *moduleReader) entry(name string, e fs.DirEntry, above []fs.FileInfo) er
 	case err != nil:
 		return err
 	case info.IsDir():
-		return r.directory(name, above)
+		return r.readDir(name, ancestors)
 	case !info.Mode().IsRegular():
 		return nil
 	}
-	return r.file(name, info.Size())
+	return r.readFile(name, info.Size())
 }
 
-func (r *moduleReader) file(name string, size int64) error {
+func (r *moduleReader) readFile(name string, size int64) error {
 	if size > moduleFileLimit {
 		if module.IsModuleFile(name) {
 			return fmt.Errorf("%s: larger than %d bytes", name, moduleFileLimit)

@@ -20,27 +20,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// Pipeline translates the options for the repository pipeline. It is for the commands of
-// this module; other programs call Load.
+// Pipeline translates the options for package pipeline, which renders the units (Flux and Argo CD
+// objects, charts and kustomizations) of a repository. It is for this module's commands; other programs
+// call Load.
 func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	if wanted := o.Kinds; wanted != nil && o.Variables != nil {
-		o.Kinds = withDelivery(wanted)
+		o.Kinds = withRenderKinds(wanted)
 	}
-	options := pipeline.Options{Parse: newFileParser(withDelivery(o.Kinds), o.Limits), Namespace: o.Namespace}
+	options := pipeline.Options{Parse: newFileParser(withRenderKinds(o.Kinds), o.Limits), Namespace: o.Namespace}
 	in := pipeline.Input{
 		Filenames: o.Filenames, Kustomize: o.Kustomize, Recursive: o.Recursive, Context: o.Follow,
 		Ignored: func(name string) bool { return files.Ignored(o.Ignore, name) }, Stream: o.stream, Check: files.RefusePatch,
 	}
 	if v := o.Variables; v != nil {
-		// Rendering adds secrets while it reads them, so it reads a copy.
+		// Rendering adds to v.secrets while it reads them, so it gets a copy to read.
 		in.Variables, in.Secret = v.given, (&Variables{secrets: maps.Clone(v.secrets)}).isSecret
-		options.Conceal = v.conceal
+		options.Conceal = v.addSecret
 	}
 	return options, in
 }
 
-// withDelivery adds the kinds that rendering needs.
-func withDelivery(wanted func(model.GroupKind) bool) func(model.GroupKind) bool {
+// withRenderKinds extends a kind filter by the kinds that define units or hold their values.
+func withRenderKinds(wanted func(model.GroupKind) bool) func(model.GroupKind) bool {
 	if wanted == nil {
 		return nil
 	}
@@ -49,17 +50,19 @@ func withDelivery(wanted func(model.GroupKind) bool) func(model.GroupKind) bool 
 	}
 }
 
-// rendered puts the output of all units into one snapshot.
-func (o Options) rendered(ctx context.Context) (*model.Snapshot, error) {
+// renderSnapshot puts the output of all selected units into one snapshot.
+func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx)
 	defer done()
-	side, err := o.side(ctx)
+	side, err := o.loadSide(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, u := range side.Selected() {
 		for _, gap := range u.Gaps {
-			if o.Kustomize != "" && u.Definition == nil || !o.Tolerant && pipeline.Fatal(u, gap) {
+			// A gap is a part that could not be rendered. It is always an error in the folder of --kustomize.
+			isNamedKustomization := o.Kustomize != "" && u.Definition == nil
+			if isNamedKustomization || !o.Tolerant && pipeline.Fatal(u, gap) {
 				return nil, pipeline.Fault(u, gap)
 			}
 		}
@@ -67,14 +70,18 @@ func (o Options) rendered(ctx context.Context) (*model.Snapshot, error) {
 			o.Variables.applied[u.Definition.Origin.File+" "+u.Name] = u.Rendered()
 		}
 	}
+
+	// Drop the kinds that were read only for rendering.
 	s := side.Snapshot()
 	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), func(gk model.GroupKind) bool { return !o.Kinds(gk) }) {
 		return s, nil
 	}
-	return s.Without(func(object *model.Object) bool { return !o.Kinds(object.GroupKind()) && !ambiguous(object) }), nil
+	return s.Without(func(object *model.Object) bool { return !o.Kinds(object.GroupKind()) && !hasAmbiguousKind(object) }), nil
 }
 
-func (o Options) side(ctx context.Context) (*pipeline.Side, error) {
+// loadSide renders the working tree, or the revision. Plain manifests at a revision are only streamed,
+// which is faster.
+func (o Options) loadSide(ctx context.Context) (*pipeline.Side, error) {
 	options, in := o.Pipeline()
 	if o.Revision == "" {
 		return pipeline.Load(ctx, options, in)

@@ -14,11 +14,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// ErrAbsent is why a file cannot be read that a revision does not have.
+// ErrAbsent means that a git revision does not have the file.
 var ErrAbsent = errors.New("the revision has no such file")
 
-// ReadFile returns the content of one file, at a git revision unless that is "".
-// Errors name the file as the caller did, with the revision in front.
+// ReadFile returns the content of a file at the git revision ref, or in the working tree if ref is "".
+// Errors name the file as "ref:name".
 func ReadFile(ctx context.Context, ref, name string) ([]byte, error) {
 	limits := input.WithDefaults(Limits{})
 	if ref == "" {

@@ -9,9 +9,9 @@
 //   - cluster lists and watches a cluster.
 //   - input, trim hold what those share: limits, errors, and the kinds and fields that are left out.
 //
-// Text passes through package inputfile, unless it is a render. Inputs are classified once, by their
-// content, and plain input is streamed. Kinds that cannot matter are dropped without being parsed. A fault is a
-// manifest.Error with a position; Error remains because it is exported.
+// All text that is not rendered is decoded by package inputfile. Inputs are classified once, by their
+// content, and plain manifests are streamed. Unwanted kinds are dropped without being parsed. Errors
+// are a manifest.Error internally, and are converted to the public Error.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package source
@@ -35,11 +35,11 @@ import (
 )
 
 type (
-	// Limits bound what input may cost, so that a hostile or a mistaken file ends in a clear
-	// error instead of an exhausted machine. A zero field stands for its default.
+	// Limits bound the size of the input, so that a hostile or wrong file gives a clear error instead
+	// of exhausting the machine. A zero field means its default.
 	Limits = input.Limits
-	// Error says which place of the input cannot be used and why. Its text never holds
-	// content of the file: that could be a secret.
+	// Error says where and why the input cannot be used. It never quotes the file, which could hold a
+	// secret.
 	Error = input.Error
 )
 
@@ -73,42 +73,44 @@ type Options struct {
 	Tolerant bool
 	// Workers bounds parallel decoding; 0 means GOMAXPROCS.
 	Workers int
-	// Variables, when not nil, fill placeholders such as ${NAME} in.
+	// Variables, if not nil, are substituted for placeholders such as ${NAME}.
 	Variables *Variables
-	// Follow takes the rest of the git repository into account, whose Flux and Argo CD
-	// objects may deliver the input.
+	// Follow also reads the rest of the git repository, whose Flux and Argo CD objects may apply the
+	// input.
 	Follow bool
-	// Retarget has no effect of its own: whatever a Flux Kustomization builds is put into
-	// its targetNamespace.
+	// Retarget has no effect. A Flux Kustomization's targetNamespace is always applied.
 	Retarget bool
 	// Limits bound what the input may cost.
 	Limits Limits
-	// Inputs, unless nil, is told what the named files hold. It is for the commands of this module.
+	// Inputs, if not nil, receives what sort of content each named file has. It is for this module's
+	// commands.
 	Inputs *coverage.Inputs
 
-	// recordings, unless nil, keep what comes from pipes.
+	// recordings, if not nil, keeps piped input, so that it can be read again.
 	recordings files.Recordings
 }
 
-// Load reads everything that the options name. The first thing in input order
-// that cannot be read is the error, usually an *Error.
+// Load reads everything that the options name. It returns the first error in input order, usually an
+// *Error.
 func Load(ctx context.Context, o Options) (*model.Snapshot, error) {
-	s, err := o.rendered(ctx)
+	s, err := o.renderSnapshot(ctx)
 	return s, input.PublicError(err)
 }
 
-// stream reads the files as plain manifests. It leaves out folders that have to be
-// rendered, and reports whether there are any.
+// stream reads the files as plain manifests, and reports whether it skipped folders that need
+// rendering. Piped input is read a second time if it contains a Kustomization that defines its
+// variables.
 func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	if o.Variables == nil {
 		return loadOnce(ctx, o)
 	}
-	o.Variables, o.recordings = o.Variables.forStream(), files.Recordings{}
+	o.Variables = o.Variables.forStream()
+	o.recordings = files.Recordings{}
 	streamed, err := loadOnce(ctx, o)
 	switch {
 	case err != nil, !o.recordings.Replayable():
 		return streamed, err
-	case o.Variables.assume(streamed.Objects):
+	case o.Variables.adoptPostBuildValues(streamed.Objects):
 		return loadOnce(ctx, o)
 	case o.Follow:
 		return o.withTrackedObject(ctx, streamed), nil
@@ -116,22 +118,23 @@ func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	return streamed, nil
 }
 
-// withTrackedObject adds one object of a dropped kind, if only its tracking labels can name the
-// unit that was piped. Otherwise a unit with nothing left but workloads would lose its last pool unseen.
+// withTrackedObject handles piped output that has none of the wanted kinds. It adds one object whose
+// Flux or Argo CD labels show which unit (such as an Application) the output belongs to. Otherwise the
+// deletion of that unit's last pool would go unnoticed.
 func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Streamed) pipeline.Streamed {
-	mayBeMarked := func(gk model.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
-	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeMarked) {
+	mayBeTracked := func(gk model.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
+	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeTracked) {
 		return streamed
 	}
 	o.Kinds = nil
-	whole, err := loadOnce(ctx, o)
+	unfiltered, err := loadOnce(ctx, o)
 	if err != nil {
 		return streamed // dropped kinds are not checked for errors
 	}
-	for _, tracked := range whole.Objects.Every() {
+	for _, tracked := range unfiltered.Objects.Every() {
 		if inventory.MayNameUnit([]*model.Object{tracked}) {
-			whole.Objects = whole.Objects.Without(func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD })
-			return whole
+			unfiltered.Objects = unfiltered.Objects.Without(func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD })
+			return unfiltered
 		}
 	}
 	return streamed
@@ -139,25 +142,25 @@ func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Stream
 
 func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 	if o.Kinds != nil {
-		o.Kinds = askedOnce(o.Kinds)
+		o.Kinds = memoizeKinds(o.Kinds)
 	}
 	b, shapes := model.NewBuilder(), new(tree.Shapes)
 	m := &yamlscan.Merger{
 		Document: func(file string, index int, d yamlscan.Document) error {
 			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, origin: model.Origin{File: file, Document: index, Template: d.Template}}
-			c.document(d)
-			c.out.add(b)
+			c.addDocument(d)
+			c.out.addTo(b)
 			return c.err
 		},
 		Problem: func(e *Error) {
 			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore"), Idle: e.Idle})
 		},
 	}
-	summary, err := read(ctx, o, m, true)
+	summary, err := read(ctx, o, m, asObjects)
 	if err != nil {
 		for _, source := range summary.Sources {
 			if source.Fault != nil && !source.Unrendered {
-				return pipeline.Streamed{}, source.Fault // it came first
+				return pipeline.Streamed{}, source.Fault // the earlier error
 			}
 		}
 		return pipeline.Streamed{}, err
@@ -165,15 +168,17 @@ func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 	m.Stats.SkippedFiles += summary.Skipped
 	b.Count(m.Stats)
 	s := b.Snapshot()
-	if s.Objects() == 0 && m.Beside != nil && !o.Tolerant && !summary.Unrendered {
-		return pipeline.Streamed{}, m.Beside // a gate that gets nothing but this must not open
+	if s.Objects() == 0 && m.IgnoredError != nil && !o.Tolerant && !summary.Unrendered {
+		return pipeline.Streamed{}, m.IgnoredError // a check must not pass if its only input is broken
 	}
 	return pipeline.Streamed{Objects: s, Unrendered: summary.Unrendered, Sources: summary.Sources}, nil
 }
 
-// read runs the reader of the options against a merger. Objects says that
-// documents matter only as objects: then unwanted kinds are dropped and long
-// lists come in parts.
+// Values for the last parameter of read.
+const asObjects, asDocuments = true, false
+
+// read sends the documents that the options name to m. If objects is set, unwanted
+// kinds are dropped and long lists are parsed item by item.
 func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (files.Summary, error) {
 	o.Limits = input.WithDefaults(o.Limits)
 	scanning := yamlscan.Options{Limits: o.Limits, Workers: o.Workers, Objects: objects}

@@ -18,21 +18,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// Variables are the values of placeholders. They are not safe for concurrent use.
+// Variables are the values for placeholders such as ${NAME}. They are not safe for concurrent use.
 type Variables struct {
 	given map[string]string
-	// secrets are values out of Secrets, with the names of their variables; every
-	// copy has the same ones.
+	// secrets maps each value that came from a Secret to its variable's name. Copies share the map.
 	secrets map[string]string
-	// credentials are values of charts and variables with telling names; every copy has the same ones.
+	// credentials are values whose names look secret, such as PASSWORD. Copies share the map.
 	credentials map[string]bool
 
 	// applied are the Flux and Argo CD objects that were rendered.
 	applied map[string]bool
-	// met is true when a stream had a placeholder, and assumed are the values of a
-	// Kustomization that came with it.
-	met     bool
-	assumed map[string]string
+	// sawPlaceholder is true if a stream of manifests had one. assumed are the postBuild values of a
+	// Flux Kustomization in that stream.
+	sawPlaceholder bool
+	assumed        map[string]string
 }
 
 // NewVariables returns a set without values.
@@ -42,25 +41,25 @@ func NewVariables() *Variables {
 
 var (
 	variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
-	// several are pairs with commas between them, as Helm takes them.
-	several = regexp.MustCompile(`^[A-Za-z_]\w*=[^=,]*(,[A-Za-z_]\w*=[^=,]*)+$`)
+	// severalPairs matches A=1,B=2, which Helm accepts and Set does not.
+	severalPairs = regexp.MustCompile(`^[A-Za-z_]\w*=[^=,]*(,[A-Za-z_]\w*=[^=,]*)+$`)
 )
 
-// Set takes NAME=VALUE.
+// Set parses and sets NAME=VALUE.
 func (v *Variables) Set(pair string) error {
 	name, value, ok := strings.Cut(pair, "=")
 	switch {
 	case !ok || !variableName.MatchString(name):
 		return fmt.Errorf("%q: use NAME=VALUE with the name of a placeholder such as ${NAME}; give the values of a chart with --values", name)
-	case several.MatchString(pair):
+	case severalPairs.MatchString(pair):
 		return fmt.Errorf("%s: give each NAME=VALUE a flag of its own", name)
 	}
-	v.give(name, value)
+	v.setValue(name, value)
 	return nil
 }
 
-// Other returns a set without values for another side of a comparison; what is secret on
-// one side is masked on both.
+// Other returns an empty set for the other side of a comparison. A secret of either side is masked on
+// both.
 func (v *Variables) Other() *Variables {
 	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, applied: map[string]bool{}}
 }
@@ -77,7 +76,7 @@ func (v *Variables) Read(name string, data []byte) error {
 	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
 	docs, err := yamlscan.Parse(name, data, Limits{})
 	if err != nil || len(docs) == 0 || !docs[0].IsMap() {
-		return v.lines(name, data)
+		return v.readEnvFile(name, data)
 	}
 	b := model.NewBuilder()
 	for _, d := range docs {
@@ -87,19 +86,18 @@ func (v *Variables) Read(name string, data []byte) error {
 	for _, d := range docs {
 		o := model.ObjectOf(d.Value, model.Origin{File: name})
 		if gk := o.GroupKind(); gk == manifest.Kustomization {
-			maps.Copy(v.given, v.postBuild(s, o))
+			maps.Copy(v.given, v.postBuildValues(s, o))
 			continue
 		} else if !o.IsMap() || gk != manifest.ConfigMap && gk != manifest.Secret && gk != (model.GroupKind{}) {
 			return &Error{Position: o.At(o.Value), Problem: "no variables found: use a ConfigMap, a Secret, a Flux Kustomization, or a map of names and values"}
 		}
 		values, secret := manifestValues(o)
-		v.take(v.given, values, secret)
+		v.copyValues(v.given, values, secret)
 	}
 	return nil
 }
 
-// lines reads an environment file.
-func (v *Variables) lines(file string, data []byte) error {
+func (v *Variables) readEnvFile(file string, data []byte) error {
 	scan := bufio.NewScanner(bytes.NewReader(data))
 	scan.Buffer(nil, 1<<20)
 	for n := 1; scan.Scan(); n++ {
@@ -114,12 +112,12 @@ func (v *Variables) lines(file string, data []byte) error {
 		if k := len(value); k > 1 && (value[0] == '"' || value[0] == '\'') && value[k-1] == value[0] {
 			value = value[1 : k-1]
 		}
-		v.give(name, value)
+		v.setValue(name, value)
 	}
 	return scan.Err()
 }
 
-func (v *Variables) take(into, values map[string]string, secret bool) {
+func (v *Variables) copyValues(into, values map[string]string, secret bool) {
 	for name, value := range values {
 		into[name] = value
 		v.noteCredential(name, value)
@@ -133,12 +131,12 @@ func (v *Variables) take(into, values map[string]string, secret bool) {
 // An encrypted Secret has none.
 func manifestValues(o *model.Object) (values map[string]string, secret bool) {
 	values = map[string]string{}
-	add := func(from model.Value, decode bool) {
+	add := func(from model.Value, isBase64 bool) {
 		for name, value := range from.Fields() {
 			text := value.Written()
-			if data, err := base64.StdEncoding.DecodeString(text); decode && err == nil {
+			if data, err := base64.StdEncoding.DecodeString(text); isBase64 && err == nil {
 				text = string(data)
-			} else if decode {
+			} else if isBase64 {
 				continue
 			}
 			if value.IsScalar() && variableName.MatchString(name) {
@@ -161,9 +159,8 @@ func manifestValues(o *model.Object) (values map[string]string, secret bool) {
 // Secret reports whether any value came out of a Secret.
 func (v *Variables) Secret() bool { return v != nil && len(v.secrets) > 0 }
 
-// Mask puts the names of variables in the place of values that came out of
-// Secrets. Numbers and single words of the language stay: on their own they tell
-// nothing, and a report needs them.
+// Mask replaces values that came from Secrets by the names of their variables. Numbers and common words
+// stay, since they reveal nothing and a report needs them.
 func (v *Variables) Mask(text string) string {
 	if !v.Secret() {
 		return text
@@ -171,8 +168,8 @@ func (v *Variables) Mask(text string) string {
 	return mask.Variables(text, v.secrets)
 }
 
-// conceal notes a secret value that rendering met. One without a name is the value of a chart.
-func (v *Variables) conceal(name, value string) {
+// addSecret records a secret value that rendering found. The name is empty for the value of a chart.
+func (v *Variables) addSecret(name, value string) {
 	if name != "" {
 		v.secrets[value] = min(name, cmp.Or(v.secrets[value], name))
 	} else if v.credentials != nil {
@@ -189,8 +186,7 @@ func (v *Variables) Credentials() []string {
 	return slices.Collect(maps.Keys(v.credentials))
 }
 
-// give sets a variable.
-func (v *Variables) give(name, value string) {
+func (v *Variables) setValue(name, value string) {
 	v.given[name] = value
 	v.noteCredential(name, value)
 }

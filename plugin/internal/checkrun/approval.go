@@ -14,28 +14,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// DefaultApprovalsDir is at the top of the repository, where no deletion of a Cluster
-// takes it along.
+// DefaultApprovalsDir is at the root of the repository, so that deleting a Cluster's folder does not
+// delete its approvals.
 const DefaultApprovalsDir = "rollout-approvals"
 
-// PlaceholderReason stands in the printed commands, for the user to replace.
+// PlaceholderReason is the reason in the printed approve commands, for the user to replace.
 const PlaceholderReason = "WHY"
 
-// Approvals are those that a source has beside the manifests that it delivers.
+// Approvals are the rollout approvals that a Source has besides those among its rendered manifests.
 type Approvals struct {
-	// Ledger has those of the approvals folder. With OnlyLedger, no others count.
+	// Ledger holds the approvals of the approvals folder. With OnlyLedger, no others count.
 	Ledger     *approval.Ledger
 	OnlyLedger bool
 	// DeliveredFrom is the folder to which a hook asks users to write approvals.
 	DeliveredFrom string
 
-	// desired and base are those elsewhere in the two revisions.
+	// desired and base are the approvals in other folders, after and before the change.
 	desired, base []*model.Object
 	// enforceWindows is for hooks: an approval counts only while its window is open.
 	enforceWindows bool
 }
 
-// gateApprovals completes the ledger with the approvals that no unit delivers.
+// gateApprovals returns the approvals for the gate. It adds those from other folders to the ledger.
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
@@ -51,27 +51,28 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	return out, a.Ledger.Add(a.desired)
 }
 
-// noteGate tells the report what the gate let pass or put off, and how to approve what it refuses.
-func (req *Request) noteGate(doc *report.Check, a Approvals, gated evaluate.GateResult) {
+// addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
+// it refused.
+func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult evaluate.GateResult) {
 	for _, setting := range req.Policy.deferred {
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
-	if len(gated.ApprovedUnits) > 0 {
-		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.Few(lists.Distinct(gated.ApprovedUnits), fewNames)+".")
+	if len(gateResult.ApprovedUnits) > 0 {
+		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.Few(lists.Distinct(gateResult.ApprovedUnits), fewNames)+".")
 	}
-	if len(gated.Windows) > 0 {
-		last := slices.MaxFunc(gated.Windows, time.Time.Compare).UTC().Format(time.RFC3339)
+	if len(gateResult.Windows) > 0 {
+		last := slices.MaxFunc(gateResult.Windows, time.Time.Compare).UTC().Format(time.RFC3339)
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight hooks block this change until "+last+".")
 	}
 
 	approvable := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }
-	if gated.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approvable) {
-		doc.Approve = req.approveCommands(a, gated.Pending)
+	if gateResult.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approvable) {
+		doc.Approve = req.approveCommands(a, gateResult.Pending)
 	}
 }
 
-// approveCommands are the command lines that would approve what is pending. A hook or a
-// function cannot name its input, so it also prints the digests that it would accept.
+// approveCommands returns the commands that would approve the pending rollouts. A hook or KRM function
+// cannot name its input, so it also offers a command with the digests that it would accept.
 func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
 	command := func(args ...string) string {
 		if a.DeliveredFrom != "" {

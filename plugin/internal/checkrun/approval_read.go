@@ -21,7 +21,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ReadApprovals reads the approvals that a gate on the work tree starts with.
+// ReadApprovals reads the approvals folders for a gate (a check that fails on unapproved rollouts) on
+// the work tree.
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
 	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
@@ -45,20 +46,20 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	}
 
 	// Earlier releases wrote to the repository of the working directory, wherever the input was.
-	own, _ := workdir.RepositoryRoot()
-	if own == p.Repository() {
+	workingRepository, _ := workdir.RepositoryRoot()
+	if workingRepository == p.Repository() {
 		return a, nil
 	}
-	return a, p.addFolder(ctx, a.Ledger, filepath.Join(own, DefaultApprovalsDir))
+	return a, p.addFolder(ctx, a.Ledger, filepath.Join(workingRepository, DefaultApprovalsDir))
 }
 
-// fillLedger fills the ledger from the approvals folder of both revisions. Approvals
-// among the manifests come later, but are checked for damage here.
+// fillLedger adds the approvals folder to the ledger. Approval files among the inputs are added later,
+// and are only validated here.
 func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs []string) error {
 	dir := p.ApprovalsDir()
 	ledger.History = p.ApprovalHistory(ctx, ledger, dir)
 	if p.baseRef != "" {
-		inputs = nil // git lists their files anyway: see checkApprovalFiles
+		inputs = nil // checkApprovalFiles validates them, from git's file list
 	}
 	for _, name := range p.ApprovalFiles(inputs...) {
 		text, err := workdir.ReadNow(name)
@@ -75,7 +76,7 @@ func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs 
 	return p.addFolder(ctx, ledger, dir)
 }
 
-// addFolder adds the approvals that a folder has in both revisions.
+// addFolder adds the approvals that a folder has in the work tree and in the base revision.
 func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir string) error {
 	opts := source.Options{Filenames: []string{dir}, Recursive: true, Kinds: func(gk model.GroupKind) bool { return gk == approval.Kind }}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
@@ -96,7 +97,7 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 	return ledger.Add(current.Every(approval.Kind))
 }
 
-// checkApprovalFiles is for the files of a work tree that approve wrote.
+// checkApprovalFiles validates the files in the work tree that the approve command wrote.
 func (p Policy) checkApprovalFiles(head *pipeline.Side) error {
 	if !p.Gates() || p.OnlyApprovalsDir() != "" {
 		return nil
@@ -139,7 +140,7 @@ func (p Policy) ApprovalFiles(inputs ...string) []string {
 	return lists.Distinct(files)
 }
 
-// filesBelow leaves out what cannot be listed: the reader of the input reports that.
+// filesBelow lists the wanted files below dir. It skips errors, which the reader of the input reports.
 func filesBelow(dir string, wanted func(name string) bool) []string {
 	var files []string
 	_ = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
@@ -154,14 +155,15 @@ func filesBelow(dir string, wanted func(name string) bool) []string {
 	return files
 }
 
-// ApprovalHistory is for Ledger.History. It reads the base's history of dir, and of the
-// folders that hold approvals now. A shallow clone has less of it, which is no error.
+// ApprovalHistory returns a function for Ledger.History, which finds earlier approvals in the git log
+// of the base revision. It searches dir and the folders that hold approvals now. A shallow clone has
+// fewer, which is not an error.
 func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, dir string) func() []*model.Object {
 	if p.baseRef == "" {
 		return nil
 	}
 	return func() []*model.Object {
-		// With the whole file as context, each patch holds the file as it was.
+		// With the whole file as context, each patch contains the previous version of the file.
 		args := []string{
 			"-c", "log.follow=false", "-c", "diff.suppressBlankEmpty=false", "log", "--format=", "--patch", "--unified=1000000", "--diff-filter=DM", "-Gsubject: ",
 			"--no-renames", "--no-color", "--no-ext-diff", "--no-textconv", "--no-show-signature", "--no-relative", "--end-of-options", p.baseRef, "--",
@@ -175,15 +177,15 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 		}
 		patches, _ := git.Run(ctx, root, args...)
 		var manifests []*model.Object
-		for _, text := range oldSides(patches) {
+		for _, text := range oldHunkTexts(patches) {
 			manifests = append(manifests, approvalParser()("approval.yaml", text, 0).Objects...)
 		}
 		return manifests
 	}
 }
 
-// oldSides returns the text that each hunk of a unified diff replaces.
-func oldSides(patches string) [][]byte {
+// oldHunkTexts returns the text that each hunk of a unified diff replaces.
+func oldHunkTexts(patches string) [][]byte {
 	var texts [][]byte
 	inHunk := false
 	for line := range strings.Lines(patches) {

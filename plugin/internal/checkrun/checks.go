@@ -21,65 +21,66 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// The groups of checks that a gate runs on request.
+// The groups of checks that --checks can add.
 const (
 	RenderGroup  = "render"
 	LintGroup    = "lint"
 	ExplainGroup = "explain"
 )
 
-// GroupNames are those of the KRM function. A gate always runs the first three.
+// GroupNames are the groups that the KRM function accepts. The check command always runs the first
+// three.
 var GroupNames = []string{"topology", "machinepool", "nodepool", RenderGroup, ExplainGroup, LintGroup}
 
 // maxPipedBytes bounds standard input that is kept for a second reading.
 const maxPipedBytes = 1 << 30
 
-func (req *Request) runs(group string) bool { return slices.Contains(req.Checks, group) }
+func (req *Request) runsGroup(group string) bool { return slices.Contains(req.Checks, group) }
 
-func (req *Request) runsOtherChecks() bool {
-	return slices.ContainsFunc([]string{RenderGroup, LintGroup, ExplainGroup}, req.runs)
+func (req *Request) runsExtraChecks() bool {
+	return slices.ContainsFunc([]string{RenderGroup, LintGroup, ExplainGroup}, req.runsGroup)
 }
 
-// otherChecks is what the groups of --checks have found.
-type otherChecks struct {
+// extraChecks holds the findings of the groups of --checks.
+type extraChecks struct {
 	model.Result
-	// head is what may suppress these findings, and base the part that the change cannot have added.
+	// head and base hold the suppressions after and before the change. Only those in base are trusted.
 	head, base suppression.Judged
 	// linted are the folders of the pool modules.
 	linted []string
 }
 
-// checkOthers runs the groups of --checks. They judge a reading of their own, with objects of every
-// kind, so that asking for them changes no verdict about machines.
-func (r reader) checkOthers(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (otherChecks, error) {
+// runExtraChecks runs the groups of --checks, and records in record what each examined. They read the
+// input again, with objects of every kind, so that requesting them changes no verdict about machines.
+func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (extraChecks, error) {
 	from, ok := r.Source.(contentSource)
-	if !ok || !r.runsOtherChecks() {
-		return otherChecks{}, nil
+	if !ok || !r.runsExtraChecks() {
+		return extraChecks{}, nil
 	}
 	r.everyKind = true
 	all, err := from.contents(ctx, r, input.first)
 	if err != nil {
-		return otherChecks{}, err
+		return extraChecks{}, err
 	}
-	all.unseen = append(all.unseen, unrenderedChanges(evaluation.Gaps)...)
+	all.unreadParts = append(all.unreadParts, unrenderedChangedUnits(evaluation.Gaps)...)
 
-	var out otherChecks
-	if r.runs(RenderGroup) {
-		found, err := r.coverRender(ctx, all, input, record.Entry(coverage.RenderVersions))
+	var out extraChecks
+	if r.runsGroup(RenderGroup) {
+		found, err := r.checkRenderWithCoverage(ctx, all, input, record.Entry(coverage.RenderVersions))
 		if err != nil {
 			return out, fmt.Errorf("--checks render: %w", err)
 		}
 		out.add(found)
 	}
-	if r.runs(LintGroup) {
+	if r.runsGroup(LintGroup) {
 		found, err := r.checkLint(ctx, all, record.Entry(coverage.Modules))
 		if err != nil {
 			return out, fmt.Errorf("--checks lint: %w", err)
 		}
 		out.add(found)
 	}
-	if r.runs(ExplainGroup) {
-		found, err := r.checkPools(ctx, all, record.Entry(coverage.PoolStates))
+	if r.runsGroup(ExplainGroup) {
+		found, err := r.checkExplain(ctx, all, record.Entry(coverage.PoolStates))
 		if err != nil {
 			return out, fmt.Errorf("--checks explain: %w", err)
 		}
@@ -88,31 +89,32 @@ func (r reader) checkOthers(ctx context.Context, input *wholeInput, evaluation *
 	return out, nil
 }
 
-// coverRender runs the group render, and looks further if that finds no subject.
-func (r reader) coverRender(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (otherChecks, error) {
+// checkRenderWithCoverage runs the group render. If that examined nothing, it records whether the input
+// has versioned objects that just did not change.
+func (r reader) checkRenderWithCoverage(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (extraChecks, error) {
 	found, err := r.checkRender(ctx, all, entry)
 	if err != nil || !entry.Silent() {
 		return found, err
 	}
 
-	// The group reads only the units that change.
-	elsewhere, _, err := input.search(func(o *model.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
-	if elsewhere {
+	// The group reads only the changed units, such as Kustomizations, so search the others.
+	inUnchangedUnits, _, err := input.search(func(o *model.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
+	if inUnchangedUnits {
 		entry.NotNeeded()
 	}
 	return found, err
 }
 
-func (o *otherChecks) add(more otherChecks) {
+func (o *extraChecks) add(more extraChecks) {
 	o.Merge(more.Result)
 	o.head = o.head.With(more.head)
 	o.base = o.base.With(more.base)
 	o.linted = append(o.linted, more.linted...)
 }
 
-// addTo adds what a report does not have yet: explain shares rules with the gate, and
-// several management clusters may share a manifest.
-func (o *otherChecks) addTo(doc *report.Check) {
+// addTo adds the findings that the report does not have yet. Duplicates arise because explain shares
+// rules with check, and management clusters may share a manifest.
+func (o *extraChecks) addTo(doc *report.Check) {
 	type identity struct {
 		rule, message string
 		object        model.ObjectRef
@@ -122,20 +124,21 @@ func (o *otherChecks) addTo(doc *report.Check) {
 		return identity{f.Rule, f.Message, *cmp.Or(f.Object, &model.ObjectRef{}), f.Position}
 	}
 
-	told := map[identity]bool{}
+	reported := map[identity]bool{}
 	for _, f := range doc.Findings() {
-		told[identify(f)] = true
+		reported[identify(f)] = true
 	}
-	fresh := model.Result{NotEvaluated: o.NotEvaluated}
+	added := model.Result{NotEvaluated: o.NotEvaluated}
 	for _, f := range o.Findings {
-		if id := identify(&f); !told[id] {
-			told[id] = true
-			fresh.Findings = append(fresh.Findings, f)
+		if id := identify(&f); !reported[id] {
+			reported[id] = true
+			added.Findings = append(added.Findings, f)
 		}
 	}
-	doc.Merge(fresh)
+	doc.Merge(added)
 
-	// No unit reads the files of a module, but lint has.
+	// A module's files count as unread, since nothing renders them. If they were linted, they were
+	// read.
 	for i, c := range doc.Changes {
 		if c.PassesUnread && o.hasLinted(c.Name) {
 			doc.Changes[i].PassesUnread = false
@@ -143,13 +146,13 @@ func (o *otherChecks) addTo(doc *report.Check) {
 	}
 }
 
-func (o *otherChecks) hasLinted(file string) bool {
+func (o *extraChecks) hasLinted(file string) bool {
 	isCode := module.IsModuleFile(path.Base(file)) || path.Ext(file) == ".tftpl"
 	return isCode && slices.Contains(o.linted, workdir.RelativePath(path.Dir(file)))
 }
 
-// unrenderedChanges names the changed units whose objects are not known.
-func unrenderedChanges(gaps []evaluate.Gap) []unseen {
+// unrenderedChangedUnits names the changed units that have gaps (parts that could not be rendered).
+func unrenderedChangedUnits(gaps []evaluate.Gap) []unreadPart {
 	var names []string
 	for _, g := range gaps {
 		if g.Excluded || g.Unit.Idle {
@@ -162,14 +165,14 @@ func unrenderedChanges(gaps []evaluate.Gap) []unseen {
 	if len(names) == 0 {
 		return nil
 	}
-	return []unseen{{"what is not rendered of " + lists.Few(lists.Set(names), fewNames), "give its sources with --fetch or --source, or name it with --unrelated"}}
+	return []unreadPart{{"what is not rendered of " + lists.Few(lists.Set(names), fewNames), "give its sources with --fetch or --source, or name it with --unrelated"}}
 }
 
-// Explainer returns the findings of explain about the clusters of some manifests. It reads their
-// state from a dump or, if that is nil, from the live cluster.
+// Explainer returns the findings of explain about the clusters of some manifests. It reads their state
+// from dump (saved cluster objects) or, if that is nil, from the live cluster.
 type Explainer func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error)
 
-func (r reader) checkPools(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
+func (r reader) checkExplain(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
 	manifests := all.manifests()
 	var dump *model.Snapshot
 	if !all.live {

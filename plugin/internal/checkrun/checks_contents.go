@@ -17,32 +17,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 )
 
-// contentSource is a source that serves --checks.
+// contentSource is a Source that supports --checks.
 type contentSource interface {
-	// contents reads the source again, with a reader that keeps every kind.
+	// contents reads the source again, with a reader that keeps every kind. first is the earlier
+	// comparison.
 	contents(ctx context.Context, r reader, first *comparison) (*contents, error)
 }
 
-// contents are the objects and files of a change.
+// contents are the objects and files of a change, as the groups of --checks need them.
 type contents struct {
 	objects []objectChange
-	// live is true if the base is the cluster, from which nothing is read yet.
+	// live is true if the base (the state before the change) is the cluster, which is not read yet.
 	live bool
 	// plainBase is the base, if that is a dump or plain manifests.
-	plainBase *model.Snapshot
-	folders   []folder
-	unseen    []unseen
+	plainBase   *model.Snapshot
+	folders     []folder
+	unreadParts []unreadPart
 }
 
-// objectChange is a delivered object with its base, which is nil for a new name.
+// objectChange is a rendered object (head) with its previous version (base), which is nil if the name
+// is new.
 type objectChange struct {
 	head, base *render.Object
-	// removed are the objects with a render version, or with a module, that a new name may replace.
+	// removed are the candidates for the object's previous name. See mayBeRenamed.
 	removed []*render.Object
 }
 
-// unseen is a part of a change that the groups cannot look at, and how to show it to them.
-type unseen struct{ what, how string }
+// unreadPart is a part of the change that --checks cannot examine, and how to fix that.
+type unreadPart struct{ what, how string }
 
 func (c *contents) manifests() []*model.Object {
 	return lists.Map(c.objects, func(o objectChange) *model.Object { return o.head.Object })
@@ -59,12 +61,12 @@ func (s Revisions) contents(ctx context.Context, r reader, _ *comparison) (*cont
 }
 
 func (s Files) contents(ctx context.Context, r reader, first *comparison) (*contents, error) {
-	all, err := s.objects(ctx, r, first)
+	all, err := s.objectContents(ctx, r, first)
 	if err != nil {
 		return nil, err
 	}
 	if bases := lists.Filter(s.Base, isFolder); len(bases) > 0 {
-		all.folders = r.checkouts(bases)
+		all.folders = r.pairWithBaseFolders(bases)
 	}
 	if len(all.folders) == 0 {
 		all.folders, err = r.repositories(ctx)
@@ -72,10 +74,10 @@ func (s Files) contents(ctx context.Context, r reader, first *comparison) (*cont
 	return all, err
 }
 
-func (s Files) objects(ctx context.Context, r reader, first *comparison) (*contents, error) {
+func (s Files) objectContents(ctx context.Context, r reader, first *comparison) (*contents, error) {
 	if !r.canReadAgain() {
 		all := r.contentsOf(first.change)
-		all.unseen = []unseen{{"the objects of a named pipe, except ConfigMaps and machine-related ones", "pass files or standard input"}}
+		all.unreadParts = []unreadPart{{"the objects of a named pipe, except ConfigMaps and machine-related ones", "pass files or standard input"}}
 		return all, nil
 	}
 
@@ -87,7 +89,7 @@ func (s Files) objects(ctx context.Context, r reader, first *comparison) (*conte
 }
 
 func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*contents, error) {
-	all, err := Files{charts: r.Cluster}.contents(ctx, r, first)
+	all, err := Files{chartCluster: r.Cluster}.contents(ctx, r, first)
 	if err != nil {
 		return nil, err
 	}
@@ -110,16 +112,16 @@ func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents
 		all.objects = append(all.objects, objectChange{head: o})
 	}
 	if s.next.Files == nil {
-		all.unseen = []unseen{{"the files of the repository, which Argo CD does not give to a hook", "run check --checks in CI too"}}
+		all.unreadParts = []unreadPart{{"the files of the repository, which Argo CD does not give to a hook", "run check --checks in CI too"}}
 	} else {
-		all.folders = []folder{r.artifact(s.next.Files)}
+		all.folders = []folder{r.artifactFolder(s.next.Files)}
 	}
 	return all, nil
 }
 
 // contentsOf pairs the objects of a change within each management cluster.
 func (r reader) contentsOf(change *pipeline.Change) *contents {
-	all := &contents{objects: pairInUnits(change.Units.Entries), unseen: brokenFiles(change)}
+	all := &contents{objects: pairInUnits(change.Units.Entries), unreadParts: brokenFiles(change)}
 	if len(change.Units.Entries) == 0 { // plain manifests have no units
 		for _, o := range change.Scopes[0].Desired.All() {
 			all.objects = append(all.objects, objectChange{head: &render.Object{Object: o}})
@@ -133,10 +135,10 @@ func (r reader) contentsOf(change *pipeline.Change) *contents {
 	return all
 }
 
-// brokenFiles lists the changed files that no longer parse, and had a subject of the groups or name one.
-// The gate lets them pass if they hold nothing machine-related.
-func brokenFiles(change *pipeline.Change) []unseen {
-	var out []unseen
+// brokenFiles lists the changed files that no longer parse, and had a versioned object or a module, or
+// name a version. The rollout check lets them pass if they cannot affect machines.
+func brokenFiles(change *pipeline.Change) []unreadPart {
+	var out []unreadPart
 	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
 		file := change.Files[name]
 		if !file.Selected() || file.Ignored() {
@@ -151,12 +153,14 @@ func brokenFiles(change *pipeline.Change) []unseen {
 		hadSubject := before != nil && slices.ContainsFunc(before.Objects, mayBeRenamed)
 		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey))
 		if hadSubject || namesVersion {
-			out = append(out, unseen{name + ", which does not parse", "fix the file, or exclude it with --ignore"})
+			out = append(out, unreadPart{name + ", which does not parse", "fix the file, or exclude it with --ignore"})
 		}
 	}
 	return out
 }
 
+// pairInUnits pairs the objects that units (such as Kustomizations) render. An entry has all versions
+// of one object in one cluster, and a unit's Peer is the same unit on the other side.
 func pairInUnits(entries []*target.Entry) []objectChange {
 	removedFromUnit := map[*target.Unit][]*render.Object{}
 	removedFromTarget := map[target.Key][]*render.Object{}
@@ -176,7 +180,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 			if !m.Unit.InScope() {
 				continue
 			}
-			pair := objectChange{head: m.Object, base: counterpart(m, e), removed: removedFromUnit[m.Unit.Peer]}
+			pair := objectChange{head: m.Object, base: baseVersionOf(m, e), removed: removedFromUnit[m.Unit.Peer]}
 			if m.Unit.Peer == nil {
 				pair.removed = removedFromTarget[e.Target]
 			}
@@ -186,9 +190,9 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 	return out
 }
 
-// counterpart is the object of the same unit in the base, or else that of a unit from which it moves.
-// A further overlay of an object that stays has none.
-func counterpart(head target.Member, e *target.Entry) *render.Object {
+// baseVersionOf returns the object from the same unit in the base, or else from a unit that no longer
+// renders it. It returns nil for an additional copy of an object.
+func baseVersionOf(head target.Member, e *target.Entry) *render.Object {
 	var moved *render.Object
 	for _, base := range e.Base {
 		if base.Unit == head.Unit.Peer {
@@ -205,7 +209,7 @@ func counterpart(head target.Member, e *target.Entry) *render.Object {
 	return moved
 }
 
-// pairByName gives objects their base in the state of one cluster.
+// pairByName takes the base of each object from the state of one cluster.
 func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	delivered := map[model.Reference]bool{}
 	for _, o := range objects {
@@ -226,6 +230,8 @@ func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	})
 }
 
+// mayBeRenamed reports whether an object has a render version or a module, which the checks follow
+// through a rename.
 func mayBeRenamed(o *model.Object) bool {
 	return rendercheck.HasVersion(o.Value) || modulelint.HoldsModule(o)
 }

@@ -12,14 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// folder is searched for RenderPins and modules: a repository, a plain folder or a Flux artifact.
+// folder is a place to search for Terraform modules and RenderPins (stored fingerprints of rendered
+// output): a repository, a plain folder or a Flux artifact.
 type folder struct {
 	head, base folderSide
-	// ignored takes a path inside of the folder.
+	// ignored reports whether --ignore matches a path relative to the folder.
 	ignored func(name string) bool
 }
 
-// folderSide is one state of a folder. Without a base, its tree is nil.
+// folderSide is a folder before (base) or after (head) the change. Without a base, its tree is nil.
 type folderSide struct {
 	tree *revision.Tree
 	// root is the folder as the user would name it.
@@ -27,13 +28,13 @@ type folderSide struct {
 	reader rendercheck.Reader
 }
 
-// name is how the user would name a path inside of the folder.
-func (s folderSide) name(inside string) string {
+// displayName returns a path in the folder as the user would write it.
+func (s folderSide) displayName(inside string) string {
 	return workdir.RelativePath(filepath.Join(s.root, inside))
 }
 
 func (s folderSide) pin(inside string) rendercheck.PinFile {
-	return rendercheck.PinFile{Path: inside, Name: s.name(inside), Reader: s.reader}
+	return rendercheck.PinFile{Path: inside, Name: s.displayName(inside), Reader: s.reader}
 }
 
 // pins lists the RenderPins of one side.
@@ -50,7 +51,7 @@ func (f folder) pins(side folderSide) []rendercheck.PinFile {
 	return out
 }
 
-// inputs are the paths that the user named.
+// inputs returns the paths that the user named.
 func (r reader) inputs() []string {
 	if files := r.Input.Files; files.Kustomize != "" {
 		return []string{files.Kustomize}
@@ -58,13 +59,13 @@ func (r reader) inputs() []string {
 	return r.Input.Files.Filenames
 }
 
-// repositories opens the whole git repository of each input, since charts and modules lie beside the
-// manifests. Outside of git, only a named folder is searched.
+// repositories opens the whole git repository of each input, since charts and modules may be outside
+// the named folder. Outside git, only the named folder is searched.
 func (r reader) repositories(ctx context.Context) ([]folder, error) {
 	var out []folder
 	var roots []string
 	for _, name := range r.inputs() {
-		if isPipe(name) { // it stands for the repository of the working directory
+		if isPipe(name) { // piped input belongs to the repository of the working directory
 			name = "."
 			if _, inRepository := workdir.RepositoryRoot(); !inRepository {
 				continue
@@ -107,8 +108,8 @@ func (r reader) repository(ctx context.Context, root string) (folder, error) {
 	return f, nil
 }
 
-// checkouts pairs the named folders with those of --base, in their order.
-func (r reader) checkouts(bases []string) []folder {
+// pairWithBaseFolders pairs the named folders with those of --base, in order.
+func (r reader) pairWithBaseFolders(bases []string) []folder {
 	var out []folder
 	for i, name := range lists.Filter(r.inputs(), isFolder) {
 		f := r.newFolder(onDisk(name))
@@ -120,16 +121,16 @@ func (r reader) checkouts(bases []string) []folder {
 	return out
 }
 
-func (r reader) artifact(files *revision.Tree) folder {
+func (r reader) artifactFolder(files *revision.Tree) folder {
 	return r.newFolder(folderSide{tree: files, root: ".", reader: rendercheck.Reader{Artifact: files}})
 }
 
-// newFolder matches --ignore below the folder and, as for manifests, below each input.
+// newFolder returns a folder whose --ignore globs apply relative to its root, and to each input.
 func (r reader) newFolder(head folderSide) folder {
 	starts := append([]string{head.root}, r.inputs()...)
 	ignored := func(name string) bool {
 		for _, start := range starts {
-			if rest, ok := workdir.Below(start, head.name(name)); ok && source.Ignored(r.Policy.options.Ignore, rest) {
+			if rest, ok := workdir.Below(start, head.displayName(name)); ok && source.Ignored(r.Policy.options.Ignore, rest) {
 				return true
 			}
 		}

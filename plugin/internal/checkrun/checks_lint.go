@@ -19,19 +19,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// checkLint judges the pool modules in folders and in ConfigMaps.
-func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.Entry) (otherChecks, error) {
+// checkLint lints the Terraform pool modules in folders and in ConfigMaps.
+func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.Entry) (extraChecks, error) {
 	inFolders, err := r.lintFolders(ctx, all.folders)
 	if err != nil {
-		return otherChecks{}, err
+		return extraChecks{}, err
 	}
 	inConfigMaps, _, err := r.linter().ConfigMaps(all.manifests())
 	if err != nil {
-		return otherChecks{}, err
+		return extraChecks{}, err
 	}
 
 	modules := slices.Concat(inFolders, inConfigMaps)
-	out := otherChecks{Result: modulelint.Report(modules).Result}
+	out := extraChecks{Result: modulelint.Report(modules).Result}
 	out.linted = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
 	out.head.Comments = modulelint.Comments(modules)
 	out.head.Symptoms = modulelint.Symptoms(modules)
@@ -40,7 +40,7 @@ func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.En
 	}
 
 	entry.Examined(len(modules))
-	for _, part := range all.unseen {
+	for _, part := range all.unreadParts {
 		entry.Missed(model.NotEvaluated{ID: "lint-check", Because: "modules are not linted in " + part.what, How: part.how})
 	}
 	return out, nil
@@ -50,28 +50,28 @@ func (r reader) linter() modulelint.Linter {
 	return modulelint.Linter{Runtime: module.Terraform, Ignore: r.Policy.options.Ignore, Log: io.Discard}
 }
 
-// moduleChoice says which modules are linted. It joins the setting modules of both sides, so that
-// a change can neither take a module out nor end the search.
-type moduleChoice struct {
+// moduleSelection says which modules are linted. It combines the setting "modules" from before and
+// after the change, so that a change cannot exempt a module.
+type moduleSelection struct {
 	// named are in the current settings, and dropped only in those of the base.
 	named, dropped []string
-	// search is true if a side names none.
+	// search is true if either version of the setting is empty, so that all modules are searched.
 	search bool
 }
 
-func (p Policy) modules(ctx context.Context) (moduleChoice, error) {
+func (p Policy) selectModules(ctx context.Context) (moduleSelection, error) {
 	current := p.revisions.Current
 	base := p.base
 	if p.revisions.Named {
 		var err error
 		if base, err = p.revisions.InputAt(ctx, p.baseRef); err != nil {
-			return moduleChoice{}, err
+			return moduleSelection{}, err
 		}
 	}
 
 	named := lists.Distinct(lists.Map(current.Modules, current.Path))
 	before := lists.Distinct(lists.Map(base.Modules, base.Path))
-	return moduleChoice{
+	return moduleSelection{
 		named:   named,
 		dropped: lists.Filter(before, func(dir string) bool { return !slices.Contains(named, dir) }),
 		search:  len(named) == 0 || len(before) == 0,
@@ -82,16 +82,16 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 	if _, inHook := r.Source.(*Sync); inHook {
 		return r.lintArtifacts(folders)
 	}
-	choice, err := r.Policy.modules(ctx)
+	selection, err := r.Policy.selectModules(ctx)
 	if err != nil {
 		return nil, err
 	}
 
 	var modules []*modulelint.Module
 	var linted []string
-	for _, dir := range slices.Concat(choice.named, choice.dropped) {
+	for _, dir := range slices.Concat(selection.named, selection.dropped) {
 		found, err := r.lintFolder(dir)
-		if isNoModule(err) && slices.Contains(choice.dropped, dir) {
+		if isNoModule(err) && slices.Contains(selection.dropped, dir) {
 			continue // the change removes the module with its entry
 		} else if err != nil {
 			return nil, fmt.Errorf("the setting modules: %w", err)
@@ -99,7 +99,7 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 		modules = append(modules, found...)
 		linted = append(linted, dir)
 	}
-	if !choice.search {
+	if !selection.search {
 		return modules, nil
 	}
 
@@ -107,7 +107,8 @@ func (r reader) lintFolders(ctx context.Context, folders []folder) ([]*modulelin
 	return append(modules, found...), err
 }
 
-// lintArtifacts takes the setting modules of a hook as paths in the repository.
+// lintArtifacts lints the modules for a Flux or Argo CD hook, whose setting "modules" has paths in the
+// repository.
 func (r reader) lintArtifacts(folders []folder) ([]*modulelint.Module, error) {
 	named := r.Policy.revisions.Current.Modules
 	return r.searchModules(folders, func(dir string) bool { return len(named) == 0 || belowAny(named, dir) })
@@ -122,7 +123,7 @@ func (r reader) lintFolder(dir string) ([]*modulelint.Module, error) {
 }
 
 func isNoModule(err error) bool {
-	if _, other := errors.AsType[modulelint.NoPoolError](err); other {
+	if _, isNotPool := errors.AsType[modulelint.NoPoolError](err); isNotPool {
 		return true
 	}
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, module.ErrNoFiles)
@@ -131,7 +132,7 @@ func isNoModule(err error) bool {
 func (r reader) searchModules(folders []folder, wanted func(dir string) bool) ([]*modulelint.Module, error) {
 	var modules []*modulelint.Module
 	for _, f := range folders {
-		skip := func(dir string) bool { return f.ignored(dir) || !wanted(f.head.name(dir)) }
+		skip := func(dir string) bool { return f.ignored(dir) || !wanted(f.head.displayName(dir)) }
 		found, err := r.linter().Search(f.head.tree, filepath.ToSlash(filepath.Clean(f.head.root)), skip)
 		if err != nil {
 			return nil, err
@@ -148,7 +149,8 @@ func belowAny(dirs []string, name string) bool {
 	})
 }
 
-// baseText is a file of a module as the base has it, "" if it is new.
+// baseText returns a module's file as it was before the change, or "" if it is new. Only the
+// suppression comments in that text are trusted.
 func (c *contents) baseText(m *modulelint.Module, file string) string {
 	if m.ConfigMap != nil {
 		i := slices.IndexFunc(c.objects, func(o objectChange) bool { return o.head.Object == m.ConfigMap })
@@ -162,7 +164,8 @@ func (c *contents) baseText(m *modulelint.Module, file string) string {
 	return ""
 }
 
-// baseText looks for the file of a ConfigMap with a new name in those that the change removes.
+// baseText returns the previous text of a ConfigMap's file. If the ConfigMap is renamed, it joins that
+// file from all removed ones.
 func (o objectChange) baseText(file string) string {
 	if o.base != nil {
 		return string(modulelint.FilesOf(o.base.Object)[file])
@@ -174,7 +177,8 @@ func (o objectChange) baseText(file string) string {
 	return string(text)
 }
 
-// baseText looks for the file of a module that moves among the removed files of that name.
+// baseText returns the previous text of a file. If the file is new, it joins the removed files of the
+// same name, since the module may have moved.
 func (f folder) baseText(name string) string {
 	if text, err := f.base.tree.ReadFile(name); err == nil {
 		return string(text)
@@ -182,7 +186,7 @@ func (f folder) baseText(name string) string {
 	var text []byte
 	for _, other := range f.base.tree.Files(".") {
 		if path.Base(other) == path.Base(name) && !f.head.tree.Exists(other) {
-			removed, _ := f.base.tree.ReadFile(other) // what cannot be read vouches for nothing
+			removed, _ := f.base.tree.ReadFile(other) // an unreadable file contributes no suppressions
 			text = append(text, removed...)
 		}
 	}

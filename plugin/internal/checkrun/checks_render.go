@@ -14,52 +14,55 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
 
-// renderChecks is the result of the render check, with what may suppress its findings.
+// renderChecks is the result of the render check, with the suppressions after (head) and before (base)
+// the change.
 type renderChecks struct {
 	rendercheck.Result
 	head, base suppression.Judged
 }
 
-// checkRender judges the objects that have a render version on either side, and the RenderPins.
-func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (otherChecks, error) {
+// checkRender checks that rendered output changes only with a version bump. It covers the objects with
+// a render version on either side, and the RenderPins (stored fingerprints of output).
+func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (extraChecks, error) {
 	objects := all.objects
 	var unread model.Result
 	if all.live {
 		stored, err := r.Cluster.Stored(ctx, all.manifests(), render.DefaultVersionKey)
 		if err != nil {
-			return otherChecks{}, err
+			return extraChecks{}, err
 		}
 		objects = pairByName(objects, stored.Objects)
-		unread = unreadVersions(all.manifests(), stored.Refused)
+		unread = notesForUnreadObjects(all.manifests(), stored.Refused)
 	}
 
 	out, err := checkVersions(objects)
 	if err != nil {
-		return otherChecks{}, err
+		return extraChecks{}, err
 	}
 	out.Merge(unread)
 
 	charts, err := r.newRenderer(ctx, nil)
 	if err != nil {
-		return otherChecks{}, err
+		return extraChecks{}, err
 	}
 	for _, f := range all.folders {
 		found, err := r.checkPins(ctx, f, charts)
 		if err != nil {
-			return otherChecks{}, err
+			return extraChecks{}, err
 		}
 		out.Add(found)
 	}
-	for _, part := range all.unseen {
+	for _, part := range all.unreadParts {
 		out.Merge(rendercheck.NotCompared(nil, "render versions are not checked in "+part.what, part.how))
 	}
 
 	entry.Examined(out.Subjects + len(out.Findings)) // a finding may be about a removed pin
 	entry.Missed(out.NotEvaluated...)
-	return otherChecks{Result: model.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
+	return extraChecks{Result: model.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
 }
 
-// checkPins gives the charts of pins their dependencies as any other chart gets them.
+// checkPins checks the RenderPins of a folder. Chart dependencies are downloaded as for any other
+// chart.
 func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rendercheck.Result, error) {
 	download := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
 		return charts.downloads.Chart(ctx, d.Repository, d.Name, d.Version)
@@ -78,7 +81,7 @@ func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rende
 	return rendercheck.Pins(ctx, head, base)
 }
 
-// CheckVersions is the gate's render check for plain objects, such as the items of the function.
+// CheckVersions runs the render check on plain objects, such as the items of the KRM function.
 func CheckVersions(head, base []*model.Object) (rendercheck.Result, error) {
 	objects := lists.Map(head, func(o *model.Object) objectChange { return objectChange{head: &rendering.Object{Object: o}} })
 	found, err := checkVersions(pairByName(objects, base))
@@ -110,7 +113,8 @@ func checkVersions(objects []objectChange) (renderChecks, error) {
 		}
 		out.Merge(found)
 
-		// Findings have the new name, under which the suppressions of the base are looked up too.
+		// Findings use the new name, so the previous version gets that name too, for looking up
+		// suppressions.
 		before := *base.Object
 		before.Name = o.head.Name
 		heads.Add(o.head.Object)
@@ -122,8 +126,9 @@ func checkVersions(objects []objectChange) (renderChecks, error) {
 	return out, nil
 }
 
-// unreadVersions lists the manifests whose applied state is not known.
-func unreadVersions(manifests, refused []*model.Object) model.Result {
+// notesForUnreadObjects returns "not evaluated" notes for Secrets and refused objects, whose live
+// version is unknown.
+func notesForUnreadObjects(manifests, refused []*model.Object) model.Result {
 	const grant = "grant the verb get on the kind, or run check --base-ref with --checks render in CI"
 
 	var out model.Result

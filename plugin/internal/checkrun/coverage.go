@@ -13,10 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// LacksBase reports whether a note says that a function has no base.
+// LacksBase reports whether a note says that the KRM function has no base to compare with.
 func LacksBase(n model.NotEvaluated) bool { return n.ID == noBase.ID && n.Object == nil }
 
-// The notes of checks that find no subject.
+// The "not evaluated" notes of checks that find nothing to examine.
 var (
 	noPools = model.NotEvaluated{
 		ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize",
@@ -56,8 +56,9 @@ var (
 	}
 )
 
-// openRecord has an entry for each check of the request.
-func (req *Request) openRecord() *coverage.Record {
+// newCoverageRecord returns a record with an entry for each requested check. An entry that stays empty
+// yields its note, so that a check cannot pass by examining nothing.
+func (req *Request) newCoverageRecord() *coverage.Record {
 	record := new(coverage.Record)
 	switch req.Source.(type) {
 	case Items:
@@ -71,51 +72,53 @@ func (req *Request) openRecord() *coverage.Record {
 	if req.Workloads != nil {
 		record.Open(coverage.Drains, noForecast)
 	}
-	if req.runs(RenderGroup) {
+	if req.runsGroup(RenderGroup) {
 		record.Open(coverage.RenderVersions, noVersions)
 	}
-	if req.runs(LintGroup) {
+	if req.runsGroup(LintGroup) {
 		record.Open(coverage.Modules, noModules)
 	}
-	if req.runs(ExplainGroup) {
+	if req.runsGroup(ExplainGroup) {
 		record.Open(coverage.PoolStates, noStates)
 	}
 	return record
 }
 
-// coverRollouts records the subjects of the rules about machines, and what they could not see.
-func (req *Request) coverRollouts(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) {
+// recordRolloutCoverage records whether the rollout check examined pools, was not needed or lacked
+// input. It also records the gaps (parts that could not be read or rendered).
+func (req *Request) recordRolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) {
 	c := input.first
 	switch {
-	case !entry.Silent(): // a selector matches nothing
+	case !entry.Silent(): // checkSelectors has recorded that a selector matches nothing
 	case req.PoolsOptional && doc.Empty():
 		entry.NotNeeded()
 	case c.baseUnknown:
 		entry.Missed(noBase)
-	case !doc.Empty(): // an unknown verdict is an answer too, and says itself what it lacks
+	case !doc.Empty(): // even an unknown verdict counts, since it names what it lacks
 		entry.Examined(1)
 	case c.poolsElsewhere:
 		entry.NotNeeded()
 	case changesOtherFolders(c.change) && !input.showsPools(req.Policy.options.Fetch):
-		// That an add-on may hide pools is no reason to call it the right folder.
-		req.coverWithoutVerdicts(c.change, entry)
+		// Probably the wrong folder was named, even if an unrendered add-on might hide pools.
+		req.recordCoverageByObjects(c.change, entry)
 	case slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
 		entry.NotNeeded()
 	default:
-		req.coverWithoutVerdicts(c.change, entry)
+		req.recordCoverageByObjects(c.change, entry)
 	}
 
+	// Whole means that any pool may be affected, and Part that only a part of the input is missing.
 	entry.AddGaps(coverage.Whole, evaluation.Doubts...)
-	entry.AddGaps(coverage.Part, c.lost...)
+	entry.AddGaps(coverage.Part, c.emptyInputNotes...)
 
-	unread := coverage.Part
+	unreadScope := coverage.Part
 	if req.Policy.Gates() && c.change.HasBase() {
-		unread = coverage.Whole // a gate assumes that any pool may be in such a file
+		unreadScope = coverage.Whole // a gate assumes that an unreadable file may hold any pool
 	}
-	entry.AddGaps(unread, Unread(c.change.Problems())...)
+	entry.AddGaps(unreadScope, Unread(c.change.Problems())...)
 
 	for _, g := range evaluation.Gaps {
-		if req.notesGap(g, c.change) {
+		if req.needsGapNote(g, c.change) {
 			entry.AddGaps(coverage.Part, gapNote(g))
 		}
 	}
@@ -134,10 +137,12 @@ func changesOtherFolders(change *pipeline.Change) bool {
 	return false
 }
 
+// mayHidePools reports whether an unrendered part is changed, or belongs to a Flux or Argo CD object.
 func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
 
-// coverWithoutVerdicts goes by the objects of the input. A finding shows nothing: it may be about any file.
-func (req *Request) coverWithoutVerdicts(change *pipeline.Change, entry *coverage.Entry) {
+// recordCoverageByObjects decides by the kinds in the input, for a report without verdicts. Findings do
+// not count, since they may be about any file.
+func (req *Request) recordCoverageByObjects(change *pipeline.Change, entry *coverage.Entry) {
 	objects := reportedObjects(change)
 	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
 	switch {

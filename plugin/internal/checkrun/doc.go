@@ -1,5 +1,6 @@
-// Package checkrun judges a change. Every gate calls Run, so that all give the same answer:
-// a Policy says what passes, and a Source where both sides of the change come from.
+// Package checkrun evaluates a change between two sides: the base, and the head that replaces it.
+// Every gate (a check that fails on an unapproved rollout) calls Run, so that all give the same answer.
+// A Policy says what passes, and a Source where both sides come from.
 //
 // To follow a change, such as a deleted folder, to its verdict, read in this order:
 //

@@ -18,7 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// forecastDrains adds what the workload clusters say about the pools that lose machines.
+// forecastDrains reads the workload clusters, and reports whether the nodes that a rollout removes can
+// be drained.
 func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) error {
 	if req.Workloads == nil {
 		return nil
@@ -68,7 +69,8 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	return nil
 }
 
-// checkWorkloadNames refuses a --workload that names no cluster, while one that drains has none.
+// checkWorkloadNames rejects a --workload that names no existing cluster if a drained cluster has no
+// --workload, since that is probably a typo.
 func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadcluster.ID) error {
 	unnamed := slices.IndexFunc(drained, func(id workloadcluster.ID) bool { return !req.Workloads.Selects(id) })
 	if unnamed < 0 {
@@ -88,12 +90,12 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 		}
 
 		existing := lists.Pick(lists.Map(others, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
-		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(drained[unnamed].String()), advice(name, existing))
+		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(drained[unnamed].String()), unknownNameAdvice(name, existing))
 	}
 	return nil
 }
 
-// clusterOf has no name unless the object is a cluster or one of its pools.
+// clusterOf returns the cluster of a Cluster or a pool. For other objects, the name is empty.
 func clusterOf(o *model.Object) workloadcluster.ID {
 	id := workloadcluster.ID{Namespace: o.Namespace}
 	switch gk := o.GroupKind(); {

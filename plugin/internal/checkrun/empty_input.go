@@ -19,25 +19,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file finds input that a failed render or a wrong path left empty, which must not pass a gate.
+// This file detects input that is empty because of a failed render or a wrong path.
 
-// maxProbed is the size from which a file is taken to have content.
-const maxProbed = 256 << 10
+// maxProbeSize is the size from which a file is assumed to have content.
+const maxProbeSize = 256 << 10
 
-// probeFiles says what the named files hold, for a comparison of revisions, which reads them as parts of
-// the repository. A git hook names any changed file, so other errors are left to that comparison.
+// probeFiles classifies the content of the named files, which a comparison of git revisions does not
+// do. A git hook passes any changed file, so most errors are left to that comparison.
 func probeFiles(ctx context.Context, names []string) (coverage.Inputs, error) {
 	var all coverage.Inputs
 	for _, name := range names {
-		if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() || info.Size() >= maxProbed {
+		if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() || info.Size() >= maxProbeSize {
 			continue
 		}
 
-		var one coverage.Inputs
-		_, in := source.Options{Filenames: []string{name}, Kinds: func(model.GroupKind) bool { return false }, Workers: 1, Inputs: &one}.Pipeline()
+		var content coverage.Inputs
+		_, in := source.Options{Filenames: []string{name}, Kinds: func(model.GroupKind) bool { return false }, Workers: 1, Inputs: &content}.Pipeline()
 		switch _, err := in.Stream(ctx); {
 		case err == nil:
-			all = append(all, one...)
+			all = append(all, content...)
 		case errors.Is(err, inputfile.ErrErrorMessage) && isManifestName(name):
 			return nil, err
 		}
@@ -49,7 +49,8 @@ func isManifestName(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name)))
 }
 
-// emptyInputs lists each empty file or pipe, or else the input as a whole if it holds nothing to judge.
+// emptyInputs returns a problem for each empty file or pipe, or else for the whole input if it has
+// nothing to check.
 func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []model.Problem {
 	var empty []model.Problem
 	for _, in := range inputs.With(coverage.Blank, coverage.EmptyList) {
@@ -63,14 +64,14 @@ func (r reader) emptyInputs(inputs coverage.Inputs, change *pipeline.Change) []m
 		return empty
 	}
 
-	// Where removals are evaluated, a folder may lose its last manifest.
+	// Between git revisions, an empty folder is valid: the change may delete its last manifest.
 	desired := change.Scopes[0].Desired
 	readNothing := desired.Objects() == 0 && desired.Stats().Documents == 0
 	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.checksFile) {
 		return []model.Problem{noManifests("the input", coverage.CheckTheCommand)}
 	}
 
-	// A command that only wants verdicts says itself that there is no pool.
+	// With VerdictsOnly, the command itself reports that there is no pool.
 	if r.VerdictsOnly || !change.SelectsNothing() || change.SelectsFile(r.checksFile) {
 		return nil
 	}
@@ -96,15 +97,16 @@ func noManifests(what, how string) model.Problem {
 	return model.Problem{Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }
 
-// checksFile reports whether a group of --checks judges a file.
+// checksFile reports whether a group of --checks examines a file.
 func (r reader) checksFile(tree *revision.Tree, name string) bool {
-	if r.runs(LintGroup) && module.IsModuleFile(name) {
+	if r.runsGroup(LintGroup) && module.IsModuleFile(name) {
 		return true
 	}
-	return r.runs(RenderGroup) && rendercheck.HoldsPin(tree, name)
+	return r.runsGroup(RenderGroup) && rendercheck.HoldsPin(tree, name)
 }
 
-// RequireBase refuses the files of --base if they hold nothing, since every edit would pass as a creation.
+// RequireBase returns an error if the files of --base are empty, since every edit would then pass as a
+// creation.
 func RequireBase(names []string, base *model.Snapshot) error {
 	if !isEmpty(base) {
 		return nil

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// evaluate runs the rules about manifests and, unless only verdicts are wanted, the gate.
+// evaluate runs the rules on a comparison and, unless VerdictsOnly is set, checks the limits and
+// approvals.
 func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Result, error) {
 	server := &apiServer{Schemas: req.Schemas, policy: req.Policy}
 	if c.change.Live {

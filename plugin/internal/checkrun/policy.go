@@ -22,7 +22,8 @@ import (
 
 // Options are the choices that a flag or a setting can make.
 type Options struct {
-	// Profile and FeatureGates are as the flags write them. WithSettings parses them into Topology.
+	// Profile (the version of Cluster API's rules for per-pool versions) and FeatureGates are the
+	// flags' text. WithSettings parses them into Topology.
 	Profile, FeatureGates string
 	Topology              topology.Settings
 	Limits                gate.Limits
@@ -38,12 +39,13 @@ type Options struct {
 	// Inputs are the paths that the user named. Approvals belong to their repository.
 	Inputs []string
 
-	// Given has the names of the flags on the command line, which win over the settings of
-	// both revisions.
+	// Given has the names of the flags on the command line. These override the settings file of both
+	// revisions.
 	Given map[string]bool
 }
 
-// WithSettings takes from the settings the profile, the feature gates and the limits that no flag gives.
+// WithSettings fills in the profile, the feature gates and the limits from the settings file, unless a
+// flag sets them.
 func (o Options) WithSettings(s *config.Loaded) (Options, error) {
 	if !o.Given["profile"] {
 		o.Profile = cmp.Or(s.Profile, string(topology.CAEP))
@@ -71,29 +73,31 @@ func (o Options) WithSettings(s *config.Loaded) (Options, error) {
 	return o, nil
 }
 
-// Policy says what passes the gate. It is made of the flags and the settings of both revisions
-// before anything is read, and never changes.
+// Policy says what passes the gate (the check that fails on unapproved rollouts). It combines the flags
+// with the settings files of the work tree and of the base revision, before any input is read.
 type Policy struct {
 	options   Options
 	revisions *settings.Revisions
-	// baseRef is the base revision, "" if the base is none. base are its settings, or else the current ones.
+	// baseRef is the git revision to compare with, or "". base holds its settings, or else the current
+	// ones.
 	baseRef string
 	base    *config.Loaded
 
-	// machineKinds joins the setting of both sides, so that a change cannot take a kind out.
+	// machineKinds combines the setting of both revisions, so that a change cannot remove a kind.
 	machineKinds []kinds.Link
 	// deferred are the edited settings that take effect after the merge.
 	deferred []deferredSetting
-	// trust is nil unless the settings come with the change.
+	// trust is nil unless the change can edit the settings of an active gate.
 	trust *baseTrust
-	// inputApprovalsDir is the setting approvalsDir of another repository that holds the input.
+	// inputApprovalsDir is the setting approvalsDir of the input's repository, if that is not the
+	// working directory's.
 	inputApprovalsDir string
-	// approving leaves out the approvals that the gate of that repository would not read.
+	// approving is set by ForApproving.
 	approving bool
 }
 
-// NewPolicy returns the policy of a gate, which a change cannot weaken by its own settings. Under
-// --require-approval, or if the base has noRollout, the stricter of both revisions counts.
+// NewPolicy returns the policy of a gate, which a change cannot weaken by editing the settings. With
+// --require-approval, or if the base has noRollout, the stricter value of both revisions applies.
 func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisions, baseRef string) (Policy, error) {
 	p, err := NewUngatedPolicy(ctx, options, revisions, baseRef)
 	if err != nil {
@@ -107,7 +111,7 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	}
 
 	p.deferred = p.options.deferredSettings(p.base, current)
-	p.options, p.trust = p.options.heldToBase(p.base, current)
+	p.options, p.trust = p.options.enforceBaseSettings(p.base, current)
 	if p.trust != nil {
 		p.trust.baseline = baselineAt(ctx, baseRef, p.base)
 	}
@@ -115,13 +119,13 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	return p, nil
 }
 
-// findInputApprovalsDir yields to the settings in use: an input must not add a folder to a gate
-// that accepts approvals from only one.
+// findInputApprovalsDir returns the value for inputApprovalsDir. It is "" if the user chose the
+// settings or a folder, because an input must not add a folder to a gate that accepts only one.
 func (p Policy) findInputApprovalsDir(ctx context.Context) string {
-	own, _ := workdir.RepositoryRoot()
+	workingRepository, _ := workdir.RepositoryRoot()
 	root := p.Repository()
 	switch {
-	case !p.Gates(), root == own:
+	case !p.Gates(), root == workingRepository:
 		return ""
 	case p.revisions.Named, p.OnlyApprovalsDir() != "":
 		return ""
@@ -129,9 +133,9 @@ func (p Policy) findInputApprovalsDir(ctx context.Context) string {
 	return settings.ApprovalsDirOf(ctx, root, p.options.Inputs, p.baseRef)
 }
 
-// ForApproving returns the policy by which approvals are written. If the input is in another
-// repository, only those count that its own gate reads. A folder that the user chose takes
-// precedence over that repository's setting.
+// ForApproving returns the policy for writing approvals. If the input is in another repository, only
+// the approvals that its gate reads count. A folder that the user chose overrides that repository's
+// setting.
 func (p Policy) ForApproving(chosenDir string) Policy {
 	p.approving = true
 	if chosenDir != "" {
@@ -140,8 +144,8 @@ func (p Policy) ForApproving(chosenDir string) Policy {
 	return p
 }
 
-// NewUngatedPolicy is for a command that lets no change pass or fail. Even there, a change cannot
-// switch on fetching or declare itself unrelated.
+// NewUngatedPolicy returns the policy for a command that is not a gate. The settings fetch, fetchAllow
+// and unrelated still come from the base revision.
 func NewUngatedPolicy(ctx context.Context, options Options, revisions *settings.Revisions, baseRef string) (Policy, error) {
 	base, err := revisions.At(ctx, baseRef)
 	if err != nil {
@@ -161,16 +165,17 @@ func NewUngatedPolicy(ctx context.Context, options Options, revisions *settings.
 	}, nil
 }
 
-// Options are the choices that count.
+// Options returns the effective options.
 func (p Policy) Options() Options { return p.options }
 
 // MachineKinds are the in-house kinds from which a controller makes pools.
 func (p Policy) MachineKinds() []kinds.Link { return p.machineKinds }
 
-// Gates reports whether rollouts are limited.
+// IsGated reports whether rollouts are limited or need approval.
 func (p Policy) Gates() bool { return p.options.Limits.Active() }
 
-// OnlyApprovalsDir is the setting approvalsDir: if it is set, approvals in other folders do not count.
+// OnlyApprovalsDir returns the setting approvalsDir. If it is set, approvals in other folders do not
+// count.
 func (p Policy) OnlyApprovalsDir() string {
 	if p.approving && p.inputApprovalsDir != "" {
 		return p.inputApprovalsDir
@@ -179,32 +184,32 @@ func (p Policy) OnlyApprovalsDir() string {
 	return cmp.Or(p.base.Path(p.base.ApprovalsDir), current.Path(current.ApprovalsDir))
 }
 
-// ApprovalsDir is the folder that is searched for approvals whatever the input is.
+// ApprovalsDir returns the folder that is always searched for approvals.
 func (p Policy) ApprovalsDir() string {
 	return cmp.Or(p.OnlyApprovalsDir(), filepath.Join(p.Repository(), DefaultApprovalsDir))
 }
 
-// Repository is the top of the git repository that has all inputs. For others, such as a pipe or
-// a rendered file outside of git, it is that of the working directory.
+// Repository returns the root of the git repository that has all inputs. If there is none, as for a
+// pipe, it returns that of the working directory.
 func (p Policy) Repository() string {
-	own, _ := workdir.RepositoryRoot()
+	workingRepository, _ := workdir.RepositoryRoot()
 
 	var roots []string
 	for _, name := range p.options.Inputs {
 		root, found := workdir.RepositoryOf(name)
 		if !found {
-			return own
+			return workingRepository
 		}
 		roots = append(roots, root)
 	}
 	if len(lists.Set(roots)) != 1 {
-		return own
+		return workingRepository
 	}
 	return roots[0]
 }
 
-// namesHost reports whether --fetch-allow or the setting fetchAllow has a host.
-func (p Policy) namesHost(host string) bool {
+// allowsHost reports whether --fetch-allow or the setting fetchAllow matches a host.
+func (p Policy) allowsHost(host string) bool {
 	for glob := range strings.SplitSeq(strings.Join(p.options.FetchAllow, ","), ",") {
 		if strings.Contains(glob, "://") {
 			glob = fetch.Host(glob)

@@ -1,7 +1,7 @@
 package checkrun
 
-// Against returns the policy with another base revision. What it took from the settings of the
-// first one stays, such as the hosts that may be contacted.
+// Against returns the policy with another base revision. It keeps the settings of the first one, such
+// as the allowed hosts.
 func (p Policy) Against(baseRef string) Policy {
 	p.baseRef = baseRef
 	return p

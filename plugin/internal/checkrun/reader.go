@@ -32,7 +32,7 @@ import (
 
 // Input says what is read, and how it is rendered.
 type Input struct {
-	// Files names the new side. The run chooses the kinds, and the policy the ignored paths.
+	// Files names the proposed manifests. Its Kinds and Ignore are overwritten.
 	Files        source.Options
 	Placeholders settings.Placeholders
 	// Values and Lookup name the files of --values and --lookup.
@@ -46,8 +46,8 @@ type Input struct {
 	Version, Commit string
 }
 
-// Reads selects the kinds that can matter to `check`. The reader also keeps objects of
-// any kind that embed a pool.
+// ReadsKind reports whether a kind can matter to `check`. Objects of any kind that embed a pool are
+// also kept.
 func Reads(gk model.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
@@ -60,26 +60,28 @@ func Reads(gk model.GroupKind) bool {
 	return topology.Needs(gk) || poolmanifest.Reads(gk) || predict.Reads(gk) || rollout.Reads(gk)
 }
 
-// PoolKind selects what the rules about MachinePools judge without a pool.
+// IsMachinePoolKind reports whether the MachinePool rules can check a kind by itself.
 func PoolKind(gk model.GroupKind) bool {
 	return poolmanifest.Reads(gk) && gk.Kind != "Cluster" && gk.Kind != "ClusterClass"
 }
 
-// reader describes the sides of a request to the pipeline.
+// reader turns a request into inputs for package pipeline, for both sides of the change. A run may read
+// its input several times, each with a copy of the reader.
 type reader struct {
 	*Request
-	// linked are the kinds that pools, Clusters and unrendered units refer to, which a first reading has found.
-	linked []kinds.Link
-	// piped is true if there can be no second reading.
+	// referencedKinds are further kinds to read, because the first read found references to them.
+	referencedKinds []kinds.Link
+	// piped is true if a side comes from a pipe.
 	piped bool
-	// everyKind is true in the reading for --checks. stdin is kept for that reading.
+	// everyKind is true in the read for --checks. stdin buffers standard input for that read.
 	everyKind bool
 	stdin     []byte
-	// everyUnit is true in a reading that leaves out no unchanged unit.
+	// everyUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
+	// Kustomization.
 	everyUnit bool
 	// offline forbids downloads, also with --fetch.
 	offline bool
-	// baseHosts are the hosts that the base uses, which a change may use too.
+	// baseHosts are the hosts from which the base downloads. The change may use them too.
 	baseHosts *sync.Map
 }
 
@@ -91,7 +93,7 @@ func newReader(req *Request) reader {
 	return r
 }
 
-// filenames are those of both sides.
+// filenames returns the paths of both sides.
 func (r reader) filenames() []string {
 	if files, ok := r.Source.(Files); ok {
 		return slices.Concat(r.Input.Files.Filenames, files.Base)
@@ -99,9 +101,9 @@ func (r reader) filenames() []string {
 	return r.Input.Files.Filenames
 }
 
-// keepingStdin reads standard input into memory, if --checks or a selector may read it again.
-func (r reader) keepingStdin() (reader, error) {
-	readsAgain := r.runsOtherChecks() || len(r.Selectors) > 0
+// withBufferedStdin reads standard input into memory, if --checks or a selector may read it again.
+func (r reader) withBufferedStdin() (reader, error) {
+	readsAgain := r.runsExtraChecks() || len(r.Selectors) > 0
 	if !readsAgain || !slices.Contains(r.filenames(), "-") {
 		return r, nil
 	}
@@ -123,11 +125,12 @@ func (r reader) canReadAgain() bool {
 	return true
 }
 
-// machineKinds are the kinds that the settings or a reference make machine-related.
-func (r reader) machineKinds() []kinds.Link { return slices.Concat(r.Policy.machineKinds, r.linked) }
+// machineKinds returns the extra kinds that can affect machines, by the settings or by a reference.
+func (r reader) machineKinds() []kinds.Link {
+	return slices.Concat(r.Policy.machineKinds, r.referencedKinds)
+}
 
-// reads selects the kinds that can matter to this run.
-func (r reader) reads(gk model.GroupKind) bool {
+func (r reader) readsKind(gk model.GroupKind) bool {
 	switch {
 	case r.everyKind, kinds.LooksLikePart(gk):
 		return true
@@ -137,11 +140,10 @@ func (r reader) reads(gk model.GroupKind) bool {
 	return Reads(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
 }
 
-// files are the options to read the input with.
-func (r reader) files() source.Options {
+func (r reader) sourceOptions() source.Options {
 	files := r.Input.Files
 	files.Ignore = r.Policy.options.Ignore
-	files.Kinds = r.reads
+	files.Kinds = r.readsKind
 	files.Follow = true
 	if r.stdin != nil {
 		files.Stdin = bytes.NewReader(r.stdin)
@@ -152,28 +154,29 @@ func (r reader) files() source.Options {
 func (r reader) mode() pipeline.Mode {
 	return pipeline.Mode{
 		Prune: r.Input.Prune, ChangedOnly: r.changedOnly(),
-		OnlySelected: !r.Affected, Strict: r.Input.Files.Kustomize != "", Named: r.names,
+		OnlySelected: !r.Affected, Strict: r.Input.Files.Kustomize != "", Named: r.isNamedFile,
 	}
 }
 
-// changedOnly ignores the flag for --checks, whose answer must not depend on it. Only a changed
-// object can lack a bump, but a module in any unit can fail.
+// changedOnly reports whether unchanged units are skipped. The read for --checks ignores the flag: only
+// a changed object can lack a version bump, but lint and explain need every unit.
 func (r reader) changedOnly() bool {
 	if r.everyUnit {
 		return false
 	}
 	if r.everyKind {
-		return !r.runs(LintGroup) && !r.runs(ExplainGroup)
+		return !r.runsGroup(LintGroup) && !r.runsGroup(ExplainGroup)
 	}
 	return r.Input.ChangedOnly
 }
 
-// names reports whether the command line names a file itself, not a directory above it.
-func (r reader) names(file string) bool {
+// isNamedFile reports whether the command line names a file itself, not a directory above it.
+func (r reader) isNamedFile(file string) bool {
 	return slices.ContainsFunc(r.Input.Files.Filenames, func(name string) bool { return name == "-" || filepath.Clean(name) == filepath.Clean(file) })
 }
 
-// inputAt describes files with the values, lookups and releases of a revision, "" for the work tree.
+// inputAt returns the pipeline input for files, with the values, lookups and releases of the revision
+// ref ("" for the work tree).
 func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (in pipeline.Input, err error) {
 	_, in = files.Pipeline()
 	if in.Values, err = valuesAt(ctx, ref, r.Input.Values); err != nil {
@@ -186,9 +189,9 @@ func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (
 	return in, err
 }
 
-// revisionInput describes the input as a base revision has it, with its own variables.
+// revisionInput returns the pipeline input for a base revision, with that revision's variables.
 func (r reader) revisionInput(ctx context.Context, ref string) (in pipeline.Input, err error) {
-	files := r.files()
+	files := r.sourceOptions()
 	if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
 		return in, err
 	}
@@ -201,8 +204,8 @@ func (r reader) variablesAt(ctx context.Context, ref string) (*source.Variables,
 	return r.Input.Placeholders.ValuesAt(ctx, r.Policy.revisions, ref, r.Input.Files.Variables)
 }
 
-// lookupAt reads the --lookup files of a revision, "" for the work tree. A change cannot
-// name files of its own, so the setting is the base revision's.
+// lookupAt reads the --lookup files of a revision ("" for the work tree). The setting lookup comes from
+// the base, so that a change cannot supply its own answers.
 func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error) {
 	base := r.Policy.base
 	files, err := filesAt(ctx, ref, "--lookup", r.Input.Lookup)
@@ -219,7 +222,7 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 		files = append(files, more...)
 	}
 	for i := range files {
-		// A change that repairs a file must be able to pass.
+		// Ignore errors in the base, so that a change which repairs the file can pass.
 		if err := decodeLookup(&files[i]); err != nil && ref == "" {
 			return nil, err
 		}
@@ -227,7 +230,8 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 	return files, nil
 }
 
-// valuesAt converts UTF-16. Other files stay as they were saved, since their bytes enter the digest of a unit.
+// valuesAt reads the --values files of a revision. It decodes only UTF-16, since the bytes of other
+// files are part of a unit's stored digest.
 func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
 	files, err := filesAt(ctx, ref, "--values", names)
 	if err != nil {
@@ -245,7 +249,8 @@ func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, e
 	return files, nil
 }
 
-// decodeLookup leaves a dump that is valid as it was saved, since its bytes enter the digest of a unit.
+// decodeLookup validates a --lookup file. It decodes the file only if it is invalid as saved, since its
+// bytes are part of a unit's stored digest.
 func decodeLookup(f *render.File) error {
 	if chart.CheckLookup(*f) == nil {
 		return nil
@@ -258,19 +263,20 @@ func decodeLookup(f *render.File) error {
 	return chart.CheckLookup(*f)
 }
 
-// filesAt reads files of a revision, "" for the work tree. A file that git does not track holds
-// for both sides.
+// filesAt reads files at a revision ("" for the work tree). An untracked file is read from disk for
+// both sides, and a tracked one that the revision lacks is empty.
 func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.File, error) {
 	var files []render.File
 	for _, name := range names {
 		text, err := source.ReadFile(ctx, ref, name)
 		if ref != "" && err != nil {
-			if err = nil; !source.Tracked(ctx, name) {
+			err = nil
+			if !source.Tracked(ctx, name) {
 				text, err = workdir.ReadNow(name)
 			}
 		}
 		if err == nil && ref == "" {
-			_, err = inputfile.Text(name, text) // the bytes stay, since they enter the digest of a unit
+			_, err = inputfile.Text(name, text) // only validates: the bytes are part of a unit's digest
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", flag, err)

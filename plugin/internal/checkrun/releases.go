@@ -11,13 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 )
 
-// releasesAt reads the setting releases of a revision, "" for the work tree.
+// releasesAt returns the Helm releases that the settings declare at a revision ("" for the work tree).
 func releasesAt(ctx context.Context, revisions *settings.Revisions, ref string) ([]render.Release, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
-	// Settings that the change adds declare nothing in the base.
+	// If the change adds the settings file, the base has no releases.
 	added := ref != "" && s == revisions.Current
 	if added && !revisions.Named {
 		return nil, nil
@@ -25,7 +25,7 @@ func releasesAt(ctx context.Context, revisions *settings.Revisions, ref string) 
 	return releasesOf(s), nil
 }
 
-// releasesIn are those of the settings in the folders of --base.
+// releasesIn returns the Helm releases that the settings files in the given folders declare.
 func releasesIn(folders []string) ([]render.Release, error) {
 	var out []render.Release
 	for _, dir := range folders {

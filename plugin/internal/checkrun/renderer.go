@@ -20,15 +20,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// renderer is what both sides are rendered with.
+// renderer holds what is needed to render both sides of a change.
 type renderer struct {
 	options   pipeline.Options
 	downloads *fetch.Client
 }
 
-// newRenderer resolves the input and the policy. Charts may ask cluster, unless that is nil.
+// newRenderer prepares rendering and downloads. If cluster is not nil, Helm charts may query it.
 func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (renderer, error) {
-	options, _ := r.files().Pipeline()
+	options, _ := r.sourceOptions().Pipeline()
 	options.Unrelated = r.Policy.options.Unrelated
 	for _, glob := range options.Unrelated {
 		if !doublestar.ValidatePattern(glob) {
@@ -46,7 +46,7 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	}
 	client := fetch.New(fetching)
 
-	charts, err := chartCluster(r.Input.Capabilities)
+	charts, err := offlineChartCluster(r.Input.Capabilities)
 	if err != nil {
 		return renderer{}, err
 	}
@@ -58,7 +58,8 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	return renderer{options: options, downloads: client}, nil
 }
 
-// localSources maps URLs to folders: as the user wrote them, and both in their normal form.
+// localSources parses the URL=PATH pairs of --source. given has them as written, and resolved has
+// normalized URLs and absolute paths.
 func localSources(pairs []string) (given, resolved map[string]string, err error) {
 	given = map[string]string{}
 	resolved = map[string]string{}
@@ -77,8 +78,8 @@ func localSources(pairs []string) (given, resolved map[string]string, err error)
 	return given, resolved, nil
 }
 
-// chartCluster says what charts can learn about the cluster without asking it.
-func chartCluster(given render.Capabilities) (render.Cluster, error) {
+// offlineChartCluster returns what charts know about the cluster without contacting it.
+func offlineChartCluster(given render.Capabilities) (render.Cluster, error) {
 	if version := given.KubeVersion; version != "" {
 		if _, err := common.ParseKubeVersion(version); err != nil {
 			return render.Cluster{}, fmt.Errorf("--kube-version %q is not a version: use one like 1.33.2", version)
@@ -101,18 +102,18 @@ func (r reader) trustURL(url string) {
 
 func (r reader) mayContact(host string) bool {
 	_, used := r.baseHosts.Load(host)
-	return used || r.Policy.namesHost(host)
+	return used || r.Policy.allowsHost(host)
 }
 
-// Render renders the input of a request as Run does, and judges nothing. Units render on demand
-// until ctx ends.
+// Render renders the input of a request as Run does, without evaluating it. Parts are rendered on
+// demand until ctx ends.
 func Render(ctx context.Context, req Request) (*pipeline.Side, error) {
 	r := newReader(&req)
 	rendering, err := r.newRenderer(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	in, err := r.inputAt(ctx, r.files(), "")
+	in, err := r.inputAt(ctx, r.sourceOptions(), "")
 	if err != nil {
 		return nil, err
 	}

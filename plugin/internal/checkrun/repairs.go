@@ -10,20 +10,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// repairNotes says what the units that do not build in the base were compared with.
+// repairNotes returns notes about the units (such as Kustomizations) that do not build in the base
+// revision. Each is compared with the last commit in which it did, if there is one.
 func repairNotes(repairs []pipeline.Repair, gaps []evaluate.Gap) []string {
-	type ending struct {
+	type searchResult struct {
 		search pipeline.Search
 		commit string
 	}
 
-	shown := lists.Filter(repairs, func(r pipeline.Repair) bool { return matters(r, gaps) })
-	groups := lists.Groups(shown, func(r pipeline.Repair) ending { return ending{r.Search, r.Commit} })
+	shown := lists.Filter(repairs, func(r pipeline.Repair) bool { return needsRepairNote(r, gaps) })
+	groups := lists.Groups(shown, func(r pipeline.Repair) searchResult { return searchResult{r.Search, r.Commit} })
 	return lists.Map(groups, repairNote)
 }
 
-// matters is false where the history has nothing more to show, and the unit passes without it.
-func matters(r pipeline.Repair, gaps []evaluate.Gap) bool {
+// needsRepairNote is false for a unit that never built and does not fail the check.
+func needsRepairNote(r pipeline.Repair, gaps []evaluate.Gap) bool {
 	if !r.Unit.InScope() || r.Unit.Excluded {
 		return false
 	}

@@ -14,7 +14,7 @@ import (
 // fewNames is how many names a note lists.
 const fewNames = 5
 
-// newReport makes the document of an evaluation.
+// newReport builds the report from an evaluation.
 func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *report.Check {
 	options := req.Policy.options
 	doc := report.CheckOf(options.Profile, evaluation)
@@ -30,12 +30,12 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	return doc
 }
 
-// Unread lists the files that could not be read as not evaluated.
+// UnreadFileNotes returns a "not evaluated" note for each file that could not be read.
 func Unread(problems []model.Problem) []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, p := range problems {
 		if p.Evidence != "" {
-			continue // a kind of a cluster
+			continue // about a kind in a cluster, not a file
 		}
 		n := model.NotEvaluated{ID: "unreadable-file", Because: p.Message, How: p.How}
 		if at := report.Place(p.Position); at != "" {
@@ -49,7 +49,7 @@ func Unread(problems []model.Problem) []model.NotEvaluated {
 	return out
 }
 
-// noteDownloads says what version ranges and branches stood for.
+// noteDownloads notes what version ranges and branches were resolved to, and which hosts were refused.
 func noteDownloads(doc *report.Check, client *fetch.Client) {
 	doc.AddNotes(lists.Map(client.Resolved(), func(r fetch.Resolution) string {
 		note := fmt.Sprintf("%s %s was resolved to %s for both sides", r.Source, r.Requested, r.Resolved)

@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Request is one change to judge. Run does not modify it.
+// Request describes one change to check. Run does not modify it.
 type Request struct {
 	Policy  Policy
 	Source  Source
@@ -32,22 +32,22 @@ type Request struct {
 	Affected bool
 	// Groups limits the groups of rules about manifests. Empty means all.
 	Groups []string
-	// PoolsOptional is for a function that has other subjects, and was not asked about pools.
+	// PoolsOptional accepts an input without pools, for a KRM function that runs other checks.
 	PoolsOptional bool
-	// Checks are the groups of --checks, which run beside those. The group explain needs Explain.
+	// Checks are the additional groups of --checks. The group explain needs Explain.
 	Checks  []string
 	Explain Explainer
-	// VerdictsOnly is for a command that acts on the change: there is no gate and no report,
-	// and input that was not read is an error.
+	// VerdictsOnly computes only whether each pool rolls, for a command that acts on the change. There
+	// are no limits and no report, and unread input is an error.
 	VerdictsOnly bool
 
-	// Now is the time of the controllers. NowGiven is true if the user chose it.
+	// Now is the time that the controllers are assumed to see. NowGiven is true if the user chose it.
 	Now      time.Time
 	NowGiven bool
 
 	Suppressions suppression.Options
-	// ApproveArgs returns the arguments with which approve sees the same change. A hook or a
-	// function has none, and the report then gives digests.
+	// ApproveArgs returns the arguments with which the approve command sees the same change. It is nil
+	// for a hook or KRM function, whose report gives digests instead.
 	ApproveArgs func() []string
 
 	// Cluster is the management cluster, for the sources that read one.
@@ -58,21 +58,21 @@ type Request struct {
 	Log io.Writer
 }
 
-// Result is the answer about a change.
+// Result is the outcome of Run.
 type Result struct {
 	Change     *pipeline.Change
 	Evaluation *evaluate.Result
 	// Report and Ledger are nil with VerdictsOnly. The ledger has the approvals that the gate saw.
 	Report *report.Check
 	Ledger *approval.Ledger
-	// Lost are the named inputs that gave no object. It is for VerdictsOnly, since a report has them.
+	// Lost has notes about named inputs that had no object. It is set only with VerdictsOnly.
 	Lost []model.NotEvaluated
 
 	// Series compares the same input with other revisions.
 	Series Series
 }
 
-// Run judges a change. An error means that there is no answer, and holds no secret.
+// Run evaluates a change. An error means that there is no answer; secrets in it are masked.
 func Run(ctx context.Context, req Request) (Result, error) {
 	ctx, done := context.WithCancel(ctx) // ends the git processes
 	defer done()
@@ -85,13 +85,13 @@ func Run(ctx context.Context, req Request) (Result, error) {
 }
 
 func (req *Request) run(ctx context.Context) (Result, error) {
-	// Render both sides, and find what applying one to the other creates, updates and deletes.
+	// Render the states before and after the change, and find what is created, updated and deleted.
 	compared, read, err := compare(ctx, req)
 	if err != nil {
 		return Result{}, err
 	}
 
-	// Give each pool its verdict, and hold the verdicts to the limits of the policy.
+	// Decide whether each pool rolls, and check that against the limits of the policy.
 	evaluation, err := req.evaluate(ctx, compared)
 	if err != nil {
 		return Result{}, err
@@ -99,13 +99,13 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: read}}
 
 	// From here on, a requested check that reports nothing counts as not evaluated.
-	record := req.openRecord()
+	record := req.newCoverageRecord()
 	input := newWholeInput(ctx, read, compared)
 	if err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation, record.Entry(coverage.Rollouts)); err != nil {
 		return Result{}, err
 	}
 	if req.VerdictsOnly {
-		result.Lost = compared.lost
+		result.Lost = compared.emptyInputNotes
 		return result, nil
 	}
 
@@ -117,20 +117,20 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 
 	// The groups of --checks join the same report, so that there is one verdict and one exit code.
-	others, err := read.checkOthers(ctx, input, evaluation, record)
+	extra, err := read.runExtraChecks(ctx, input, evaluation, record)
 	if err != nil {
 		return Result{}, err
 	}
-	others.addTo(doc)
+	extra.addTo(doc)
 
-	req.coverRollouts(doc, input, evaluation, record.Entry(coverage.Rollouts))
+	req.recordRolloutCoverage(doc, input, evaluation, record.Entry(coverage.Rollouts))
 	record.Close(doc, &doc.Result)
 
-	// Suppressions come after every finding, and what is left to approve after them.
-	if err := req.suppress(doc, compared.change, evaluation.Gate, others); err != nil {
+	// Suppressions need all findings, and the approve commands need the suppressions.
+	if err := req.applySuppressions(doc, compared.change, evaluation.Gate, extra); err != nil {
 		return Result{}, err
 	}
-	req.noteGate(doc, compared.approvals, evaluation.Gate)
+	req.addGateNotes(doc, compared.approvals, evaluation.Gate)
 	req.Source.finish(req, doc, compared, evaluation)
 
 	result.Report = doc

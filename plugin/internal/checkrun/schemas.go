@@ -20,10 +20,10 @@ type Schemas struct {
 	ServerDryRun bool
 }
 
-// apiServer stands in for the API servers of the management clusters.
+// apiServer simulates the defaulting and validation of the management clusters' API servers.
 type apiServer struct {
 	Schemas
-	// cluster is nil unless it is the base.
+	// cluster is set only if the change is compared with the live cluster.
 	cluster *live.Connection
 	policy  Policy
 
@@ -31,16 +31,16 @@ type apiServer struct {
 	given   []*model.Object
 	sources map[*model.Object]crdSource
 	loaded  bool
-	// readFromBase are the entries of the setting whose files came from the base revision.
+	// readFromBase are the entries of the setting crds whose files came from the base revision.
 	readFromBase []string
 
-	// withoutSchema are the edited kinds of providers that had no CRD.
+	// withoutSchema are the edited provider kinds that had no CRD.
 	withoutSchema []string
 }
 
 // store returns the change of one management cluster as its API server would store it.
 func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserver.Outcome, error) {
-	if err := a.load(ctx); err != nil {
+	if err := a.loadCRDs(ctx); err != nil {
 		return apiserver.Outcome{}, err
 	}
 	definitions := slices.Concat(a.given, change.Definitions())
@@ -56,7 +56,8 @@ func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserv
 	out.Given = a.given
 	a.withoutSchema = append(a.withoutSchema, out.WithoutSchema...)
 	for _, d := range schemas.Invalid {
-		// No change could repair one of the base revision, so that is only listed as not evaluated.
+		// The change cannot repair a CRD of the base revision, so such a CRD is only listed as not
+		// evaluated.
 		if from, given := a.sources[d.Object]; given && from.revision == "" {
 			return out, fmt.Errorf("%s: %s:%d: CRD %s is invalid: %w", from.origin, d.Origin.File, d.Line(), d.Name, d.Err)
 		}
@@ -69,7 +70,7 @@ func (a *apiServer) store(ctx context.Context, change apiserver.Change) (apiserv
 	return out, nil
 }
 
-// notes say which schemas were not used, and which edited objects had none.
+// notes says which schemas were not used, and which edited objects had none.
 func (a *apiServer) notes(ctx context.Context) []string {
 	var notes []string
 	if a.defersCRDs(ctx) {
@@ -82,5 +83,5 @@ func (a *apiServer) notes(ctx context.Context) []string {
 	return notes
 }
 
-// fewKinds keeps that note short.
+// fewKinds is how many kinds a note lists.
 const fewKinds = 3

@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file reads the CRDs that the user gives.
+// This file reads the CRDs of --crds and of the setting crds.
 
-func (a *apiServer) load(ctx context.Context) error {
+func (a *apiServer) loadCRDs(ctx context.Context) error {
 	if a.loaded {
 		return nil
 	}
@@ -22,15 +22,16 @@ func (a *apiServer) load(ctx context.Context) error {
 	a.sources = map[*model.Object]crdSource{}
 
 	for _, path := range a.CRDs {
-		if err := a.read(ctx, crdSource{origin: "--crds", path: path}); err != nil {
+		if err := a.readCRDs(ctx, crdSource{origin: "--crds", path: path}); err != nil {
 			return err
 		}
 	}
 	return a.readSetting(ctx)
 }
 
-// readSetting takes the entries and their files from the base revision: a weaker schema would hide a
-// refusal, and another default a rollout. Only without a gate do the change's entries add further kinds.
+// readSetting reads the setting crds and its files from the base revision, because a change could
+// otherwise hide a refusal or a rollout by editing a schema. New entries apply only if rollouts are not
+// limited.
 func (a *apiServer) readSetting(ctx context.Context) error {
 	p := a.policy
 	inBase := crdPaths(p.base)
@@ -39,22 +40,22 @@ func (a *apiServer) readSetting(ctx context.Context) error {
 	for _, path := range lists.Distinct(slices.Concat(inBase, current)) {
 		from := crdSource{origin: "the setting crds", path: path}
 		isNew := !slices.Contains(inBase, path)
-		if isNew && !p.takesNewCRDs() {
+		if isNew && !p.appliesNewCRDs() {
 			continue
 		}
 
 		if !isNew && p.baseRef != "" {
-			if err := a.read(ctx, from.at(p.baseRef)); err == nil {
+			if err := a.readCRDs(ctx, from.at(p.baseRef)); err == nil {
 				a.readFromBase = append(a.readFromBase, path)
 				continue
 			}
 		}
 
-		// Git may not track the file, or the change may repair it or remove its entry.
+		// Fall back to the work tree: git may not track the file, or the change may repair it.
 		if !slices.Contains(current, path) {
 			continue
 		}
-		if err := a.read(ctx, from); err != nil {
+		if err := a.readCRDs(ctx, from); err != nil {
 			return err
 		}
 	}
@@ -63,10 +64,11 @@ func (a *apiServer) readSetting(ctx context.Context) error {
 
 func crdPaths(s *config.Loaded) []string { return lists.Map(s.CRDs, s.Path) }
 
-// takesNewCRDs reports whether an entry of the setting crds counts before the base has it.
-func (p Policy) takesNewCRDs() bool { return !p.Gates() && p.trust == nil }
+// appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged.
+func (p Policy) appliesNewCRDs() bool { return !p.Gates() && p.trust == nil }
 
-// defersCRDs reports whether the change edits the setting crds or its files, and that is not used yet.
+// defersCRDs reports whether the change has edits of the setting crds or its files that apply only
+// after the merge.
 func (a *apiServer) defersCRDs(ctx context.Context) bool {
 	p := a.policy
 	if p.baseRef == "" {
@@ -76,7 +78,7 @@ func (a *apiServer) defersCRDs(ctx context.Context) bool {
 	inBase := crdPaths(p.base)
 	current := crdPaths(p.revisions.Current)
 	for _, path := range current {
-		if !slices.Contains(inBase, path) && !p.takesNewCRDs() {
+		if !slices.Contains(inBase, path) && !p.appliesNewCRDs() {
 			return true
 		}
 	}
@@ -98,7 +100,7 @@ func (s crdSource) at(revision string) crdSource {
 	return s
 }
 
-func (a *apiServer) read(ctx context.Context, from crdSource) error {
+func (a *apiServer) readCRDs(ctx context.Context, from crdSource) error {
 	if from.path == "" || from.path == "-" {
 		return fmt.Errorf("%s needs the path of a file or directory", from.origin)
 	}

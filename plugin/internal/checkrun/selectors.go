@@ -13,16 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Selector is a flag that narrows a run.
+// Selector is a flag that limits a run to some objects, such as --namespace.
 type Selector struct {
 	Flag, Value string
 	Matches     func(*model.Object) bool
-	// Choices are values of the flag that would match an object.
+	// Choices returns the values of the flag that would match an object.
 	Choices func(*model.Object) []string
 }
 
-// checkSelectors finds a selector that matches nothing, and so hides a change. One that matches any
-// object is taken at its word: a job for one team must pass when another's pools change.
+// checkSelectors reports a selector that matches nothing while changes are excluded, which is probably
+// a typo. A selector that matches any object is trusted: one team's job must pass when another team's
+// pools change.
 func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rollouts *coverage.Entry) error {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
@@ -42,8 +43,8 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		}
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
-		how := advice(s.Value, lists.Concat(others, s.Choices))
-		hidden := slices.Concat(lists.Map(ofMachines(excluded, others), evaluate.Change.Title), controllers)
+		how := unknownNameAdvice(s.Value, lists.Concat(others, s.Choices))
+		hidden := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
 		switch {
 		case len(hidden) == 0:
 		case req.VerdictsOnly:
@@ -56,8 +57,8 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 	return nil
 }
 
-// ofMachines leaves out the changes of health checks, identities and the like.
-func ofMachines(changes []evaluate.Change, objects []*model.Object) []evaluate.Change {
+// withoutAuxiliaryKinds drops the changes of health checks, identities and similar kinds.
+func withoutAuxiliaryKinds(changes []evaluate.Change, objects []*model.Object) []evaluate.Change {
 	auxiliary := map[string]bool{}
 	for _, o := range objects {
 		if kinds.RoleOf(o.GroupKind()) == kinds.Auxiliary {

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
-// Series compares the input of a run with other revisions than its base, and judges nothing.
-// The policy, such as the hosts that may be contacted, stays that of the run.
+// Series compares the input of a run with further git revisions, without evaluating the changes. It
+// keeps the run's policy, such as the allowed hosts.
 type Series struct {
 	reader reader
 }
@@ -28,7 +28,7 @@ func (s Series) Open(ctx context.Context) (func(revision string) (*pipeline.Chan
 }
 
 func (s Series) compare(ctx context.Context, shared *pipeline.Series, revision string) (*pipeline.Change, error) {
-	// The files of lookups are those that this revision names.
+	// Use this revision's settings, for the lookup files that they name.
 	req := *s.reader.Request
 	var err error
 	if req.Policy.base, err = req.Policy.revisions.At(ctx, revision); err != nil {
@@ -38,7 +38,7 @@ func (s Series) compare(ctx context.Context, shared *pipeline.Series, revision s
 	r := s.reader
 	r.Request = &req
 
-	head, err := r.inputAt(ctx, r.files(), "")
+	head, err := r.inputAt(ctx, r.sourceOptions(), "")
 	if err != nil {
 		return nil, err
 	}

@@ -14,26 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Source says where both sides of a change come from. It is one of Revisions, Files, Cluster,
-// Items, Sync and Commit.
+// Source says where the two sides of a change come from: the base, and the state that replaces it. It
+// is one of Revisions, Files, Cluster, Items, Sync and Commit.
 type Source interface {
-	// compare renders both sides, and applies one to the other.
+	// compare renders both sides, and computes the change between them.
 	compare(context.Context, reader) (*comparison, error)
 	// finish adds to a complete report what only this source knows.
 	finish(*Request, *report.Check, *comparison, *evaluate.Result)
 }
 
-// comparison is what a source gives.
+// comparison is the result of Source.compare.
 type comparison struct {
 	change    *pipeline.Change
 	approvals Approvals
-	// missing is evidence without which a gate must not pass.
+	// missing is input without which the check must not pass.
 	missing []model.Problem
-	// lost are the named inputs of either side that gave no object, and do not fail a gate.
-	lost []model.NotEvaluated
-	// baseUnknown is true if nobody said what exists, not even that nothing does.
+	// emptyInputNotes are about named inputs that had no object. They do not fail the check.
+	emptyInputNotes []model.NotEvaluated
+	// baseUnknown is true if no base was given. That differs from an empty base.
 	baseUnknown bool
-	// poolsElsewhere is true if the input serves pools that the comparison leaves out as unchanged.
+	// poolsElsewhere is true if the input affects pools that the comparison leaves out as unchanged.
 	poolsElsewhere bool
 	rereading      rereading
 	// downloads has fetched the remote sources.
@@ -45,16 +45,16 @@ type rereading int
 
 const (
 	rereadable rereading = iota
-	// piped input is gone once it is read.
+	// piped input cannot be read again.
 	piped
-	// readOnce is for a hook, whose role permits only the kinds of the first reading.
+	// readOnce is for a Flux or Argo CD hook, whose role permits only the kinds of the first read.
 	readOnce
 )
 
-// compare returns the comparison with the reader that made it. The first reading drops the kinds that
-// no rule reads. If a pool, a Cluster or an unrendered unit refers to one, a second reading keeps it.
+// compare returns the comparison and the reader that made it. The first read drops the kinds that no
+// rule needs. If the input refers to one of them, a second read keeps it.
 func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
-	r, err := newReader(req).keepingStdin()
+	r, err := newReader(req).withBufferedStdin()
 	if err != nil {
 		return nil, r, err
 	}
@@ -66,12 +66,12 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 		return first, r, nil
 	}
 
-	r.linked = evaluate.UnreadKinds(first.change, r.reads)
-	if len(r.linked) == 0 {
+	r.referencedKinds = evaluate.UnreadKinds(first.change, r.readsKind)
+	if len(r.referencedKinds) == 0 {
 		return first, r, nil
 	}
 	if first.rereading == piped {
-		first.missing = slices.Insert(first.missing, 0, lostInPipe(r.linked))
+		first.missing = slices.Insert(first.missing, 0, unreadKindsProblem(r.referencedKinds))
 		return first, r, nil
 	}
 
@@ -79,7 +79,7 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 	return second, r, err
 }
 
-func lostInPipe(unread []kinds.Link) model.Problem {
+func unreadKindsProblem(unread []kinds.Link) model.Problem {
 	names := lists.Map(unread, func(l kinds.Link) string { return strings.TrimPrefix(l.Kind+"."+l.Group, ".") })
 	return model.Problem{
 		Evidence: "input",

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// History renders past commits with the settings of the work tree. They share their downloads,
-// and what did not change between them.
+// History renders past commits with the settings of the work tree. The commits share downloads and
+// unchanged output.
 type History struct {
 	// ctx ends the git processes, which outlive the run of one commit.
 	ctx      context.Context
@@ -32,16 +32,16 @@ func OpenHistory(ctx context.Context, req Request) (*History, error) {
 	if h.renderer, err = h.reader.newRenderer(ctx, nil); err != nil {
 		return nil, err
 	}
-	return h, h.link(nil)
+	return h, h.openForKinds(nil)
 }
 
-// link starts over if other kinds are needed than those of the last reading.
-func (h *History) link(linked []kinds.Link) error {
-	if h.commits != nil && slices.Equal(linked, h.reader.linked) {
+// openForKinds reopens the history if other referenced kinds are needed than before.
+func (h *History) openForKinds(referencedKinds []kinds.Link) error {
+	if h.commits != nil && slices.Equal(referencedKinds, h.reader.referencedKinds) {
 		return nil
 	}
-	h.reader.linked = linked
-	files := h.reader.files()
+	h.reader.referencedKinds = referencedKinds
+	files := h.reader.sourceOptions()
 	current, _ := files.Pipeline()
 	h.renderer.options.Parse = current.Parse
 
@@ -52,7 +52,7 @@ func (h *History) link(linked []kinds.Link) error {
 
 // WorkTree renders the work tree.
 func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
-	if err := h.link(nil); err != nil {
+	if err := h.openForKinds(nil); err != nil {
 		return nil, err
 	}
 	in, err := h.input(ctx, "", new(sync.Map))
@@ -63,16 +63,16 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 	return side, h.reader.MaskError(err)
 }
 
-// RefusedHosts are those from which a download was not allowed.
+// RefusedHosts returns the hosts from which a download was not allowed.
 func (h *History) RefusedHosts() []string { return h.renderer.downloads.Refused() }
 
-// input describes a revision, "" for the work tree, and collects its hosts. They may be contacted:
-// unlike those of a pull request, they were merged.
+// input returns the pipeline input for a revision ("" for the work tree), and adds its hosts to hosts.
+// They may be contacted because, unlike a pull request, the revision was merged.
 func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pipeline.Input, err error) {
 	r := h.reader
 	current := r.Policy.revisions.Current
 
-	files := r.files()
+	files := r.sourceOptions()
 	if ref != "" && len(current.SetFrom) > 0 {
 		if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
 			return in, err
@@ -89,7 +89,7 @@ func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pi
 	return in, err
 }
 
-// Commit compares a commit of a history with its parent, as --changed-only does.
+// Commit is a Source that compares a commit with its parent, as --changed-only does.
 type Commit struct {
 	History    *History
 	ID, Parent string
@@ -97,7 +97,8 @@ type Commit struct {
 	hosts, parentHosts sync.Map
 }
 
-// NewHosts lists, after a run, the hosts from which a pull request could not have downloaded.
+// NewHosts lists, after a run, the hosts that the commit added and the policy does not allow. As a pull
+// request, it could not have downloaded from them.
 func (s *Commit) NewHosts() []string {
 	var out []string
 	for key := range s.hosts.Range {
@@ -106,7 +107,7 @@ func (s *Commit) NewHosts() []string {
 		if known || host == "" {
 			continue
 		}
-		if !s.History.reader.Policy.namesHost(host) {
+		if !s.History.reader.Policy.allowsHost(host) {
 			out = append(out, host)
 		}
 	}
@@ -116,7 +117,7 @@ func (s *Commit) NewHosts() []string {
 
 func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	h := s.History
-	if err := h.link(r.linked); err != nil {
+	if err := h.openForKinds(r.referencedKinds); err != nil {
 		return nil, err
 	}
 	head, headErr := h.input(ctx, s.ID, &s.hosts)

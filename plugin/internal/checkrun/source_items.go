@@ -11,12 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// GiveBase tells the user of the function how to name a base.
+// GiveBase tells the user of the KRM function how to name a base.
 const GiveBase = "give spec.base.files or spec.base.objects in the functionConfig"
 
-// Items compares the items of a KRM function with the base of its functionConfig.
+// Items is a Source that compares the items of a KRM function with the previous state (base) in its
+// functionConfig.
 type Items struct {
-	// List is the items as one document. The Input must name standard input, which it replaces.
+	// List is the items as one document. It replaces standard input, which the Input must name.
 	List []byte
 	// Base names the files of the base, and "-" stands for BaseList. Without any, the base is unknown.
 	Base     []string
@@ -24,7 +25,7 @@ type Items struct {
 }
 
 func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
-	files := r.files()
+	files := r.sourceOptions()
 	files.Stdin = bytes.NewReader(s.List)
 	w, err := r.openWorkTree(ctx, files, nil)
 	if err != nil {
@@ -44,20 +45,20 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
-	c := r.compared(w, change)
-	c.rereading = rereadable // unlike a pipe
+	c := r.newComparison(w, change)
+	c.rereading = rereadable // the items are in memory, although they pose as standard input
 	c.baseUnknown = base == nil
 	c.approvals.DeliveredFrom = "."
 	return c, nil
 }
 
-// loadBase reads the base as the items are read. It returns nil without one.
+// loadBase reads the base in the same way as the items. It returns nil if there is none.
 func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options) (*pipeline.Side, error) {
 	if len(s.Base) == 0 {
 		return nil, nil
 	}
 
-	files := r.files()
+	files := r.sourceOptions()
 	files.Filenames = s.Base
 	files.Stdin = bytes.NewReader(s.BaseList)
 	files.Follow = false

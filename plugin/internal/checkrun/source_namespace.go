@@ -11,8 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// misplacedPools finds the manifests without a namespace that look new only because --namespace is missing
-// or misspelt: the cluster has their namesakes elsewhere. A namespace that has pools is taken at its word.
+// misplacedPools finds a pool without a namespace that looks new only because --namespace is missing or
+// misspelled: the cluster has that name in another namespace. A chosen namespace that has pools is
+// trusted.
 func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapshot) []model.Problem {
 	assumed := r.Input.Files.Namespace
 	created := lists.Filter(desired.All(), func(o *model.Object) bool {
@@ -43,13 +44,13 @@ func (r reader) misplacedPools(ctx context.Context, desired, state *model.Snapsh
 	}
 	for _, o := range created {
 		if others := namespaces[o.Reference()]; len(others) > 0 {
-			return []model.Problem{misplaced(o, lists.Set(others))}
+			return []model.Problem{misplacedPoolProblem(o, lists.Set(others))}
 		}
 	}
 	return nil
 }
 
-func misplaced(o *model.Object, others []string) model.Problem {
+func misplacedPoolProblem(o *model.Object, others []string) model.Problem {
 	return model.Problem{
 		Position: o.At(o.Get("metadata", "name")),
 		Evidence: "input",

@@ -20,21 +20,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file has the sources whose new side is the paths of the Input.
+// This file has the Sources that take the proposed state from the paths of the Input. They differ in
+// the base (the state before the change).
 
 // Revisions compares the input with the same paths in the base revision of the policy.
 type Revisions struct{ paths }
 
-// Files compares the input with files that hold the persisted state.
+// Files compares the input with files that hold the current state.
 type Files struct {
 	paths
-	// Base names them. Without any, nothing exists yet.
+	// Base names these files. Without any, nothing exists yet.
 	Base []string
 	// Hint adds advice to the error about a base that cannot be read.
 	Hint func(error) error
 
-	// charts is the cluster that charts may ask, if there is one.
-	charts *live.Connection
+	// chartCluster is the cluster that Helm charts may query, or nil.
+	chartCluster *live.Connection
 }
 
 // Cluster compares the input with the live cluster.
@@ -44,11 +45,11 @@ type Cluster struct {
 	Hint func(error) error
 }
 
-// paths is what these sources share.
+// paths implements finish for these sources.
 type paths struct{}
 
 func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
-	// Some formats have no verdict, and would be empty.
+	// Log that nothing was checked, since some output formats would just be empty.
 	for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
 		if len(doc.Result.Findings) == 0 {
 			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(n.Because)+".")
@@ -61,19 +62,20 @@ func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *
 	}
 }
 
-// workTree is the new side of a change, ready to be loaded.
+// workTree is the proposed side of a change, ready to be loaded.
 type workTree struct {
 	renderer
 	input pipeline.Input
-	// named is filled when the input is streamed.
-	named     coverage.Inputs
-	approvals Approvals
+	// namedInputs says what sort of content each named file has. Loading fills it.
+	namedInputs coverage.Inputs
+	approvals   Approvals
 }
 
-// openWorkTree reads what the rendering of the input needs. Charts may ask cluster, unless that is nil.
+// openWorkTree reads what is needed to render the input. If cluster is not nil, Helm charts may query
+// it.
 func (r reader) openWorkTree(ctx context.Context, files source.Options, cluster *live.Connection) (*workTree, error) {
 	w := new(workTree)
-	files.Inputs = &w.named
+	files.Inputs = &w.namedInputs
 
 	var err error
 	if w.approvals, err = ReadApprovals(ctx, r.Request); err != nil {
@@ -86,7 +88,7 @@ func (r reader) openWorkTree(ctx context.Context, files source.Options, cluster 
 	return w, err
 }
 
-// load renders the work tree by itself, and notes its approvals.
+// load renders the work tree alone, and records its approvals.
 func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 	side, err := pipeline.Load(ctx, w.options, w.input)
 	if err != nil {
@@ -96,16 +98,17 @@ func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 	return side, nil
 }
 
-// compared completes the comparison of a work tree.
-func (r reader) compared(w *workTree, change *pipeline.Change) *comparison {
+// newComparison wraps a change, and records the inputs that were empty or unusable.
+func (r reader) newComparison(w *workTree, change *pipeline.Change) *comparison {
 	c := &comparison{change: change, approvals: w.approvals, downloads: w.downloads}
-	c.missing = r.emptyInputs(w.named, change)
+	c.missing = r.emptyInputs(w.namedInputs, change)
 
-	// A named file may also be the values of a chart, or any changed file that a git hook passes.
+	// Only plain manifests must contain objects. Other named files may be Helm values, or anything that
+	// a git hook passes.
 	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
 	if !rendered && !change.ComparesRevisions() {
-		c.lost = w.named.With(coverage.Foreign).Notes()
-		c.missing = append(c.missing, failedRenders(w.named)...)
+		c.emptyInputNotes = w.namedInputs.With(coverage.Foreign).Notes()
+		c.missing = append(c.missing, failedRenders(w.namedInputs)...)
 	}
 
 	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {
@@ -120,11 +123,11 @@ func isPipe(name string) bool {
 }
 
 func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
-	w, err := r.openWorkTree(ctx, r.files(), nil)
+	w, err := r.openWorkTree(ctx, r.sourceOptions(), nil)
 	if err != nil {
 		return nil, err
 	}
-	if w.named, err = probeFiles(ctx, r.Input.Files.Filenames); err != nil {
+	if w.namedInputs, err = probeFiles(ctx, r.Input.Files.Filenames); err != nil {
 		return nil, err
 	}
 	base, err := r.revisionInput(ctx, r.Policy.baseRef)
@@ -133,7 +136,7 @@ func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
 	}
 
 	mode := r.mode()
-	if mode.ChangedOnly && !r.everyKind { // a summary knows only the machine-related kinds
+	if mode.ChangedOnly && !r.everyKind { // cached summaries cover only the kinds that affect machines
 		w.options.Summaries = r.summaries(w.downloads)
 	}
 	revisions, err := pipeline.LoadRevisions(ctx, w.options, w.input, base, r.Policy.baseRef)
@@ -151,28 +154,28 @@ func (Revisions) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.compared(w, change), nil
+	return r.newComparison(w, change), nil
 }
 
 func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
-	w, err := r.openWorkTree(ctx, r.files(), s.charts)
+	w, err := r.openWorkTree(ctx, r.sourceOptions(), s.chartCluster)
 	if err != nil {
 		return nil, err
 	}
 	var namedBases coverage.Inputs
-	base, err := s.input(ctx, r, &namedBases)
+	base, err := s.baseInput(ctx, r, &namedBases)
 	if err != nil {
 		return nil, err
 	}
 
-	// Files of the base come first: their URLs decide which hosts the input may contact.
-	before, baseErr := s.load(ctx, w.options, base)
+	// Load the base first: its URLs decide which hosts the input may contact.
+	before, baseErr := s.loadBase(ctx, w.options, base)
 	head, err := w.load(ctx)
 	if err := cmp.Or(err, baseErr); err != nil {
 		return nil, err
 	}
 
-	if before != nil && r.needsBase(head) {
+	if before != nil && r.requiresNonEmptyBase(head) {
 		if err := RequireBase(s.Base, before.Snapshot()); err != nil {
 			return nil, err
 		}
@@ -188,9 +191,9 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		}
 	}
 
-	c := r.compared(w, change)
+	c := r.newComparison(w, change)
 	if before != nil && before.Plain != nil {
-		c.lost = append(c.lost, namedBases.With(coverage.Blank, coverage.Foreign).Notes()...)
+		c.emptyInputNotes = append(c.emptyInputNotes, namedBases.With(coverage.Blank, coverage.Foreign).Notes()...)
 		c.missing = append(c.missing, failedRenders(namedBases)...) // the pools of such a file would look new
 	}
 	if slices.ContainsFunc(s.Base, isPipe) {
@@ -199,10 +202,11 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 	return c, nil
 }
 
-func (s Files) input(ctx context.Context, r reader, named *coverage.Inputs) (pipeline.Input, error) {
-	files := r.files()
+func (s Files) baseInput(ctx context.Context, r reader, named *coverage.Inputs) (pipeline.Input, error) {
+	files := r.sourceOptions()
 	files.Inputs = named
-	// The units around a base in the same repository are those of the input, with the change in them.
+	// Do not follow Flux and Argo CD objects from a base in the same repository, since they already
+	// contain the change.
 	files.Follow = !pipeline.SameRepository(slices.Concat(s.Base, files.Filenames)...)
 	files.Filenames = s.Base
 	files.Kustomize = ""
@@ -216,8 +220,8 @@ func (s Files) input(ctx context.Context, r reader, named *coverage.Inputs) (pip
 	return in, err
 }
 
-// load returns nil without a base.
-func (s Files) load(ctx context.Context, options pipeline.Options, in pipeline.Input) (*pipeline.Side, error) {
+// loadBase returns nil if there is no base.
+func (s Files) loadBase(ctx context.Context, options pipeline.Options, in pipeline.Input) (*pipeline.Side, error) {
 	if len(s.Base) == 0 {
 		return nil, nil
 	}
@@ -228,14 +232,15 @@ func (s Files) load(ctx context.Context, options pipeline.Options, in pipeline.I
 	return side, nil
 }
 
-// needsBase leaves two empty sides to the second reading of the render check, since any kind may have a render version.
-func (r reader) needsBase(head *pipeline.Side) bool {
-	readsAgain := r.runs(RenderGroup) && !r.everyKind
+// requiresNonEmptyBase reports whether an empty base is an error. It is not if head is empty too and
+// the render check will read both again with every kind.
+func (r reader) requiresNonEmptyBase(head *pipeline.Side) bool {
+	readsAgain := r.runsGroup(RenderGroup) && !r.everyKind
 	return !readsAgain || !isEmpty(head.Snapshot())
 }
 
 func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
-	w, err := r.openWorkTree(ctx, r.files(), r.Cluster)
+	w, err := r.openWorkTree(ctx, r.sourceOptions(), r.Cluster)
 	if err != nil {
 		return nil, err
 	}
@@ -255,13 +260,12 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
-	c := r.compared(w, change)
+	c := r.newComparison(w, change)
 	c.missing = slices.Concat(state.Missing, c.missing, r.misplacedPools(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }
 
-// NamedFile keeps a file of the settings a file: as a value of --base the words
-// live and none mean something else.
+// BaseFileArgument prefixes "./" to a file name that would have a special meaning as a value of --base.
 func NamedFile(path string) string {
 	if path == "live" || path == "none" || path == "-" {
 		return "." + string(filepath.Separator) + path

@@ -21,14 +21,15 @@ type Controller interface {
 
 // NextSync is the revision that a controller is about to apply.
 type NextSync struct {
-	// Plan renders it. It tells trust the URLs of the live sources, before anything is fetched from them.
+	// Plan renders the revision. It passes the URLs of the live sources to trust before it fetches from
+	// them.
 	Plan      func(options pipeline.Options, trust func(url string)) (*hooks.Plan, error)
 	Approvals Approvals
-	// Files are those of the repository, or nil if the controller does not give them.
+	// Files are the repository's files, or nil if the controller does not provide them.
 	Files *revision.Tree
 }
 
-// Sync compares what a controller is about to apply with the live cluster.
+// Sync is a Source that compares what Flux or Argo CD is about to apply with the live cluster.
 type Sync struct {
 	Controller Controller
 
@@ -37,7 +38,7 @@ type Sync struct {
 	conceal func(name, value string)
 }
 
-// Plan is what the controller will apply, or nil if a run did not get that far.
+// Plan returns what the controller will apply, or nil if the run failed before that.
 func (s *Sync) Plan() *hooks.Plan { return s.plan }
 
 func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
@@ -69,12 +70,13 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	approvals := s.next.Approvals
 	approvals.enforceWindows = true
 	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}
-	c.poolsElsewhere = plan.Idle > 0 || slices.ContainsFunc(change.Scopes, r.servesPools)
+	c.poolsElsewhere = plan.Idle > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
 	return c, nil
 }
 
-// servesPools reports whether a sync delivers what pools are made from, such as classes. Another may deliver the pools.
-func (r reader) servesPools(s *pipeline.Scope) bool {
+// hasPoolDependencies reports whether a sync applies objects that pools depend on, such as
+// ClusterClasses. Another sync may apply the pools.
+func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
 	return slices.ContainsFunc(s.Desired.All(), func(o *model.Object) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {

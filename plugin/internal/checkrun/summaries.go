@@ -8,20 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 )
 
-// summaries keeps what add-on releases hold in the cache of downloads. It returns nil if this
-// program cannot be told from another build.
+// summaries returns a cache of what add-on Helm releases contain, so that they need not be rendered
+// again. It returns nil if this build cannot be identified.
 func (r reader) summaries(client *fetch.Client) *render.Summaries {
-	program, known := identify(r.Input.Version, r.Input.Commit)
+	program, known := buildID(r.Input.Version, r.Input.Commit)
 	if !known {
 		return nil
 	}
 	// The kinds decide which objects a render keeps.
-	setup := fmt.Sprintf("%q %q %q %q", program, r.Input.Capabilities, r.Policy.machineKinds, r.linked)
+	setup := fmt.Sprintf("%q %q %q %q", program, r.Input.Capabilities, r.Policy.machineKinds, r.referencedKinds)
 	return &render.Summaries{Setup: setup, Load: client.Summary, Store: client.StoreSummary}
 }
 
-// identify names a release by its version, and any other build by its file.
-func identify(version, commit string) (program string, known bool) {
+// buildID identifies a release by its version, and any other build by its executable's size and time.
+func buildID(version, commit string) (program string, known bool) {
 	if commit != "" {
 		return version + " " + commit, true
 	}

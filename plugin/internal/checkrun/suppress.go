@@ -13,32 +13,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// suppress applies suppressions as far as the gate trusts them, and hides the secrets of both sides.
-func (req *Request) suppress(doc *report.Check, change *pipeline.Change, gated evaluate.GateResult, others otherChecks) error {
-	judged := suppression.Judged{Clock: req.Now}
-	judged.Covers = func(object *model.Object) bool {
+// applySuppressions marks the suppressed findings, and hides the secrets of both sides. It then audits
+// the suppressions, so that a change cannot pass by suppressing its own findings.
+func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
+	suppressible := suppression.Judged{Clock: req.Now}
+	suppressible.Covers = func(object *model.Object) bool {
 		return req.Selects(object) && slices.ContainsFunc(change.Scopes, func(s *pipeline.Scope) bool { return s.Reports(object) })
 	}
 	for _, s := range change.Scopes {
-		judged.Snapshots = append(judged.Snapshots, s.Desired)
+		suppressible.Snapshots = append(suppressible.Snapshots, s.Desired)
 	}
-	judged = judged.With(others.head)
+	suppressible = suppressible.With(extra.head)
 	for _, s := range change.Scopes {
 		if s.Base != nil {
-			judged.Snapshots = append(judged.Snapshots, s.Base)
+			suppressible.Snapshots = append(suppressible.Snapshots, s.Base)
 		}
 	}
-	if err := req.Suppressions.Apply(doc, judged); err != nil {
+	if err := req.Suppressions.Apply(doc, suppressible); err != nil {
 		return err
 	}
 
 	inBase := suppression.Judged{Clock: req.Now}
-	for _, target := range gated.Targets {
+	for _, target := range gateResult.Targets {
 		if target.Change.Base != nil {
 			inBase.Snapshots = append(inBase.Snapshots, target.Change.Base)
 		}
 	}
-	warnings, err := req.auditSuppressions(doc, inBase.With(others.base))
+	warnings, err := req.auditSuppressions(doc, inBase.With(extra.base))
 	if err != nil {
 		return err
 	}
@@ -49,10 +50,10 @@ func (req *Request) suppress(doc *report.Check, change *pipeline.Change, gated e
 	return nil
 }
 
-// auditSuppressions returns a warning for each suppression of a failing finding that the base does
-// not have. Where the base is binding, it also lifts them.
+// auditSuppressions returns a warning for each failing finding whose suppression the base revision
+// lacks. If only the base's suppressions count, it also removes that suppression.
 func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judged) ([]model.Finding, error) {
-	suppressed := lists.Filter(doc.Findings(), req.Policy.audits)
+	suppressed := lists.Filter(doc.Findings(), req.Policy.needsAudit)
 	if len(suppressed) == 0 || req.Suppressions.WriteBaseline != "" {
 		return nil, nil
 	}
@@ -61,20 +62,20 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judg
 	if err != nil {
 		return nil, err
 	}
-	again := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
-		open := *f
-		open.Suppressed = nil
-		return &open
+	recheck := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
+		unsuppressed := *f
+		unsuppressed.Suppressed = nil
+		return &unsuppressed
 	})
-	trusted.Apply(again)
+	trusted.Apply(recheck)
 
 	binding := req.Policy.baseIsBinding()
 	var warnings []model.Finding
 	for i, f := range suppressed {
-		if again[i].Suppressed != nil {
+		if recheck[i].Suppressed != nil {
 			continue
 		}
-		warning := weakened("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, binding)
+		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, binding)
 		warning.Object = f.Object
 		warnings = append(warnings, warning)
 		if binding {
@@ -84,8 +85,8 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judg
 	return warnings, nil
 }
 
-// audits reports whether a finding is suppressed, and that opens the gate.
-func (p Policy) audits(f *model.Finding) bool {
+// needsAudit reports whether a finding is suppressed, and would otherwise fail a gated check.
+func (p Policy) needsAudit(f *model.Finding) bool {
 	switch {
 	case f.Suppressed == nil:
 		return false
@@ -94,11 +95,11 @@ func (p Policy) audits(f *model.Finding) bool {
 	case p.baseRef == "", !p.Gates():
 		return false
 	}
-	// A refused change gets no rollout verdict, so suppressing the refusal opens the gate too.
+	// A refused change has no rollout verdict, so suppressing the refusal would let it pass too.
 	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
 }
 
-// trustedSuppressor knows only the suppressions that the change cannot have added.
+// trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
 func (req *Request) trustedSuppressor(inBase suppression.Judged) (suppress.Suppressor, error) {
 	s, err := req.Suppressions.Suppressor("check", inBase)
 	if trust := req.Policy.trust; trust != nil {

@@ -16,8 +16,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// baseTrust is what the base revision accepts. A pull request brings its own settings, so
-// it could otherwise switch off the gate that checks it.
+// baseTrust holds the suppressions of the base revision, and says whether its settings prevail. A pull
+// request brings its own settings, so it could otherwise switch off the gate (the rollout limits) that
+// checks it.
 type baseTrust struct {
 	ignores  []suppress.Ignore
 	baseline []suppress.BaselineEntry
@@ -27,7 +28,7 @@ type baseTrust struct {
 	relaxed []model.Finding
 }
 
-// deferredSetting is read from the base revision. Its flag takes effect at once.
+// deferredSetting is a setting whose edit applies only after the merge. Its flag applies at once.
 type deferredSetting struct{ name, flag string }
 
 // deferredSettings lists the settings that are read from the base, and to which the change adds.
@@ -53,25 +54,25 @@ func (o Options) deferredSettings(before, current *config.Loaded) []deferredSett
 	return out
 }
 
-// heldToBase finds the settings that the change relaxes, and restores them if the base is binding.
-// The trust is nil if the settings do not come with the change, or if neither side has a gate.
-func (o Options) heldToBase(before, current *config.Loaded) (Options, *baseTrust) {
+// enforceBaseSettings finds the settings that the change relaxes, and restores them if the base is
+// binding. The trust is nil if there is only one version of the settings, or neither has limits.
+func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *baseTrust) {
 	switchedOff := o.Given["no-rollout"] && !o.Limits.NoRollout
-	baseGates := settings.Enabled(before.NoRollout) && !switchedOff
-	wasGated := baseGates || before.MaxMachines != nil
+	baseForbidsRollouts := settings.Enabled(before.NoRollout) && !switchedOff
+	wasGated := baseForbidsRollouts || before.MaxMachines != nil
 	gated := wasGated || o.Limits.Active()
 	if before == current || !gated {
 		return o, nil
 	}
 
 	o.Ignore = slices.Clone(o.Ignore)
-	trust := &baseTrust{ignores: before.Ignore, binding: baseGates || o.Limits.RequireApproval}
+	trust := &baseTrust{ignores: before.Ignore, binding: baseForbidsRollouts || o.Limits.RequireApproval}
 	for _, r := range o.relaxations(before, current) {
 		if !r.relaxed || o.Given[r.flag] {
 			continue
 		}
 		at := cmp.Or(current.Positions[r.setting], model.Position{File: cmp.Or(current.File, before.File), Line: 1})
-		trust.relaxed = append(trust.relaxed, weakened("the change relaxes the setting "+r.setting, r.setting, at, trust.binding))
+		trust.relaxed = append(trust.relaxed, weakenedGateFinding("the change relaxes the setting "+r.setting, r.setting, at, trust.binding))
 		if trust.binding {
 			r.restore()
 		}
@@ -79,7 +80,8 @@ func (o Options) heldToBase(before, current *config.Loaded) (Options, *baseTrust
 	return o, trust
 }
 
-// baselineAt reads the baseline of a revision. One that it lacks, or that does not parse, accepts nothing.
+// baselineAt reads the baseline (a file of accepted findings) at a revision. A missing or invalid one
+// accepts nothing.
 func baselineAt(ctx context.Context, ref string, s *config.Loaded) []suppress.BaselineEntry {
 	name := s.Path(s.Baseline)
 	if name == "" {
@@ -93,7 +95,7 @@ func baselineAt(ctx context.Context, ref string, s *config.Loaded) []suppress.Ba
 	return entries
 }
 
-// baseIsBinding reports whether a change that weakens the gate counts only after its merge.
+// baseIsBinding reports whether edits that weaken the gate apply only after the merge.
 func (p Policy) baseIsBinding() bool {
 	if p.trust != nil {
 		return p.trust.binding
@@ -101,7 +103,7 @@ func (p Policy) baseIsBinding() bool {
 	return p.options.Limits.RequireApproval
 }
 
-// relaxation is a setting that a change may loosen, unless a flag overrides it.
+// relaxation says whether the change loosens a setting, and how to restore the base's value.
 type relaxation struct {
 	setting, flag string
 	relaxed       bool
@@ -124,8 +126,8 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},
 		{"maxMinorSkew", "max-minor-skew", raised(before.MaxMinorSkew, current.MaxMinorSkew), func() { o.Topology.MaxMinorSkew = before.MaxMinorSkew }},
 		{"failOn", "fail-on", strictness(current) < strictness(before), func() { o.FailOn = cmp.Or(before.FailOn, "error") }},
-		// No profile or gate is the stricter one: ignoring pins hides the rollouts that they cause,
-		// and honoring them those that they would prevent.
+		// Any change of the profile or the feature gates counts as relaxing. Ignoring per-pool versions
+		// hides the rollouts that they cause, and honoring them hides those that they prevent.
 		{"profile", "profile", profile(current) != profile(before), func() {
 			o.Profile = profile(before)
 			o.Topology.Profile = topology.Profile(o.Profile)
@@ -144,7 +146,7 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	}
 }
 
-func weakened(message, subject string, at model.Position, binding bool) model.Finding {
+func weakenedGateFinding(message, subject string, at model.Position, binding bool) model.Finding {
 	if binding {
 		message += "; that counts only once the base has it"
 	}

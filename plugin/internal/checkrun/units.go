@@ -13,7 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// reportUnits accounts for the units and files of a change.
+// reportUnits lists the units of a change in the report. A unit is rendered as a whole, such as a
+// HelmRelease. Its Peer is the same unit on the other side of the change, and it is Idle if nothing
+// applies it. A gap is a part that could not be rendered, and Blocks if that fails the check.
 func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap) {
 	gaps := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range all {
@@ -21,17 +23,21 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 			gaps[g.Unit] = append(gaps[g.Unit], g)
 		}
 	}
+
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })
 	units := lists.Pick(targets.Awake(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
-		own := slices.Concat(gaps[u], gaps[u.Peer])
-		entry := unitEntry(u, own)
+		unitGaps := slices.Concat(gaps[u], gaps[u.Peer])
+		entry := unitEntry(u, unitGaps)
 		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
-		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(own, evaluate.Gap.Blocks) {
-			entry.Skipped = true // it cannot reach a machine
+		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(unitGaps, evaluate.Gap.Blocks) {
+			entry.Skipped = true // it cannot affect machines
 		}
-		return entry, u.InScope() && u.Name != "" && u.Kind != string(discover.Settings) && (!u.Idle || len(own) > 0) && (!change.ChangedOnly || entry.Changed)
+
+		isRelevant := u.InScope() && u.Name != "" && u.Kind != string(discover.Settings)
+		return entry, isRelevant && (!u.Idle || len(unitGaps) > 0) && (!change.ChangedOnly || entry.Changed)
 	})
-	// The manifests of one folder are one unit.
+
+	// The plain manifests of one folder are listed as one unit, which is changed if any of them is.
 	doc.Units = lists.Map(lists.Groups(units, func(u report.Unit) report.Unit {
 		u.Changed = false
 		return u
@@ -41,8 +47,8 @@ func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap)
 	})
 }
 
-// notesGap reports whether a gap is listed as not evaluated.
-func (req *Request) notesGap(g evaluate.Gap, change *pipeline.Change) bool {
+// needsGapNote reports whether a gap is listed as not evaluated.
+func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
 	switch {
 	case g.Excluded:
 		return false
@@ -61,8 +67,7 @@ func gapNote(g evaluate.Gap) model.NotEvaluated {
 	return Unread([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
 }
 
-// unitEntry describes a unit. One that is only partly rendered counts as changed if the
-// missing part is.
+// unitEntry returns a unit's entry in the report.
 func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
 	if len(gaps) == 0 {
@@ -71,9 +76,14 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 		}
 		return out
 	}
+	// Describe the first blocking gap, or else the first gap.
 	g := gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
 	out.Reason, out.Skipped = g.Reason, g.Excluded
-	if out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0; !out.Rendered {
+
+	// The unit counts as rendered if its change is in the rendered part. Otherwise it counts as changed
+	// only if the gap is.
+	out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0
+	if !out.Rendered {
 		out.Changed = g.Changed
 	}
 	return out

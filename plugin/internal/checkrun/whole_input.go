@@ -16,14 +16,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// wholeInput finds objects on either side of a change, also those that the comparison left out as
-// unchanged or of another kind. That tells a check which is not needed from one without a subject.
+// wholeInput searches both sides of a change, including the objects that the first comparison skipped
+// as unchanged or of another kind. That shows whether a check was not needed, or had nothing to
+// examine.
 type wholeInput struct {
 	first *comparison
-	// unabridged is the comparison without --changed-only and without downloads, or nil if there is no other.
-	unabridged func() (*pipeline.Change, error)
-	// readings are in the order of their cost. Each is made when it is first needed.
-	readings []func() ([]*model.Object, error)
+	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
+	// if that is impossible or not needed.
+	compareAllOffline func() (*pipeline.Change, error)
+	// reads are ordered by cost. Each runs once, when it is first needed.
+	reads []func() ([]*model.Object, error)
 }
 
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
@@ -35,20 +37,20 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 
 	if r.canReadAgain() {
 		if first.change.ChangedOnly {
-			offline := r
-			offline.offline = true
-			in.unabridged = func() (*pipeline.Change, error) { return offline.compareAll(ctx) }
+			offlineReader := r
+			offlineReader.offline = true
+			in.compareAllOffline = func() (*pipeline.Change, error) { return offlineReader.compareAll(ctx) }
 			in.addChange(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
 		}
-		everyKind := r
-		everyKind.everyKind = true
-		in.addChange(func() (*pipeline.Change, error) { return everyKind.compareAll(ctx) })
+		allKindsReader := r
+		allKindsReader.everyKind = true
+		in.addChange(func() (*pipeline.Change, error) { return allKindsReader.compareAll(ctx) })
 	}
 	return in
 }
 
 func (in *wholeInput) add(read func() ([]*model.Object, error)) {
-	in.readings = append(in.readings, sync.OnceValues(read))
+	in.reads = append(in.reads, sync.OnceValues(read))
 }
 
 func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
@@ -61,44 +63,44 @@ func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
 	})
 }
 
-// skipsPools reports whether --changed-only may have left out pools of the input. Where its files show
-// none, only a full comparison tells: a ConfigMap brings in the pools that use it.
+// skipsPools reports whether --changed-only may have skipped pools. If the files show none, only a full
+// comparison can tell, since a ConfigMap may affect the pools that use it.
 func (in *wholeInput) skipsPools() bool {
 	if in.first.change.MaySkipPools() {
 		return true
 	}
-	if in.unabridged == nil {
+	if in.compareAllOffline == nil {
 		return false
 	}
 
-	all, err := in.unabridged()
+	all, err := in.compareAllOffline()
 	if err != nil {
 		return false
 	}
-	return slices.ContainsFunc(all.Units.Head, isNotAtHand) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
+	return slices.ContainsFunc(all.Units.Head, hasUnfetchedSource) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
 }
 
-// showsPools reports whether the input is known to have machine-related objects. With downloads, a chart
-// that --changed-only did not need may have them, and a full run would see that.
+// showsPools reports whether the input is known to have objects that affect machines. If downloads are
+// allowed, a source that was not fetched counts too, since a full run would render it.
 func (in *wholeInput) showsPools(downloads bool) bool {
-	if showsPools(in.first.change) {
+	if changeShowsPools(in.first.change) {
 		return true
 	}
-	if in.unabridged == nil {
+	if in.compareAllOffline == nil {
 		return false
 	}
 
-	all, err := in.unabridged()
+	all, err := in.compareAllOffline()
 	if err != nil {
-		return true // the change did not need the unit that fails
+		return true // an unchanged unit fails to render, and may have pools
 	}
-	return showsPools(all) || downloads && slices.ContainsFunc(all.Units.Head, isNotAtHand)
+	return changeShowsPools(all) || downloads && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
 }
 
-func showsPools(change *pipeline.Change) bool {
+func changeShowsPools(change *pipeline.Change) bool {
 	for _, u := range change.Units.Head {
 		if u.Content == render.AnyContent {
-			continue // nothing is known of it, as of a remote chart, so only its objects count
+			continue // its content is unknown, as for a remote chart, so only its rendered objects count
 		}
 		if u.Selected && u.Content.Has(manifest.Clusters|manifest.Machines) {
 			return true
@@ -107,8 +109,9 @@ func showsPools(change *pipeline.Change) bool {
 	return slices.ContainsFunc(reportedObjects(change), kinds.MachineRelated)
 }
 
-// isNotAtHand is true for a remote base or a submodule of the input, which a job need not fetch while it is unchanged.
-func isNotAtHand(u *target.Unit) bool {
+// hasUnfetchedSource reports whether a selected unit (such as a Kustomization) needs a remote base or
+// submodule that is not available.
+func hasUnfetchedSource(u *target.Unit) bool {
 	return u.Selected && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Cause == render.Unavailable })
 }
 
@@ -116,9 +119,9 @@ func reportedObjects(change *pipeline.Change) []*model.Object {
 	return lists.Concat(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }
 
-// search reports whether any object is wanted. If none is, it returns those that exist.
+// search reports whether any object is wanted. If none is, it returns all objects.
 func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, others []*model.Object, err error) {
-	for _, read := range in.readings {
+	for _, read := range in.reads {
 		objects, err := read()
 		if err != nil {
 			return false, nil, err
@@ -131,9 +134,9 @@ func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, other
 	return false, others, nil
 }
 
-// withCluster adds the clusters and pools of a live base, of which a comparison reads only what the input names.
+// withCluster also searches all clusters and pools of the live cluster, if that is the base.
 func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection) *wholeInput {
-	wider := &wholeInput{first: in.first, readings: slices.Clone(in.readings)}
+	wider := &wholeInput{first: in.first, reads: slices.Clone(in.reads)}
 	if in.first.change.Live {
 		wider.add(func() ([]*model.Object, error) { return cluster.Names(ctx) })
 	}
@@ -143,7 +146,7 @@ func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection)
 func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 	from := r.Source
 	if _, isLive := from.(Cluster); isLive {
-		from = Files{charts: r.Cluster}
+		from = Files{chartCluster: r.Cluster}
 	}
 
 	r.everyUnit = true
@@ -170,8 +173,8 @@ func objectsOf(change *pipeline.Change) []*model.Object {
 	return objects
 }
 
-// advice follows an error about a name that does not exist.
-func advice(name string, existing []string) string {
+// unknownNameAdvice lists the existing names, for an error about one that does not exist.
+func unknownNameAdvice(name string, existing []string) string {
 	const shown = 20
 
 	existing = lists.Set(existing)

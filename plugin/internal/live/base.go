@@ -21,85 +21,89 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Base reads from the cluster what the desired objects are compared with.
-// Without any that could be compared the cluster is not contacted. Objects of machineKinds
-// are compared too, although no rule reads them.
+// Base reads the live objects that the desired ones are compared with. If there are none to compare,
+// the cluster is not contacted. Objects of machineKinds are compared too, although no rule reads them.
 func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (*model.Snapshot, error) {
-	var n baseNeeds
+	var needs baseNeeds
 	for _, obj := range desired.All() {
-		n.add(obj)
+		needs.add(obj)
 	}
-	named, installed := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.Defines)
-	if len(n.listings())+len(named)+len(installed) == 0 {
+	named, controllers := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.Defines)
+	if len(needs.listings())+len(named)+len(controllers) == 0 {
 		return model.NewBuilder().Snapshot(), nil
 	}
+
 	c, err := conn.Open()
 	if err != nil {
 		return nil, err
 	}
-	p := NewProgress(conn.log, "reading cluster "+cmp.Or(c.Context, "(no context)"))
-	defer p.Stop()
-	c.Read = p.Add
+	progress := NewProgress(conn.log, "reading cluster "+cmp.Or(c.Context, "(no context)"))
+	defer progress.Stop()
+	c.Read = progress.Add
 	c.Versions = map[model.GroupKind]string{}
 	for _, gk := range desired.Kinds() {
 		c.Versions[gk] = desired.List(gk, "")[0].Version()
 	}
-	running, err := conn.controllers(ctx, c, installed)
+
+	running, err := conn.readControllers(ctx, c, controllers)
 	if err != nil {
 		return nil, err
 	}
-	n.addFleet(advisory.Changes(running, installed))
+	needs.addControllerChanges(advisory.Changes(running, controllers))
 	running, err = withControllers(ctx, c, running, decidingControllers(desired))
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.List(ctx, n.listings())
+
+	reading, err := c.List(ctx, needs.listings())
 	if err != nil {
 		return nil, err
 	}
-	for _, kind := range r.Absent() {
+	for _, kind := range reading.Absent() {
 		fmt.Fprintf(conn.log, "The cluster does not serve %s yet, so they are treated as new, as with --base none. Is this the management cluster?\n", kind)
 	}
+
+	// Read the templates that pools refer to. After a controller change, that includes all live pools.
 	referring := desired
-	if n.fleet {
-		referring = r.Snapshot().With(desired.All()...)
+	if needs.allNamespaces {
+		referring = reading.Snapshot().With(desired.All()...)
 	}
-	if n.topology {
-		named = append(named, rollout.References(referring, r.Snapshot())...)
+	if needs.clusterAPI {
+		named = append(named, rollout.References(referring, reading.Snapshot())...)
 	}
-	if err := addNamed(ctx, c, desired, named, r); err != nil {
+	if err := addNamed(ctx, c, desired, named, reading); err != nil {
 		return nil, err
 	}
-	if err := addCapacity(ctx, c, desired, r); err != nil {
+	if err := addCapacity(ctx, c, desired, reading); err != nil {
 		return nil, err
 	}
-	deployed, err := deployedOfNodePools(ctx, c, desired, r)
+	deployed, err := deployedOfNodePools(ctx, c, desired, reading)
 	if err != nil {
 		return nil, err
 	}
-	return r.Snapshot().With(slices.Concat(running, deployed)...), nil
+	return reading.Snapshot().With(slices.Concat(running, deployed)...), nil
 }
 
-// addNamed reads objects by name. No role that we ship can cover a provider's own API group, so
-// a refusal there is optional evidence.
+// addNamed reads objects by name. Our roles cannot cover a provider's own API group, so a refusal there
+// is recorded under a separate, optional note.
 func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
 	required := kinds.NewRequired(kinds.Referrers(desired, r.Snapshot()))
-	var usual, ownGroup []model.Reference
+	var standard, providerGroup []model.Reference
 	for _, ref := range named {
 		if required.RoleOf(ref) == kinds.Unrelated || kinds.InAPI(ref.Group) {
-			usual = append(usual, ref)
+			standard = append(standard, ref)
 		} else {
-			ownGroup = append(ownGroup, ref)
+			providerGroup = append(providerGroup, ref)
 		}
 	}
 
-	more, err := c.FollowAll(ctx, usual, source.TemplateEvidence)
+	more, err := c.FollowAll(ctx, standard, source.TemplateEvidence)
 	if err != nil {
 		return err
 	}
 	r.Add(more)
 
-	more, err = c.FollowAll(ctx, ownGroup, "provider-group")
+	more, err = c.FollowAll(ctx, providerGroup, "provider-group")
 	if err != nil {
 		return err
 	}
@@ -107,14 +111,14 @@ func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, n
 	return nil
 }
 
-// comparedByName lists the machine-related objects of kinds that no rule reads. Without
+// comparedByName lists the objects that can affect machines and that the listings do not cover. Without
 // their live state, an edit would look like a new object.
 func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.Reference {
 	var out []model.Reference
 	related := kinds.NewInputs(desired.All())
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
-		case kinds.InAPI(gk.Group), manifest.IsUnit(object):
+		case kinds.InAPI(gk.Group), manifest.IsUnit(object): // read elsewhere
 		case gk == manifest.Secret: // its values are never read
 		case gk == InputProviderKind, kinds.AnyHasKind(machineKinds, gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
@@ -125,101 +129,102 @@ func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.
 	return out
 }
 
-// baseNeeds is what the input is about, with the namespaces where its other side
-// lies: Clusters with their classes, HostedClusters with their pools, and the
-// control planes of these.
+// baseNeeds collects what must be listed in the cluster to compare the input with it.
 type baseNeeds struct {
-	topology, class, pools, config bool
-	clusters, hosted, planes       []string
-	// fleet is true if a controller changes, which reaches the pools of all namespaces.
-	fleet bool
-	// deployments are MachineDeployments that no topology makes.
+	// These say which sorts of objects the input has. nodeConfig is a ConfigMap or SSH key that a
+	// NodePool may use.
+	clusterAPI, clusterClass, nodePools, nodeConfig             bool
+	clusterNamespaces, hostedNamespaces, controlPlaneNamespaces []string
+	// allNamespaces is true if a controller changes, which affects all its pools.
+	allNamespaces bool
+	// deployments are the names of the input's MachineDeployments.
 	deployments []string
 }
 
 func (n *baseNeeds) add(o *model.Object) {
 	switch gk := o.GroupKind(); {
 	case gk == nodepool.NodePoolKind:
-		n.pool(o.Namespace, o.Get("spec", "clusterName").Text())
+		n.addHostedCluster(o.Namespace, o.Get("spec", "clusterName").Text())
 	case gk == nodepool.HostedClusterKind:
-		n.pool(o.Namespace, o.Name)
+		n.addHostedCluster(o.Namespace, o.Name)
 	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
-		n.config = true
-		n.hosted = append(n.hosted, o.Namespace)
+		n.nodeConfig = true
+		n.hostedNamespaces = append(n.hostedNamespaces, o.Namespace)
 	case strings.HasSuffix(gk.Group, "cluster.x-k8s.io"):
-		n.topology = true
-		n.class = n.class || gk.Kind == "ClusterClass"
+		n.clusterAPI = true
+		n.clusterClass = n.clusterClass || gk.Kind == "ClusterClass"
 		if gk.Kind == "MachineDeployment" {
 			n.deployments = append(n.deployments, o.Name)
 		}
-		n.clusters = append(n.clusters, o.Namespace, model.ClassOf(o).Namespace)
+		n.clusterNamespaces = append(n.clusterNamespaces, o.Namespace, model.ClassOf(o).Namespace)
 	}
 }
 
-func (n *baseNeeds) pool(namespace, cluster string) {
-	n.pools = true
-	n.hosted = append(n.hosted, namespace)
-	n.planes = append(n.planes, nodepool.ControlPlaneNamespace(namespace, cluster))
+func (n *baseNeeds) addHostedCluster(namespace, cluster string) {
+	n.nodePools = true
+	n.hostedNamespaces = append(n.hostedNamespaces, namespace)
+	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, nodepool.ControlPlaneNamespace(namespace, cluster))
 }
 
-// listings are what to read. A class is compared with all Clusters that use it,
-// wherever they are.
+// listings returns the lists to request. A ClusterClass needs its Clusters in all namespaces.
 func (n *baseNeeds) listings() []source.Listing {
 	var out []source.Listing
-	if n.topology {
+	if n.clusterAPI {
 		for _, r := range source.TopologyResources() {
-			if !r.List || r.Kind == "MachineSet" && !n.owners(&r) {
+			if !r.List || r.Kind == "MachineSet" && !n.limitToDeployments(&r) {
 				continue
 			}
-			spaces := n.clusters
+			namespaces := n.clusterNamespaces
 			if r.Kind == "MachineDeployment" {
-				spaces = slices.Concat(spaces, n.planes)
+				namespaces = slices.Concat(namespaces, n.controlPlaneNamespaces)
 			}
-			out = append(out, baseListing(r, spaces, n.class || n.fleet))
+			out = append(out, baseListing(r, namespaces, n.clusterClass || n.allNamespaces))
 		}
 	}
+
+	// A ConfigMap beside Cluster API objects is not taken for NodePool configuration.
+	needsHyperShift := n.nodePools || n.nodeConfig && !n.clusterAPI
 	for _, r := range source.NodePoolResources() {
 		switch {
-		case !n.pools && (!n.config || n.topology) || n.topology && r.Kind == "MachineDeployment":
+		case !needsHyperShift, n.clusterAPI && r.Kind == "MachineDeployment": // the latter is listed above
 			continue
-		case r.Kind == "ConfigMap" && len(n.hosted) == 0:
+		case r.Kind == "ConfigMap" && len(n.hostedNamespaces) == 0:
 			continue
-		case r.Primary && !n.pools: // a ConfigMap says little about what it is for
+		case r.Primary && !n.nodePools: // a ConfigMap alone may have nothing to do with NodePools
 			r.Primary, r.Optional = false, true
 		}
-		spaces := n.planes
+		namespaces := n.controlPlaneNamespaces
 		if r.Primary || slices.Contains([]string{"NodePool", "HostedCluster", "ConfigMap"}, r.Kind) {
-			spaces = n.hosted
+			namespaces = n.hostedNamespaces
 		}
-		out = append(out, baseListing(r, spaces, n.fleet))
+		out = append(out, baseListing(r, namespaces, n.allNamespaces))
 	}
 	return out
 }
 
-// owners limits MachineSets to those of the MachineDeployments that are asked about;
-// false when there are none.
-func (n *baseNeeds) owners(r *source.Resource) bool {
-	const most = 100 // a selector is part of a URL
+// limitToDeployments limits a list of MachineSets to the input's MachineDeployments. It returns false
+// if there are none.
+func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
+	const maxNames = 100 // a selector is part of a URL
 	owned, err := labels.NewRequirement("cluster.x-k8s.io/deployment-name", operator.In, n.deployments)
-	if err == nil && len(n.deployments) <= most {
+	if err == nil && len(n.deployments) <= maxNames {
 		r.Labels = owned.String()
 	}
 	return len(n.deployments) > 0
 }
 
-// baseListing reads one namespace by itself and several with the whole cluster,
-// but ConfigMaps, of which there are very many, only where the input is. Of a kind
-// that is not installed yet nothing exists: the first sync of an application brings
-// the API and the objects.
-func baseListing(r source.Resource, spaces []string, everywhere bool) source.Listing {
+// baseListing lists a single namespace directly, and several with one cluster-wide request. ConfigMaps
+// are too many for that. A kind need not be installed, since a first sync may bring the API with its
+// objects.
+func baseListing(r source.Resource, namespaces []string, everywhere bool) source.Listing {
 	r.Optional = true
-	spaces = lists.Filter(lists.Set(spaces), func(ns string) bool { return ns != "" })
-	l := source.Listing{Resource: r, Otherwise: spaces}
-	if r.Kind == "ConfigMap" || len(spaces) == 1 && !everywhere {
-		l.Namespaces = spaces
+	namespaces = lists.Filter(lists.Set(namespaces), func(ns string) bool { return ns != "" })
+	l := source.Listing{Resource: r, Otherwise: namespaces}
+	if r.Kind == "ConfigMap" || len(namespaces) == 1 && !everywhere {
+		l.Namespaces = namespaces
 	}
 	return l
 }
 
-// InputProviderKind is named by a ResourceSet without its group.
+// InputProviderKind is the kind that a Flux ResourceSet refers to without naming its group.
 var InputProviderKind = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}

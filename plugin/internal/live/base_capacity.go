@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// addCapacity reads the hosts and IP pools that the pools of the input may take from, and the
-// templates that say so. Only rollout/no-room needs them, so a refusal is no more than its note.
+// addCapacity reads the bare-metal hosts and IP pools that the input's machines may claim, and the
+// templates that name them. Only the rule rollout/no-room needs them, so a refusal just yields a note.
 func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) error {
 	live := r.Snapshot()
 	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacity.Evidence)
@@ -23,7 +23,7 @@ func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot
 	}
 	r.Add(templates)
 
-	// A Metal3DataTemplate, which the first round lists, may name a further kind of IP pool.
+	// Repeat, because a listed Metal3DataTemplate may name another kind of IP pool.
 	known := slices.Concat(desired.All(), live.All(), templates.Snapshot().All())
 	listed := map[string]bool{}
 	for len(known) > 0 {
@@ -37,8 +37,8 @@ func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot
 	return nil
 }
 
-// claimingTemplates lists the unread machine templates and infrastructure clusters that say what
-// the machines of the input take.
+// claimingTemplates lists the unread machine templates and infrastructure clusters that say which hosts
+// and addresses the machines claim.
 func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 	var out []model.Reference
 	for _, o := range desired.All() {
@@ -65,7 +65,8 @@ func clusterNameOf(o *model.Object) string {
 	return o.Find("spec", "clusterName").Text()
 }
 
-// capacityListings asks for the kinds that some objects need, unless they were listed before.
+// capacityListings returns the listings that the objects need and that are not in listed yet, and adds
+// them to it.
 func capacityListings(c *source.Cluster, objects []*model.Object, listed map[string]bool) []source.Listing {
 	namespaces := map[string][]string{}
 	for _, o := range objects {
@@ -86,8 +87,8 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listed map[str
 	return out
 }
 
-// capacityKinds names the kinds that the machines of an object may take from. A ClusterClass or a
-// Cluster can name an IP pool in a patch or a variable, so their whole text counts.
+// capacityKinds names the kinds from which an object's machines may claim hosts or addresses. It
+// searches the whole text, since a patch or a variable can name an IP pool.
 func capacityKinds(o *model.Object) []string {
 	if !kinds.Describes(o.GroupKind()) {
 		return nil

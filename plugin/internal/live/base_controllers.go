@@ -14,9 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// controllers reads the running side of the objects that install controllers. A refusal
-// is only a warning: roles that were granted for pools do not cover these kinds.
-func (conn *Connection) controllers(ctx context.Context, c *source.Cluster, installed []*model.Object) ([]*model.Object, error) {
+// readControllers reads the live versions of the objects that install controllers. A refusal is only a
+// warning, because roles for reading pools do not cover these kinds.
+func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, installed []*model.Object) ([]*model.Object, error) {
 	r, err := c.FollowAll(ctx, lists.Map(installed, (*model.Object).Reference), "controllers")
 	if err != nil {
 		return nil, err
@@ -28,8 +28,8 @@ func (conn *Connection) controllers(ctx context.Context, c *source.Cluster, inst
 	return running.All(), nil
 }
 
-// decidingControllers lists what shows the releases on which the answer depends: that of the
-// core controller for pins, and that of the control plane provider for versions of Kubernetes.
+// decidingControllers lists the objects that show the controller releases on which the verdict depends:
+// the core controller for per-pool versions, and the control plane provider for Kubernetes versions.
 func decidingControllers(desired *model.Snapshot) []model.Reference {
 	var refs []model.Reference
 	if slices.ContainsFunc(desired.All(), install.HasPins) {
@@ -41,7 +41,7 @@ func decidingControllers(desired *model.Snapshot) []model.Reference {
 	return refs
 }
 
-// withControllers adds those of the objects that exist and may be read.
+// withControllers adds the referenced objects that exist and may be read to running.
 func withControllers(ctx context.Context, c *source.Cluster, running []*model.Object, refs []model.Reference) ([]*model.Object, error) {
 	for _, ref := range refs {
 		if slices.ContainsFunc(running, func(o *model.Object) bool { return o.Reference() == ref }) {
@@ -58,14 +58,14 @@ func withControllers(ctx context.Context, c *source.Cluster, running []*model.Ob
 	return running, nil
 }
 
-// addFleet asks for all pools that changed controllers manage, in whichever namespace.
-func (n *baseNeeds) addFleet(changes []advisory.Change) {
+// addControllerChanges requests all pools that the changed controllers manage, in every namespace.
+func (n *baseNeeds) addControllerChanges(changes []advisory.Change) {
 	for _, c := range changes {
-		n.fleet = true
+		n.allNamespaces = true
 		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {
-			n.pools = true
+			n.nodePools = true
 		} else {
-			n.topology = true
+			n.clusterAPI = true
 		}
 	}
 }

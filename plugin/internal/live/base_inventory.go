@@ -21,61 +21,63 @@ type State struct {
 	Missing []model.Problem
 }
 
-// Units lists the units of an input, given what is read of the cluster so far, which may be nil.
+// Units lists the units (Flux Kustomizations, HelmReleases and Argo CD Applications) of an input, given
+// the cluster objects read so far, which may be nil.
 type Units func(cluster *model.Snapshot) []*render.Unit
 
-// State is Base with what the Flux and Argo CD units of the input have delivered and no
-// longer do, and with the definitions that show that.
+// State is like Base, but also reads the input's units and the objects that they would prune.
 func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
-	var delivered deliveries
+	var pruning pruneInventory
 	var err error
 	if listings := inventoryListings(desired, units(nil)); len(listings) > 0 {
-		if delivered, err = conn.readDeliveries(ctx, listings, desired, units); err != nil {
+		if pruning, err = conn.readPruneInventory(ctx, listings, desired, units); err != nil {
 			return State{}, err
 		}
 	}
-	live, err := conn.Base(ctx, desired.With(delivered.leaving...), machineKinds)
+	live, err := conn.Base(ctx, desired.With(pruning.pruned...), machineKinds)
 	if err != nil {
 		return State{}, err
 	}
-	// Base reads the API version of the input, so its copies are kept.
-	unread := lists.Filter(slices.Concat(delivered.definitions, delivered.leaving), func(object *model.Object) bool {
+	// Prefer the objects from Base, which has read them in the input's API version.
+	unread := lists.Filter(slices.Concat(pruning.definitions, pruning.pruned), func(object *model.Object) bool {
 		_, found := live.Get(object.GroupKind(), object.Namespace, object.Name)
 		return !found
 	})
-	return State{live.With(unread...), delivered.missing}, nil
+	return State{live.With(unread...), pruning.missing}, nil
 }
 
-// deliveries is what a cluster says about its units.
-type deliveries struct {
-	// leaving are the objects that the input no longer delivers, and the pools that may go with them.
-	definitions, leaving []*model.Object
-	missing              []model.Problem
+// pruneInventory is what the cluster shows about pruning by the input's units.
+type pruneInventory struct {
+	// definitions are the live units. pruned are the objects that they no longer apply, and the pools
+	// that would be deleted with those.
+	definitions, pruned []*model.Object
+	missing             []model.Problem
 }
 
-func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Listing, desired *model.Snapshot, units Units) (deliveries, error) {
+func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, units Units) (pruneInventory, error) {
 	c, err := conn.Open()
 	if err != nil {
-		return deliveries{}, err
+		return pruneInventory{}, err
 	}
 	reading, err := c.List(ctx, listings)
 	if err != nil {
-		return deliveries{}, err
+		return pruneInventory{}, err
 	}
 	listed := reading.Snapshot()
 	found, err := inventory.Find(units(listed), listed, false)
 	if err != nil {
-		return deliveries{}, err
+		return pruneInventory{}, err
 	}
-	// The listing has only the metadata of pools, and of other kinds only their names.
-	leaving := lists.Filter(found.Undelivered(desired), func(o *model.Object) bool { return !slices.Contains(inventory.Kinds, o.GroupKind()) })
-	leaving = append(leaving, takenAlong(leaving, found.Foreign)...)
-	reading, err = c.FollowAll(ctx, lists.Map(leaving, (*model.Object).Reference), "")
+	// The listing has only metadata or names, so read the pruned objects in full.
+	pruned := lists.Filter(found.Undelivered(desired), func(o *model.Object) bool { return !slices.Contains(inventory.Kinds, o.GroupKind()) })
+	pruned = append(pruned, cascadeDeleted(pruned, found.Foreign)...)
+	reading, err = c.FollowAll(ctx, lists.Map(pruned, (*model.Object).Reference), "")
 	if err != nil {
-		return deliveries{}, err
+		return pruneInventory{}, err
 	}
-	whole := reading.Snapshot()
-	out := deliveries{definitions: listed.Every(inventory.Kinds...), leaving: whole.All(), missing: slices.Clone(whole.Problems())}
+
+	full := reading.Snapshot()
+	out := pruneInventory{definitions: listed.Every(inventory.Kinds...), pruned: full.All(), missing: slices.Clone(full.Problems())}
 	for _, p := range listed.Problems() {
 		if mayHideDeletion(p.Kind, found.Foreign) {
 			out.missing = append(out.missing, p)
@@ -90,8 +92,8 @@ func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Li
 	return out, nil
 }
 
-// inventoryListings asks for the units of the tools that the input uses, and for the metadata of
-// all pools: the input may have none left in their namespace.
+// inventoryListings requests the Flux or Argo CD objects, and the metadata of the pools in all
+// namespaces, since a pruned pool may be in one that the input no longer has.
 func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.Listing {
 	var groups []string
 	namespaces := lists.Map(desired.All(), func(o *model.Object) string { return o.Namespace })
@@ -126,10 +128,11 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	return out
 }
 
-// takenAlong lists the pools of other units that go with a Namespace or a CRD.
-func takenAlong(undelivered, foreign []*model.Object) []*model.Object {
+// cascadeDeleted lists the pools of other units (foreign) that are deleted with a pruned Namespace or
+// CRD.
+func cascadeDeleted(pruned, foreign []*model.Object) []*model.Object {
 	var out []*model.Object
-	for _, o := range undelivered {
+	for _, o := range pruned {
 		for _, pool := range foreign {
 			inNamespace := manifest.IsNamespace(o.GroupKind()) && o.Name == pool.Namespace
 			ofGroup := o.GroupKind() == manifest.CRD && kinds.ParseKind(o.Name).Group == pool.Group()
@@ -141,8 +144,8 @@ func takenAlong(undelivered, foreign []*model.Object) []*model.Object {
 	return out
 }
 
-// mayHideDeletion reports whether a refused listing may hide the deletion of a pool. The marks
-// on a pool name its unit, so the definitions are needed only if the input lacks that unit.
+// mayHideDeletion reports whether a refused list may hide the deletion of a pool. A pool's labels name
+// its unit, so a list of units matters only if the input lacks that unit.
 func mayHideDeletion(refused model.GroupKind, foreign []*model.Object) bool {
 	if !slices.Contains(inventory.Kinds, refused) {
 		return kinds.HasVerdict(refused)

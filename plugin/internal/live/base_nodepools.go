@@ -12,31 +12,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// deployedOfNodePools reads what shows the deployed state of NodePools where their specs do not.
-// A refusal is no problem of the whole base: it makes only those verdicts unknown that need the object.
+// deployedOfNodePools reads the machine templates and SSH keys that NodePools really run with, which
+// may differ from their specs. A refusal makes only the verdicts unknown that need the object.
 func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
 	if len(r.Objects(nodepool.NodePoolKind)) == 0 {
 		return nil, nil
 	}
 
 	base := r.Snapshot()
-	templates, err := Objects(ctx, c, heldTemplates(base))
+	templates, err := Objects(ctx, c, templatesOfStalledPools(base))
 	if err != nil {
 		return nil, err
 	}
 
-	keys, err := sshConfigs(ctx, c, planesWithSSHKey(desired, base))
+	keys, err := sshConfigs(ctx, c, namespacesWithSSHKey(desired, base))
 	if err != nil {
 		return nil, err
 	}
 	return append(templates, keys...), nil
 }
 
-// heldTemplates lists the machine templates of the pools that the operator may have left behind their specs.
-func heldTemplates(base *model.Snapshot) []model.Reference {
+// templatesOfStalledPools lists the machine templates of the pools whose spec the operator may not have
+// applied.
+func templatesOfStalledPools(base *model.Snapshot) []model.Reference {
 	var refs []model.Reference
 	for _, p := range nodepool.NewFleet(base, nodepool.Parameters{}).Pools() {
-		if p.Workload == nil || !mayBeHeld(p) {
+		if p.Workload == nil || !mayBeStalled(p) {
 			continue
 		}
 
@@ -47,7 +48,7 @@ func heldTemplates(base *model.Snapshot) []model.Reference {
 	return refs
 }
 
-func mayBeHeld(p *nodepool.Pool) bool {
+func mayBeStalled(p *nodepool.Pool) bool {
 	if _, blocked := p.Blocked(); blocked || p.Object.Find("spec", "pausedUntil").Exists() {
 		return true
 	}
@@ -56,33 +57,35 @@ func mayBeHeld(p *nodepool.Pool) bool {
 	return len(stops) > 0
 }
 
-// planesWithSSHKey lists the control-plane namespaces of the HostedClusters whose SSH key is in the input.
-func planesWithSSHKey(desired, base *model.Snapshot) []string {
-	var planes []string
+// namespacesWithSSHKey lists the control-plane namespaces of the HostedClusters whose SSH key is in the input.
+func namespacesWithSSHKey(desired, base *model.Snapshot) []string {
+	var namespaces []string
 	for _, hc := range slices.Concat(base.List(nodepool.HostedClusterKind, ""), desired.List(nodepool.HostedClusterKind, "")) {
 		if _, found := desired.Get(nodepool.SecretKind, hc.Namespace, hc.Follow("spec.sshKey.name").Text()); found {
-			planes = append(planes, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name))
+			namespaces = append(namespaces, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name))
 		}
 	}
-	return lists.Set(planes)
+	return lists.Set(namespaces)
 }
 
-// sshConfigs reads the control planes' copies of their public keys. The role may list ConfigMaps, but not get one.
-func sshConfigs(ctx context.Context, c *source.Cluster, planes []string) ([]*model.Object, error) {
-	if len(planes) == 0 {
+// sshConfigs reads the control planes' copies of their public keys. It lists, because our role cannot
+// get ConfigMaps.
+func sshConfigs(ctx context.Context, c *source.Cluster, namespaces []string) ([]*model.Object, error) {
+	if len(namespaces) == 0 {
 		return nil, nil
 	}
 
 	resource := source.ConfigMapResource()
 	resource.Labels = hosted.CoreConfigSelector
-	r, err := c.List(ctx, []source.Listing{{Resource: resource, Namespaces: planes}})
+	r, err := c.List(ctx, []source.Listing{{Resource: resource, Namespaces: namespaces}})
 	if err != nil {
 		return nil, err
 	}
 	return lists.Filter(r.Objects(nodepool.ConfigMapKind), func(o *model.Object) bool { return o.Name == hosted.SSHConfigMap }), nil
 }
 
-// holdsSSHKey is false for a hidden key, which would make every check of a folder of Secrets unknown.
+// holdsSSHKey reports whether a Secret has a readable SSH key. An encrypted one does not count, or
+// every check of a folder of Secrets would be unknown.
 func holdsSSHKey(o *model.Object) bool {
 	return o.GroupKind() == nodepool.SecretKind && hosted.ShowsSSHKey(o)
 }

@@ -20,7 +20,7 @@ type Cause struct {
 // A failure does not end the other reads.
 func Causes(ctx context.Context, c *source.Cluster, refs []model.Reference) []Cause {
 	causes := make([]Cause, len(refs))
-	parallel.Each(readers, refs, func(i int, ref model.Reference) { causes[i] = readCause(ctx, c, ref) })
+	parallel.Each(parallelReads, refs, func(i int, ref model.Reference) { causes[i] = readCause(ctx, c, ref) })
 	return causes
 }
 

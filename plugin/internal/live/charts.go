@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// AnswerCharts returns cluster with the live cluster behind .Capabilities and lookup.
+// AnswerCharts returns cluster with Helm's .Capabilities and lookup backed by the live cluster.
 func (conn *Connection) AnswerCharts(ctx context.Context, cluster render.Cluster) render.Cluster {
 	l := &chartReader{connect: sync.OnceValues(func() (clients, error) { return connect(conn.flags) })}
 
@@ -26,8 +26,8 @@ func (conn *Connection) AnswerCharts(ctx context.Context, cluster render.Cluster
 	return cluster
 }
 
-// chartReader answers charts as the cluster answers Helm. What cannot be read has no answer;
-// reading the base reports a cluster that is out of reach.
+// chartReader answers the queries of charts as the cluster would answer Helm. On an error the answer is
+// unknown; Base reports an unreachable cluster.
 type chartReader struct {
 	connect func() (clients, error)
 	answers manifest.Memo[partial.Call, partial.Answer]

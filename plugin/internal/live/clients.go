@@ -13,7 +13,7 @@ import (
 	restclient "k8s.io/client-go/rest"
 )
 
-// clients read objects whole, which plugin/source does not.
+// clients read full objects, whereas package source trims them.
 type clients struct {
 	discovery discovery.DiscoveryInterface
 	dynamic   dynamic.Interface
@@ -28,8 +28,10 @@ func connect(flags *genericclioptions.ConfigFlags) (clients, error) {
 		return clients{}, err
 	}
 	config = restclient.CopyConfig(config)
-	config.QPS, config.WarningHandler = -1, restclient.NoWarnings{}
-	// The cache of kubectl may be hours old.
+	config.QPS = -1 // no client-side rate limit
+	config.WarningHandler = restclient.NoWarnings{}
+
+	// Bypass kubectl's discovery cache, which may be hours old.
 	fresh, err := discovery.NewDiscoveryClientForConfig(config)
 	if err != nil {
 		return clients{}, err

@@ -1,5 +1,5 @@
-// Package live decides what is read from a cluster: the base of a change, pools with their
-// machines, the causes of their state, and what charts look up. plugin/source does the reading.
+// Package live decides what is read from a cluster: the current state (base) for a change, pools with
+// their machines, the causes of their state, and what charts look up. Package source does the reading.
 package live
 
 import (
@@ -39,7 +39,7 @@ func (conn *Connection) Open() (*source.Cluster, error) { return Open(conn.flags
 // ErrNoCluster says that neither the flags nor the environment name a cluster.
 var ErrNoCluster = errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig, or name files with --filename")
 
-// Open prepares the access to the cluster of the flags.
+// Open returns a reader of the cluster that the flags select.
 func Open(flags *genericclioptions.ConfigFlags) (*source.Cluster, error) {
 	name := ContextName(flags)
 	if err := Reachable(flags, name); err != nil {
@@ -48,16 +48,15 @@ func Open(flags *genericclioptions.ConfigFlags) (*source.Cluster, error) {
 	return source.NewCluster(flags, name)
 }
 
-// Reachable is the error when nothing says which cluster to ask: without that client-go
-// tries a port of this machine. It names the contexts that there are when the chosen one is
-// none, or none is chosen.
+// ValidateContext returns an error if no cluster is configured, in which case client-go would try
+// localhost. It also does so if the context name is missing or unknown, and then lists the contexts.
 func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
-	raw, err := flags.ToRawKubeConfigLoader().RawConfig() // client-go tells what is wrong with it
-	direct := given(flags.APIServer) || os.Getenv("KUBERNETES_SERVICE_HOST") != ""
-	if err == nil && len(raw.Clusters) == 0 && !direct {
+	raw, err := flags.ToRawKubeConfigLoader().RawConfig() // client-go reports this error later
+	hasServerAddress := isSet(flags.APIServer) || os.Getenv("KUBERNETES_SERVICE_HOST") != ""
+	if err == nil && len(raw.Clusters) == 0 && !hasServerAddress {
 		return ErrNoCluster
 	}
-	if _, there := raw.Contexts[name]; there || len(raw.Contexts) == 0 || name == "" && (direct || given(flags.ClusterName)) {
+	if _, exists := raw.Contexts[name]; exists || len(raw.Contexts) == 0 || name == "" && (hasServerAddress || isSet(flags.ClusterName)) {
 		return nil
 	}
 	names := slices.Sorted(maps.Keys(raw.Contexts))
@@ -70,11 +69,11 @@ func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
 	return fmt.Errorf("context %q does not exist: use one of %s", name, strings.Join(names, ", "))
 }
 
-func given(flag *string) bool { return flag != nil && *flag != "" }
+func isSet(flag *string) bool { return flag != nil && *flag != "" }
 
-// ContextName is the context that the flags choose, "" when there is none.
+// ContextName returns the context that the flags select, or "".
 func ContextName(flags *genericclioptions.ConfigFlags) string {
-	if given(flags.Context) {
+	if isSet(flags.Context) {
 		return *flags.Context
 	}
 	raw, err := flags.ToRawKubeConfigLoader().RawConfig()
@@ -84,7 +83,8 @@ func ContextName(flags *genericclioptions.ConfigFlags) string {
 	return raw.CurrentContext
 }
 
-// WithContext is a copy of the flags for another context.
+// WithContext returns a copy of the flags for another context, without the overrides of server and
+// credentials.
 func WithContext(flags *genericclioptions.ConfigFlags, name string) *genericclioptions.ConfigFlags {
 	out := genericclioptions.NewConfigFlags(true)
 	out.CacheDir, out.KubeConfig, out.Timeout, out.Namespace = flags.CacheDir, flags.KubeConfig, flags.Timeout, flags.Namespace
@@ -95,8 +95,8 @@ func WithContext(flags *genericclioptions.ConfigFlags, name string) *genericclio
 	return out
 }
 
-// Reloaded is a copy of the flags that loads the kubeconfig again, for renewed credentials.
-// It stays with the named context, even if another one has become the current one.
+// Reloaded returns a copy of the flags that loads the kubeconfig again, for renewed credentials. It
+// keeps the named context, even if the current one has changed.
 func Reloaded(flags *genericclioptions.ConfigFlags, name string) *genericclioptions.ConfigFlags {
 	out := WithContext(flags, name)
 	out.ClusterName, out.AuthInfoName, out.APIServer = flags.ClusterName, flags.AuthInfoName, flags.APIServer

@@ -10,15 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// SyncStatus lists the objects of Flux and Argo CD that tell which commit is applied.
-// It allows for a role that is limited to the tools' usual namespaces.
-func SyncStatus(ctx context.Context, c *source.Cluster, fluxSpaces []string) (*source.Reading, error) {
-	if len(fluxSpaces) == 0 {
-		fluxSpaces = []string{"flux-system"}
+// SyncStatus lists the Flux and Argo CD objects that show which commit is applied. If a cluster-wide
+// list is forbidden, it tries the tools' usual namespaces.
+func SyncStatus(ctx context.Context, c *source.Cluster, fluxNamespaces []string) (*source.Reading, error) {
+	if len(fluxNamespaces) == 0 {
+		fluxNamespaces = []string{"flux-system"}
 	}
 	var out []source.Listing
 	for name, kind := range synced.Kinds() {
-		l := source.Listing{Resource: source.Resource{Group: kind.Group, Kind: kind.Kind, Name: name, Optional: true}, Otherwise: fluxSpaces}
+		l := source.Listing{Resource: source.Resource{Group: kind.Group, Kind: kind.Kind, Name: name, Optional: true}, Otherwise: fluxNamespaces}
 		if kind.Kind == "Application" {
 			l.Otherwise = []string{"argocd", "openshift-gitops"}
 		}
@@ -34,7 +34,8 @@ func Prunable(ctx context.Context, cluster *source.Cluster) ([]*model.Object, er
 	for _, r := range source.CheckResources() {
 		prunable := r.Name == "*" || r.GroupKind() == manifest.ClusterClass || kinds.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
 		if r.List && prunable && !seen[r.String()] {
-			r.Metadata, r.Primary, r.Optional, seen[r.String()] = true, true, true, true
+			seen[r.String()] = true
+			r.Metadata, r.Primary, r.Optional = true, true, true
 			wanted = append(wanted, source.Listing{Resource: r})
 		}
 	}

@@ -29,7 +29,7 @@ func NewWorkloadReader(flags *genericclioptions.ConfigFlags, options workload.Op
 		}
 	}
 
-	// This function is what carries --request-timeout.
+	// WrapConfigFn applies --request-timeout.
 	if flags.WrapConfigFn != nil {
 		options.Timeout = flags.WrapConfigFn(&rest.Config{}).Timeout
 	}

@@ -11,18 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readers bounds the reads of single objects that run at once.
-const readers = 16
+const parallelReads = 16
 
-// Objects reads those of the objects that exist and may be read.
+// GetObjects reads the referenced objects. It skips those that do not exist or are forbidden.
 func Objects(ctx context.Context, c *source.Cluster, refs []model.Reference) ([]*model.Object, error) {
 	return readEach(ctx, refs, c.Follow)
 }
 
-// readEach reads single objects side by side.
+// readEach calls get for each wanted item in parallel, and returns the objects found.
 func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, T) (*model.Object, bool, error)) ([]*model.Object, error) {
 	found := make([]*model.Object, len(wanted))
-	err := parallel.UntilError(ctx, readers, wanted, func(ctx context.Context, i int, w T) error {
+	err := parallel.UntilError(ctx, parallelReads, wanted, func(ctx context.Context, i int, w T) error {
 		o, ok, err := get(ctx, w)
 		if ok {
 			found[i] = o
@@ -35,14 +34,14 @@ func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, 
 	return slices.DeleteFunc(found, func(o *model.Object) bool { return o == nil }), nil
 }
 
-// Kind lists one kind in a namespace. The cluster need not serve it.
+// ListKind lists one kind in a namespace. The cluster need not serve it.
 func Kind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string) (*source.Reading, error) {
 	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 	return c.List(ctx, []source.Listing{{Resource: resource, Namespaces: []string{namespace}}})
 }
 
-// Named finds the objects of a name in a namespace, or in all if that is "". It lists, as the
-// shipped roles allow, and reads only the metadata of Secrets.
+// ListByName finds the objects of a name in a namespace, or in all if that is "". It lists, because our
+// roles may not allow get. Of Secrets it reads only metadata.
 func Named(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, error) {
 	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 	if secrets := source.SecretResource(); gk.Group == secrets.Group && gk.Kind == secrets.Kind {
@@ -75,7 +74,7 @@ func AdmissionPolicies(ctx context.Context, c *source.Cluster) (*source.Reading,
 	return c.List(ctx, wanted)
 }
 
-// All returns the objects of a resource in all namespaces, or none if it is not installed.
+// ListAll returns the objects of a resource in all namespaces, or none if it is not installed.
 func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*model.Object, error) {
 	resource.List, resource.Primary, resource.Optional = true, true, true
 	reading, err := c.List(ctx, []source.Listing{{Resource: resource}})

@@ -10,15 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Payloads reads the Secrets of the deployed, the completed and the effective payload of each
-// pool whole, with the trust bundles.
+// Payloads reads the full ignition Secrets of each NodePool's deployed, completed and effective
+// payload, and its trust bundle.
 func Payloads(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) ([]*model.Object, error) {
 	return readEach(ctx, wantedPayloads(nodePools), func(ctx context.Context, w wantedPayload) (*model.Object, bool, error) {
 		return c.Get(ctx, w.Resource, w.namespace, w.name)
 	})
 }
 
-// wantedPayload is an object to read whole.
+// wantedPayload is an object to read in full.
 type wantedPayload struct {
 	source.Resource
 	namespace, name string

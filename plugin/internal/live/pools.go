@@ -14,49 +14,54 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Pools lists NodePools and the pools of Cluster API with all that belongs to
-// them, in some namespaces or, without any, in all. One namespace with machines is
-// listed by itself, several with the whole cluster, so that the number of requests does
-// not grow with the number of clusters; but a shard reads no namespace of others.
-// inShard tells the NodePools of a shard, and is nil for the whole fleet.
-func Pools(ctx context.Context, c *source.Cluster, own []string, inShard func(*model.Object) bool) (*model.Snapshot, error) {
+// Pools lists NodePools and Cluster API pools with all their objects, in the requested namespaces or,
+// without any, in all. inShard selects the NodePools of one shard (a part of a split run), and is nil
+// for all.
+func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard func(*model.Object) bool) (*model.Snapshot, error) {
 	resources, err := ownerResources(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.List(ctx, listings(resources, own, nil))
+	r, err := c.List(ctx, listings(resources, requested, nil))
 	if err != nil {
 		return nil, err
 	}
-	planes := controlPlanes(r, inShard)
+
+	// Find the namespaces that have machines. If NodePools or Clusters are forbidden, search more
+	// widely.
+	controlPlaneNamespaces := nodePoolControlPlanes(r, inShard)
 	refusals := r.Snapshot()
-	spaces := slices.Concat(planes, clusterSpaces(r, refused(refusals, nodepool.NodePoolKind)))
-	if inShard != nil || refused(refusals, pools.ClusterKind) {
-		spaces = append(spaces, own...)
+	machineNamespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(r, wasRefused(refusals, nodepool.NodePoolKind)))
+	if inShard != nil || wasRefused(refusals, pools.ClusterKind) {
+		machineNamespaces = append(machineNamespaces, requested...)
 	}
-	if spaces = lists.Set(spaces); len(spaces) == 0 {
+	machineNamespaces = lists.Set(machineNamespaces)
+	if len(machineNamespaces) == 0 {
 		return r.Snapshot(), nil
 	}
-	only := spaces
-	if inShard == nil && (len(own) == 0 || len(planes) > 1) {
-		only = nil
+
+	// A cluster-wide list keeps the number of requests constant, but a shard must read only its own namespaces.
+	listIn := machineNamespaces
+	if inShard == nil && (len(requested) == 0 || len(controlPlaneNamespaces) > 1) {
+		listIn = nil
 	}
-	if len(planes) == 0 {
-		rest, err := c.List(ctx, listings(source.WorkerResources(), only, spaces))
+	if len(controlPlaneNamespaces) == 0 {
+		rest, err := c.List(ctx, listings(source.WorkerResources(), listIn, machineNamespaces))
 		if err != nil {
 			return nil, err
 		}
 		r.Add(rest)
 		return r.Snapshot(), nil
 	}
-	rest, err := readControlPlanes(ctx, c, only, spaces, own)
+
+	rest, err := readControlPlanes(ctx, c, listIn, machineNamespaces, requested)
 	if err != nil {
 		return nil, err
 	}
-	if only != nil && len(rest.Objects(nodepool.MachineDeploymentKind))+len(rest.Objects(nodepool.MachineSetKind)) == 0 {
-		// Some clusters keep control planes in namespaces of other names; only
-		// the annotations of what is in there tell which.
-		if rest, err = readControlPlanes(ctx, c, nil, spaces, own); err != nil {
+	if listIn != nil && len(rest.Objects(nodepool.MachineDeploymentKind))+len(rest.Objects(nodepool.MachineSetKind)) == 0 {
+		// Some clusters name their control-plane namespaces differently. Only a cluster-wide list finds
+		// those.
+		if rest, err = readControlPlanes(ctx, c, nil, machineNamespaces, requested); err != nil {
 			return nil, err
 		}
 	}
@@ -64,58 +69,59 @@ func Pools(ctx context.Context, c *source.Cluster, own []string, inShard func(*m
 	return r.Snapshot(), nil
 }
 
-// IsManagement ends a message about a cluster without pools, which is usually a workload cluster.
+// ManagementClusterHint ends a message about a cluster without pools, which is usually a workload
+// cluster.
 const IsManagement = "is this the management cluster?"
 
-// ownerResources are the kinds that own machines, as far as the cluster has them:
-// those of HyperShift, of Cluster API, or both.
+// ownerResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
+// HyperShift if it is installed.
 func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
-	hosted, own := source.PoolResources(), source.ClusterPoolResources()
-	for _, r := range hosted {
+	hyperShift, clusterAPI := source.PoolResources(), source.ClusterPoolResources()
+	for _, r := range hyperShift {
 		if !r.Primary {
 			continue
 		}
 		served, err := c.Serves(ctx, r)
 		if err != nil || served {
-			return slices.Concat(lists.Map(hosted, refusable), own), err
+			return slices.Concat(lists.Map(hyperShift, allowRefusal), clusterAPI), err
 		}
 	}
-	served, err := c.Serves(ctx, own[0])
+	served, err := c.Serves(ctx, clusterAPI[0])
 	if err != nil {
 		return nil, err
 	}
 	if !served {
 		return nil, errors.New("the cluster has no nodepools.hypershift.openshift.io and no clusters.cluster.x-k8s.io: neither API is installed; " + IsManagement)
 	}
-	return own, nil
+	return clusterAPI, nil
 }
 
-// clusterSpaces are the namespaces of Clusters, with or without those that HyperShift made.
-func clusterSpaces(r *source.Reading, hosted bool) []string {
-	return namespaces(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return hosted || !pools.Hosted(o) }))
+// clusterNamespaces returns the namespaces of Clusters, optionally with those that HyperShift created.
+func clusterNamespaces(r *source.Reading, includeHosted bool) []string {
+	return namespacesOf(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return includeHosted || !pools.Hosted(o) }))
 }
 
-func namespaces(list []*model.Object) []string {
+func namespacesOf(list []*model.Object) []string {
 	return lists.Map(list, func(o *model.Object) string { return o.Namespace })
 }
 
-func readControlPlanes(ctx context.Context, c *source.Cluster, only, spaces, own []string) (*source.Reading, error) {
-	wanted := listings(source.ControlPlaneResources(), only, spaces)
-	secrets := source.Listing{Resource: source.SecretResource(), Otherwise: slices.Concat(spaces, own)}
-	if only != nil {
-		secrets.Namespaces = slices.Concat(only, own)
+func readControlPlanes(ctx context.Context, c *source.Cluster, listIn, machineNamespaces, requested []string) (*source.Reading, error) {
+	wanted := listings(source.ControlPlaneResources(), listIn, machineNamespaces)
+	secrets := source.Listing{Resource: source.SecretResource(), Otherwise: slices.Concat(machineNamespaces, requested)}
+	if listIn != nil {
+		secrets.Namespaces = slices.Concat(listIn, requested)
 	}
 	return c.List(ctx, append(wanted, secrets))
 }
 
-func listings(resources []source.Resource, only, otherwise []string) []source.Listing {
+func listings(resources []source.Resource, namespaces, fallback []string) []source.Listing {
 	return lists.Map(resources, func(r source.Resource) source.Listing {
-		return source.Listing{Resource: r, Namespaces: only, Otherwise: otherwise}
+		return source.Listing{Resource: r, Namespaces: namespaces, Otherwise: fallback}
 	})
 }
 
-// controlPlanes are the control-plane namespaces of the NodePools, sorted.
-func controlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string {
+// nodePoolControlPlanes returns the control-plane namespaces of the NodePools, sorted.
+func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string {
 	nodePools := r.Objects(nodepool.NodePoolKind)
 	if inShard != nil {
 		nodePools = lists.Filter(nodePools, inShard)
@@ -123,24 +129,24 @@ func controlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string
 	return lists.Set(lists.Map(nodePools, PlaneOf))
 }
 
-// PlaneOf is the control-plane namespace of a NodePool.
+// ControlPlaneNamespace returns the namespace of a NodePool's hosted control plane.
 func PlaneOf(nodePool *model.Object) string {
 	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
 }
 
 // ClusterNames lists the metadata of the clusters in some namespaces or, without any, in all.
-func ClusterNames(ctx context.Context, c *source.Cluster, among []string) (*source.Reading, error) {
-	return c.List(ctx, listings(source.ClusterNames(), among, nil))
+func ClusterNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
+	return c.List(ctx, listings(source.ClusterNames(), namespaces, nil))
 }
 
-// PoolNames is ClusterNames for pools, with the clusters that they name.
-func PoolNames(ctx context.Context, c *source.Cluster, among []string) (*source.Reading, error) {
-	return c.List(ctx, listings(source.PoolNames(), among, nil))
+// PoolNames lists the pools in some namespaces or, without any, in all.
+func PoolNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
+	return c.List(ctx, listings(source.PoolNames(), namespaces, nil))
 }
 
 // NamedPools describes the pools that PoolNames lists, without those that HyperShift makes for its NodePools.
-func NamedPools(ctx context.Context, c *source.Cluster, among []string) ([]poolname.Pool, error) {
-	r, err := PoolNames(ctx, c, among)
+func NamedPools(ctx context.Context, c *source.Cluster, namespaces []string) ([]poolname.Pool, error) {
+	r, err := PoolNames(ctx, c, namespaces)
 	if err != nil {
 		return nil, err
 	}

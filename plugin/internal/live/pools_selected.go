@@ -11,26 +11,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Owners reads the pools of all kinds with their clusters, as Pools finds them.
-func Owners(ctx context.Context, c *source.Cluster, own []string) (*source.Reading, error) {
+// PoolsAndClusters lists the pools of all kinds with their clusters, but unlike Pools without their
+// machines.
+func Owners(ctx context.Context, c *source.Cluster, requested []string) (*source.Reading, error) {
 	resources, err := ownerResources(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.List(ctx, within(own, resources...))
+	r, err := c.List(ctx, listingsIn(requested, resources...))
 	if err != nil {
 		return nil, err
 	}
 	refusals := r.Snapshot()
-	spaces := clusterSpaces(r, refused(refusals, nodepool.NodePoolKind))
-	if refused(refusals, pools.ClusterKind) {
-		spaces = append(spaces, own...)
+	namespaces := clusterNamespaces(r, wasRefused(refusals, nodepool.NodePoolKind))
+	if wasRefused(refusals, pools.ClusterKind) {
+		namespaces = append(namespaces, requested...)
 	}
-	if len(spaces) == 0 {
+	if len(namespaces) == 0 {
 		return r, nil
 	}
 	isDeployment := func(r source.Resource) bool { return r.GroupKind() == pools.MachineDeploymentKind }
-	deployments, err := c.List(ctx, within(spaces, lists.Filter(source.WorkerResources(), isDeployment)...))
+	deployments, err := c.List(ctx, listingsIn(namespaces, lists.Filter(source.WorkerResources(), isDeployment)...))
 	if err != nil {
 		return nil, err
 	}
@@ -38,21 +39,20 @@ func Owners(ctx context.Context, c *source.Cluster, own []string) (*source.Readi
 	return r, nil
 }
 
-// WithMachines adds to a reading of Owners the machines of the clusters of some pools: those of a
-// HostedCluster in its control-plane namespace, and others by their label. It is false if
-// a control plane is not in the namespace that its name implies.
+// WithMachines adds to a result of PoolsAndClusters the machines of the given pools' clusters. It
+// returns false if a hosted control plane is not in the namespace that its name implies.
 func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (*model.Snapshot, bool, error) {
 	var wanted []source.Listing
-	planes := lists.Set(lists.Map(nodePools, PlaneOf))
-	if len(planes) > 0 {
-		wanted = append(within(planes, source.ControlPlaneResources()...), within(slices.Concat(planes, namespaces(nodePools)), source.SecretResource())...)
+	controlPlaneNamespaces := lists.Set(lists.Map(nodePools, PlaneOf))
+	if len(controlPlaneNamespaces) > 0 {
+		wanted = append(listingsIn(controlPlaneNamespaces, source.ControlPlaneResources()...), listingsIn(slices.Concat(controlPlaneNamespaces, namespacesOf(nodePools)), source.SecretResource())...)
 	}
 	if len(clusterPools) > 0 {
 		clusters := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Cluster })
-		spaces := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Object.Namespace })
+		namespaces := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Object.Namespace })
 		for _, resource := range source.WorkerResources() {
 			if resource.GroupKind() != pools.MachineDeploymentKind {
-				wanted = append(wanted, within(spaces, resource.OfClusters(clusters))...)
+				wanted = append(wanted, listingsIn(namespaces, resource.OfClusters(clusters))...)
 			}
 		}
 	}
@@ -62,19 +62,19 @@ func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nod
 	}
 	r.Add(rest)
 	s := r.Snapshot()
-	lacksWorkloads := func(plane string) bool {
-		return len(s.List(nodepool.MachineDeploymentKind, plane))+len(s.List(nodepool.MachineSetKind, plane)) == 0
+	lacksWorkloads := func(namespace string) bool {
+		return len(s.List(nodepool.MachineDeploymentKind, namespace))+len(s.List(nodepool.MachineSetKind, namespace)) == 0
 	}
-	return s, !slices.ContainsFunc(planes, lacksWorkloads), nil
+	return s, !slices.ContainsFunc(controlPlaneNamespaces, lacksWorkloads), nil
 }
 
-// manyNamespaces is the number from which one watch of the cluster costs less than one in each.
+// manyNamespaces is the number from which one cluster-wide watch costs less than one in each namespace.
 const manyNamespaces = 16
 
-// within lists resources in some namespaces or, without any, in all.
-func within(spaces []string, resources ...source.Resource) []source.Listing {
-	if spaces = lists.Set(spaces); len(spaces) >= manyNamespaces {
-		return listings(resources, nil, spaces)
+// listingsIn returns listings for some namespaces or, without any, for all.
+func listingsIn(namespaces []string, resources ...source.Resource) []source.Listing {
+	if namespaces = lists.Set(namespaces); len(namespaces) >= manyNamespaces {
+		return listings(resources, nil, namespaces)
 	}
-	return listings(resources, spaces, nil)
+	return listings(resources, namespaces, nil)
 }

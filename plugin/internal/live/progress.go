@@ -12,11 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// patience is how long a read may take before progress is shown.
-const patience = time.Second
+// progressDelay is how long a read may take before progress is shown.
+const progressDelay = time.Second
 
-// pace is how long the line stays as it is.
-const pace = 250 * time.Millisecond
+const redrawInterval = 250 * time.Millisecond
 
 // Progress shows on a terminal how many objects came in. It is silent elsewhere.
 type Progress struct {
@@ -27,15 +26,14 @@ type Progress struct {
 	ended bool
 }
 
-// NewProgress follows reads of clusters. However many objects come in, the line is
-// written a few times a second.
+// NewProgress returns a Progress that appears after progressDelay, if w is a terminal.
 func NewProgress(w io.Writer, text string) *Progress {
 	p := &Progress{}
 	file, ok := w.(*os.File)
 	if !ok || !term.IsTerminal(int(file.Fd())) {
 		return p
 	}
-	p.timer = time.AfterFunc(patience, func() { p.show(w, report.Clean(text)) })
+	p.timer = time.AfterFunc(progressDelay, func() { p.show(w, report.Clean(text)) })
 	return p
 }
 
@@ -46,11 +44,11 @@ func (p *Progress) show(w io.Writer, text string) {
 		return
 	}
 	p.bar = progressbar.NewOptions(-1, progressbar.OptionSetWriter(w), progressbar.OptionSetDescription(text),
-		progressbar.OptionShowCount(), progressbar.OptionSetItsString("objects"), progressbar.OptionThrottle(pace), progressbar.OptionClearOnFinish())
-	_ = p.bar.Set(p.count) // nothing depends on what a terminal shows
+		progressbar.OptionShowCount(), progressbar.OptionSetItsString("objects"), progressbar.OptionThrottle(redrawInterval), progressbar.OptionClearOnFinish())
+	_ = p.bar.Set(p.count) // a display error does not matter
 }
 
-// Add counts what came in; nobody has to watch.
+// Add counts objects. It does nothing on a nil Progress.
 func (p *Progress) Add(objects int) {
 	if p == nil {
 		return

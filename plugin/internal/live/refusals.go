@@ -8,8 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// RefusedKinds says which kinds of a cluster could not be read, and what is
-// missing without them.
+// RefusedKinds returns a "not evaluated" note for each kind that could not be read from the cluster.
 func RefusedKinds(s *model.Snapshot) []model.NotEvaluated {
 	kinds := lists.Filter(s.Problems(), func(p model.Problem) bool { return p.Evidence != "" })
 	return lists.Map(kinds, func(p model.Problem) model.NotEvaluated {
@@ -17,8 +16,9 @@ func RefusedKinds(s *model.Snapshot) []model.NotEvaluated {
 	})
 }
 
-// refusable makes a refusal to list NodePools a note: the user may have rights to Cluster API only.
-func refusable(r source.Resource) source.Resource {
+// allowRefusal turns a refusal to list NodePools into a note, since the user may have rights only to
+// Cluster API.
+func allowRefusal(r source.Resource) source.Resource {
 	if r.Primary {
 		r.Primary, r.Evidence = false, "hosted-cluster"
 	}
@@ -35,7 +35,7 @@ func Refusal(s *model.Snapshot, kinds ...model.GroupKind) (model.Problem, bool) 
 	return model.Problem{}, false
 }
 
-func refused(s *model.Snapshot, gk model.GroupKind) bool {
+func wasRefused(s *model.Snapshot, gk model.GroupKind) bool {
 	_, ok := Refusal(s, gk)
 	return ok
 }

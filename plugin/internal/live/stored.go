@@ -17,16 +17,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Stored are objects as the API server has them, with the records of who applied what.
+// Stored holds objects as the API server has them, with their managedFields.
 type Stored struct {
 	Objects []*model.Object
 	// Refused are the manifests whose objects may not be read.
 	Refused []*model.Object
 }
 
-// Stored reads the object of each manifest whole, in the manifest's API version. Secrets are never
-// read. For a ConfigMap that has the annotation and does not exist, it reads the ConfigMaps of its
-// namespace that have it: a generator gives each new content a new name.
+// Stored reads the full object of each manifest, in the manifest's API version. It never reads Secrets.
+// If a ConfigMap with the annotation does not exist, it reads all annotated ConfigMaps of the
+// namespace, because a generator renames a ConfigMap whenever its content changes.
 func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, annotation string) (Stored, error) {
 	manifests = lists.Filter(manifests, func(o *model.Object) bool { return o.GroupKind() != manifest.Secret && o.Name != "" })
 	if len(manifests) == 0 {
@@ -39,7 +39,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, a
 
 	found := make([][]unstructured.Unstructured, len(manifests))
 	failures := make([]error, len(manifests))
-	parallel.Each(readers, manifests, func(i int, o *model.Object) { found[i], failures[i] = c.readStored(ctx, o, annotation) })
+	parallel.Each(parallelReads, manifests, func(i int, o *model.Object) { found[i], failures[i] = c.readStored(ctx, o, annotation) })
 
 	var out Stored
 	for i, o := range manifests {
@@ -54,7 +54,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, a
 				return Stored{}, fmt.Errorf("read %s %s: %w", o.Kind, o.Name, err)
 			}
 			stored := model.NewObject(&root, model.Origin{})
-			stored.Namespace = o.Namespace // the manifest of a cluster-scoped kind may have got one
+			stored.Namespace = o.Namespace // a cluster-scoped manifest may have been given a default namespace
 			out.Objects = append(out.Objects, stored)
 		}
 	}
@@ -81,7 +81,8 @@ func (c clients) readStored(ctx context.Context, o *model.Object, annotation str
 	return lists.Filter(all.Items, func(item unstructured.Unstructured) bool { return item.GetAnnotations()[annotation] != "" }), nil
 }
 
-// getOrList reads one object with either verb: the shipped roles only list some kinds.
+// getOrList gets an object, and lists it by name if that is forbidden. Our roles allow only list for
+// some kinds.
 func getOrList(ctx context.Context, client dynamic.ResourceInterface, name string) ([]unstructured.Unstructured, error) {
 	object, err := client.Get(ctx, name, metav1.GetOptions{})
 	switch {

@@ -13,7 +13,7 @@ import (
 
 // BrokenTrustBundles reads the trust bundles of some pools, and returns those without certificates.
 // Such a bundle fails every reconcile, and no condition shows it.
-func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) (broken []*model.Object, gaps []model.NotEvaluated) {
+func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) (broken []*model.Object, notes []model.NotEvaluated) {
 	var refs []model.Reference
 	for _, p := range nodePools {
 		if p.HostedCluster == nil {
@@ -38,11 +38,11 @@ func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nod
 	}
 
 	if len(unread) > 0 {
-		gaps = append(gaps, model.NotEvaluated{
+		notes = append(notes, model.NotEvaluated{
 			ID:      "trust-bundle",
 			Because: "a trust bundle could not be read, such as ConfigMap " + unread[0] + "; if it is missing or lacks ca-bundle.crt, the operator stops reconciling its pools",
 			How:     "grant get on ConfigMaps, as gitops/rbac/explain.yaml does",
 		})
 	}
-	return broken, gaps
+	return broken, notes
 }

@@ -20,12 +20,12 @@ const PoolsPerCluster = 10
 //go:embed objects.tmpl
 var objects string
 
-// pool is what the templates see.
+// pool is the data of the templates.
 type pool struct {
 	Cluster, Pool string
 	// Number counts the pools over all clusters.
 	Number int
-	// Pools are the names of all pools of the cluster, on its first pool only.
+	// Pools names all pools of the cluster. It is set only for the cluster's first pool.
 	Pools []string
 }
 

@@ -11,10 +11,10 @@ import (
 )
 
 const (
-	// maxPiece bounds the text that is held at once: an object, or a list that cannot be read item by item.
-	maxPiece   = 32 << 20
-	tooLarge   = "an object of more than 32 MiB"
-	dumpRemedy = "write the dump with `" + workloadcluster.DumpCommand + "`"
+	// maxPieceSize limits the text in memory: an object, or a list that cannot be read item by item.
+	maxPieceSize = 32 << 20
+	tooLarge     = "an object of more than 32 MiB"
+	dumpRemedy   = "write the dump with `" + workloadcluster.DumpCommand + "`"
 )
 
 var (
@@ -22,50 +22,54 @@ var (
 	errProbed   = errors.New("the dump has an object")
 )
 
-// dump reads a file one object at a time. source.Load would hold a whole list, which for Pods
-// is many times what a forecast needs.
-type dump struct {
+// dumpReader reads a dump (objects saved from a workload cluster) one object at a time. source.Load
+// would hold a whole list in memory, which is too much for Pods.
+type dumpReader struct {
 	path    string
 	builder *workloadcluster.Builder
-	// untyped are the items of the current list that leave their kind to it, as the API's do.
+	// untyped are the items of the current list that have no kind. They get it from the list, at its
+	// end.
 	untyped []model.Value
 	scratch []byte
-	// objects counts those of any kind.
+	// objects counts the objects of all kinds.
 	objects int
 	// probing ends the reading at the first object, with errProbed.
 	probing bool
 }
 
-func newDump(path string) *dump { return &dump{path: path, builder: workloadcluster.NewBuilder()} }
+func newDumpReader(path string) *dumpReader {
+	return &dumpReader{path: path, builder: workloadcluster.NewBuilder()}
+}
 
-func (d *dump) fault(line int, problem string) error {
+func (d *dumpReader) errorAt(line int, problem string) error {
 	return fmt.Errorf("%s:%d: %s: %s", d.path, line, problem, dumpRemedy)
 }
 
 // parse parses a piece that begins at a line of the file.
-func (d *dump) parse(text []byte, line int) ([]source.Document, error) {
+func (d *dumpReader) parse(text []byte, line int) ([]source.Document, error) {
 	documents, err := source.ParseDocuments(d.path, text, source.Limits{})
 	if failed, ok := errors.AsType[*source.Error](err); ok {
-		return nil, d.fault(line+max(failed.Line, 1)-1, failed.Problem)
+		return nil, d.errorAt(line+max(failed.Line, 1)-1, failed.Problem)
 	}
 	return documents, err
 }
 
-// addDocuments takes a text of objects and lists, from which items may have been taken already.
-func (d *dump) addDocuments(text []byte, line int) error {
+// addDocuments adds the objects and lists of a text. Its lists may be empty because their items were
+// added before.
+func (d *dumpReader) addDocuments(text []byte, line int) error {
 	documents, err := d.parse(text, line)
 	if err != nil {
 		return err
 	}
 	for _, document := range documents {
 		if err := d.addDocument(document.Value); err != nil {
-			return d.fault(line+document.Line()-1, err.Error())
+			return d.errorAt(line+document.Line()-1, err.Error())
 		}
 	}
 	return nil
 }
 
-func (d *dump) addDocument(document model.Value) error {
+func (d *dumpReader) addDocument(document model.Value) error {
 	if document.IsList() {
 		return d.addList(document, "", "")
 	}
@@ -75,7 +79,7 @@ func (d *dump) addDocument(document model.Value) error {
 	itemKind, isList := strings.CutSuffix(kind, "List")
 	items := document.Find("items")
 
-	// A part of a list would pass for a cluster without budgets.
+	// Reject an incomplete list, which would look like a cluster without PodDisruptionBudgets.
 	switch {
 	case items.Present() && !isList:
 		return errors.New("a list without its kind, which follows its items, so the file is cut off")
@@ -93,7 +97,7 @@ func (d *dump) addDocument(document model.Value) error {
 	return d.addList(items, group, itemKind)
 }
 
-// repeatsKey overlooks kubectl's warnings, which parse as keys.
+// repeatsKey reports whether a key is repeated, except for kubectl's warnings, which parse as keys.
 func repeatsKey(document model.Value) bool {
 	for _, repeat := range document.Repeats() {
 		if repeat.Key != "Warning" {
@@ -103,7 +107,7 @@ func repeatsKey(document model.Value) bool {
 	return false
 }
 
-func (d *dump) addList(items model.Value, group, itemKind string) error {
+func (d *dumpReader) addList(items model.Value, group, itemKind string) error {
 	for _, item := range items.Items() {
 		if err := d.addItem(item); err != nil {
 			return err
@@ -112,7 +116,7 @@ func (d *dump) addList(items model.Value, group, itemKind string) error {
 	return d.endList(group, itemKind)
 }
 
-func (d *dump) addItem(item model.Value) error {
+func (d *dumpReader) addItem(item model.Value) error {
 	kind := item.Find("kind").Text()
 	if strings.HasSuffix(kind, "List") && item.Find("items").Present() {
 		return d.addDocument(item) // as from jq --slurp
@@ -124,7 +128,7 @@ func (d *dump) addItem(item model.Value) error {
 	return d.addObject(item, model.GroupOf(item.Find("apiVersion").Text()), kind)
 }
 
-func (d *dump) endList(group, itemKind string) error {
+func (d *dumpReader) endList(group, itemKind string) error {
 	if itemKind == "" && len(d.untyped) > 0 {
 		return errors.New("an item of the list has no kind")
 	}

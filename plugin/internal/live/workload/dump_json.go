@@ -11,7 +11,7 @@ import (
 // batchSize is how much text of items is parsed at once.
 const batchSize = 1 << 20
 
-// The depth between the items of a list, and of a bare array.
+// The nesting depth of the array of items: in a List, and in a bare array.
 const (
 	listDepth  = 2
 	arrayDepth = 1
@@ -19,10 +19,11 @@ const (
 
 var itemsKey = regexp.MustCompile(`"items"\s*:\s*$`)
 
-// jsonCutter takes the items out of lists, in batches. It only follows strings and brackets;
-// the ordinary parser checks every piece. encoding/json would cost more than all the rest.
-type jsonCutter struct {
-	dump *dump
+// jsonSplitter extracts the items of JSON lists in batches, so that a whole list is never in memory. It
+// tracks only strings and brackets, and the ordinary parser validates each batch. encoding/json would
+// be much slower.
+type jsonSplitter struct {
+	dump *dumpReader
 	line int
 
 	itemDepth int
@@ -30,6 +31,7 @@ type jsonCutter struct {
 	inString  bool
 	escaped   bool
 
+	// document is the text around the items.
 	document     []byte
 	documentLine int
 	// batch is an array that is not closed yet. It is empty outside the items of a list.
@@ -37,31 +39,32 @@ type jsonCutter struct {
 	batchLine int
 }
 
-func (d *dump) readJSON(in *bufio.Reader, firstLine, itemDepth int) error {
-	c := &jsonCutter{dump: d, line: firstLine, documentLine: firstLine, itemDepth: itemDepth}
+func (d *dumpReader) readJSON(in *bufio.Reader, firstLine, itemDepth int) error {
+	c := &jsonSplitter{dump: d, line: firstLine, documentLine: firstLine, itemDepth: itemDepth}
 	chunk := make([]byte, 1<<16)
 	for {
 		n, readErr := in.Read(chunk)
-		if err := c.take(chunk[:n]); err != nil {
+		if err := c.scan(chunk[:n]); err != nil {
 			return err
 		}
 
 		switch {
-		case len(c.document)+len(c.batch) > maxPiece:
-			return d.fault(c.line, tooLarge)
+		case len(c.document)+len(c.batch) > maxPieceSize:
+			return d.errorAt(c.line, tooLarge)
 		case readErr == nil:
 		case !errors.Is(readErr, io.EOF):
 			return readErr
 		case c.depth > 0:
-			return d.fault(c.line, "the JSON is cut off or invalid")
+			return d.errorAt(c.line, "the JSON is cut off or invalid")
 		default:
 			return d.addDocuments(c.document, c.documentLine)
 		}
 	}
 }
 
-func (c *jsonCutter) take(chunk []byte) error {
-	kept := 0
+// scan buffers a chunk, and handles the brackets and commas that are outside the items.
+func (c *jsonSplitter) scan(chunk []byte) error {
+	buffered := 0
 	for i, char := range chunk {
 		if c.inString {
 			c.inString = c.escaped || char != '"'
@@ -69,7 +72,7 @@ func (c *jsonCutter) take(chunk []byte) error {
 			continue
 		}
 
-		outer := c.depth
+		depthBefore := c.depth
 		switch char {
 		case '"':
 			c.inString = true
@@ -82,21 +85,21 @@ func (c *jsonCutter) take(chunk []byte) error {
 		default:
 			continue
 		}
-		if outer > c.itemDepth {
+		if depthBefore > c.itemDepth {
 			continue
 		}
 
-		c.keep(chunk[kept:i])
-		kept = i + 1
-		if err := c.punctuation(char); err != nil {
+		c.buffer(chunk[buffered:i])
+		buffered = i + 1
+		if err := c.handlePunctuation(char); err != nil {
 			return err
 		}
 	}
-	c.keep(chunk[kept:])
+	c.buffer(chunk[buffered:])
 	return nil
 }
 
-func (c *jsonCutter) keep(text []byte) {
+func (c *jsonSplitter) buffer(text []byte) {
 	c.line += bytes.Count(text, []byte("\n"))
 	if len(c.batch) > 0 {
 		c.batch = append(c.batch, text...)
@@ -105,8 +108,9 @@ func (c *jsonCutter) keep(text []byte) {
 	}
 }
 
-// punctuation takes a bracket or comma that is not inside an item.
-func (c *jsonCutter) punctuation(char byte) error {
+// handlePunctuation starts or ends a batch, or ends the document, at a bracket or comma outside the
+// items.
+func (c *jsonSplitter) handlePunctuation(char byte) error {
 	switch {
 	case char == '[' && c.atItems():
 		c.document = append(c.document, "[]"...)
@@ -120,7 +124,7 @@ func (c *jsonCutter) punctuation(char byte) error {
 		return err
 	}
 
-	c.keep([]byte{char})
+	c.buffer([]byte{char})
 	if c.depth > 0 {
 		return nil
 	}
@@ -130,8 +134,8 @@ func (c *jsonCutter) punctuation(char byte) error {
 	return err
 }
 
-// atItems reports whether the bracket that was just opened is that of a document's items.
-func (c *jsonCutter) atItems() bool {
+// atItems reports whether the bracket that was just opened begins a document's items.
+func (c *jsonSplitter) atItems() bool {
 	const lookBack = 64
 	if c.depth != c.itemDepth {
 		return false
@@ -139,12 +143,12 @@ func (c *jsonCutter) atItems() bool {
 	return c.depth == arrayDepth || itemsKey.Match(c.document[max(0, len(c.document)-lookBack):])
 }
 
-func (c *jsonCutter) beginBatch() {
+func (c *jsonSplitter) beginBatch() {
 	c.batch = append(c.batch, '[')
 	c.batchLine = c.line
 }
 
-func (c *jsonCutter) endBatch() error {
+func (c *jsonSplitter) endBatch() error {
 	c.batch = append(c.batch, ']')
 	documents, err := c.dump.parse(c.batch, c.batchLine)
 	c.batch = c.batch[:0]
@@ -155,7 +159,7 @@ func (c *jsonCutter) endBatch() error {
 	for _, document := range documents {
 		for _, item := range document.Items() {
 			if err := c.dump.addItem(item); err != nil {
-				return c.dump.fault(c.batchLine+item.Line()-1, err.Error())
+				return c.dump.errorAt(c.batchLine+item.Line()-1, err.Error())
 			}
 		}
 	}

@@ -21,8 +21,9 @@ var (
 	stateFields     = fields{"waiting": nil, "terminated": {"reason": nil, "exitCode": nil}}
 	containerFields = fields{"name": nil, "state": stateFields, "lastState": stateFields}
 
-	// decoded has what the builder reads of the large kinds. Decoding the rest would take most of the time.
-	decoded = map[workloadcluster.Kind]fields{
+	// decodedFields are the fields of large kinds that the builder reads. Decoding the rest would take
+	// most of the time.
+	decodedFields = map[workloadcluster.Kind]fields{
 		workloadcluster.PodKind: {
 			"metadata": {
 				"namespace": nil, "name": nil, "labels": nil, "finalizers": nil, "deletionTimestamp": nil,
@@ -45,8 +46,9 @@ var (
 	}
 )
 
-// addObject decodes by way of JSON, so that no string keeps the object's text in memory.
-func (d *dump) addObject(value model.Value, group, kind string) error {
+// addObject decodes an object of a wanted kind and adds it to the builder. It goes through JSON, so
+// that no string keeps the source text in memory.
+func (d *dumpReader) addObject(value model.Value, group, kind string) error {
 	d.objects++
 	if d.probing {
 		return errProbed
@@ -65,7 +67,7 @@ func (d *dump) addObject(value model.Value, group, kind string) error {
 	if err != nil {
 		return err
 	}
-	d.scratch = appendJSON(d.scratch[:0], value, decoded[res.kind])
+	d.scratch = appendJSON(d.scratch[:0], value, decodedFields[res.kind])
 	err = json.Unmarshal(d.scratch, object)
 	if mistyped, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		return fmt.Errorf("%s of %s %s has the wrong type", mistyped.Field, kind, name)

@@ -21,12 +21,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file tells the forms of a dump apart. Text and gzip are streamed. The reader of --filename
-// takes folders, globs and archives, which it holds in memory.
+// This file opens a dump (objects saved from a workload cluster). Text and gzip are streamed. Folders,
+// globs and archives are read into memory by package source.
 
 const (
 	stdin = "-"
-	// maxUnzipped ends a small file that unpacks without end.
+	// maxUnzipped stops a gzip bomb.
 	maxUnzipped = 4 << 30
 )
 
@@ -37,7 +37,7 @@ var (
 	errStdinTaken = errors.New("standard input is not available for this dump: write it to a file")
 )
 
-// checkDump does not open the file, which may be a pipe.
+// checkDump checks that a dump exists. It does not open the file, which may be a pipe.
 func (r *Reader) checkDump(name string) error {
 	if name == stdin {
 		if r.options.Stdin == nil {
@@ -57,8 +57,8 @@ func (r *Reader) checkDump(name string) error {
 	return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
 }
 
-// ProbeUnread refuses a dump without objects that no Read has opened. Otherwise a job whose kubectl
-// fails would pass until the day that it needs the dump.
+// ProbeUnread returns an error if a dump that Read did not need has no objects. Otherwise a job whose
+// kubectl fails would pass until the day it needs the dump.
 func (r *Reader) ProbeUnread(ctx context.Context) error {
 	for _, name := range r.Names() {
 		from := r.origins[name]
@@ -66,7 +66,7 @@ func (r *Reader) ProbeUnread(ctx context.Context) error {
 			continue
 		}
 
-		d := newDump(from.path)
+		d := newDumpReader(from.path)
 		d.probing = true
 		if _, err := r.readDump(ctx, d); d.objects == 0 {
 			return fmt.Errorf("--workload %s: %w", from.value, err)
@@ -75,18 +75,18 @@ func (r *Reader) ProbeUnread(ctx context.Context) error {
 	return nil
 }
 
-func (r *Reader) readDump(ctx context.Context, d *dump) (*workloadcluster.Cluster, error) {
+func (r *Reader) readDump(ctx context.Context, d *dumpReader) (*workloadcluster.Cluster, error) {
 	name := d.path
-	_, again := r.opened.LoadOrStore(name, true)
+	_, alreadyOpened := r.opened.LoadOrStore(name, true)
 	if name == stdin {
-		if again {
+		if alreadyOpened {
 			return nil, errStdinTaken
 		}
 		d.path = "standard input"
 		return d.read(ctx, r.options.Stdin)
 	}
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		return d.load(ctx, source.Options{Filenames: []string{name}, Recursive: true})
+		return d.loadInMemory(ctx, source.Options{Filenames: []string{name}, Recursive: true})
 	}
 
 	file, err := os.Open(name)
@@ -100,28 +100,28 @@ func (r *Reader) readDump(ctx context.Context, d *dump) (*workloadcluster.Cluste
 	return d.read(ctx, file)
 }
 
-func (d *dump) read(ctx context.Context, content io.Reader) (*workloadcluster.Cluster, error) {
+func (d *dumpReader) read(ctx context.Context, content io.Reader) (*workloadcluster.Cluster, error) {
 	in := bufio.NewReaderSize(content, 1<<16)
 	if hasMagic(in, 0, "\x1f\x8b") {
 		unzipped, err := gzip.NewReader(in)
 		if err != nil {
-			return nil, d.fault(1, err.Error())
+			return nil, d.errorAt(1, err.Error())
 		}
 		// Unlike io.LimitReader, this one fails at its limit.
 		in = bufio.NewReaderSize(http.MaxBytesReader(nil, unzipped, maxUnzipped), 1<<16)
 	}
 	if hasMagic(in, 0, "PK\x03\x04") || hasMagic(in, 257, "ustar") {
-		return d.load(ctx, source.Options{Filenames: []string{stdin}, Stdin: in})
+		return d.loadInMemory(ctx, source.Options{Filenames: []string{stdin}, Stdin: in})
 	}
 
 	err := d.readText(in)
 	switch {
 	case errors.Is(err, inputfile.ErrErrorMessage):
-		return nil, d.fault(1, "it holds the error message of a command")
+		return nil, d.errorAt(1, "it holds the error message of a command")
 	case errors.As(err, new(*http.MaxBytesError)):
-		return nil, d.fault(1, "it unpacks to more than 4 GiB")
+		return nil, d.errorAt(1, "it unpacks to more than 4 GiB")
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, d.fault(1, "the file is cut off")
+		return nil, d.errorAt(1, "the file is cut off")
 	case err != nil:
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func hasMagic(in *bufio.Reader, offset int, magic string) bool {
 	return err == nil && string(head[offset:]) == magic
 }
 
-func (d *dump) readText(content io.Reader) error {
+func (d *dumpReader) readText(content io.Reader) error {
 	text, err := inputfile.Decode(content)
 	if err != nil {
 		return err
@@ -141,9 +141,9 @@ func (d *dump) readText(content io.Reader) error {
 
 	in := bufio.NewReader(text)
 	for line := 1; ; line++ {
-		start, _ := in.Peek(256) // a short file is no error, and any other comes again
+		start, _ := in.Peek(256) // a short file is fine, and the next read repeats any other error
 		switch {
-		case bytes.HasPrefix(start, []byte("\n")): // in the place of a warning
+		case bytes.HasPrefix(start, []byte("\n")): // Decode leaves an empty line for each warning
 		case objectStart.Match(start):
 			return d.readJSON(in, line, listDepth)
 		case arrayStart.Match(start):
@@ -157,8 +157,8 @@ func (d *dump) readText(content io.Reader) error {
 	}
 }
 
-func (d *dump) load(ctx context.Context, files source.Options) (*workloadcluster.Cluster, error) {
-	files.Inputs = new(coverage.Inputs) // a dump is no render
+func (d *dumpReader) loadInMemory(ctx context.Context, files source.Options) (*workloadcluster.Cluster, error) {
+	files.Inputs = new(coverage.Inputs) // makes Documents skip kubectl's warnings
 	documents, err := source.Documents(ctx, files)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", d.path, err)
@@ -167,15 +167,15 @@ func (d *dump) load(ctx context.Context, files source.Options) (*workloadcluster
 	for _, document := range documents {
 		if err := d.addDocument(document.Value); err != nil && !errors.Is(err, errNoObject) {
 			d.path = document.File
-			return nil, d.fault(document.Line(), err.Error())
+			return nil, d.errorAt(document.Line(), err.Error())
 		}
 	}
 	return d.cluster()
 }
 
-func (d *dump) cluster() (*workloadcluster.Cluster, error) {
+func (d *dumpReader) cluster() (*workloadcluster.Cluster, error) {
 	if d.objects == 0 {
-		return nil, d.fault(1, "the dump is empty, as a failed kubectl leaves it")
+		return nil, d.errorAt(1, "the dump is empty, as a failed kubectl leaves it")
 	}
 	c := d.builder.Cluster()
 	c.Dumped = true

@@ -148,7 +148,7 @@ func TestEveryFormOfADumpGivesTheSameCluster(t *testing.T) {
 		"JSON documents": strings.Join(items, "\n---\n"),
 		"JSON batches":   `{"kind":"List","items":[` + strings.Join(items, strings.Repeat(" ", batchSize/4)+",") + `]}`,
 	} {
-		got, err := newDump("dump").read(t.Context(), iotest.HalfReader(strings.NewReader(text)))
+		got, err := newDumpReader("dump").read(t.Context(), iotest.HalfReader(strings.NewReader(text)))
 		require.NoError(t, err, name)
 		assert.Equal(t, want, got, name)
 		for _, pod := range got.Pods {
@@ -158,7 +158,7 @@ func TestEveryFormOfADumpGivesTheSameCluster(t *testing.T) {
 }
 
 func TestTypedLists(t *testing.T) {
-	c, err := newDump("dump").read(t.Context(), strings.NewReader(`{"items":[{"metadata":{"name":"one"}}],"kind":"NodeList","apiVersion":"v1"}
+	c, err := newDumpReader("dump").read(t.Context(), strings.NewReader(`{"items":[{"metadata":{"name":"one"}}],"kind":"NodeList","apiVersion":"v1"}
 		{"kind":"PodList","apiVersion":"v1","items":[]}`))
 	require.NoError(t, err)
 	assert.NotNil(t, c.Node("one"))
@@ -180,9 +180,9 @@ func TestBrokenDumps(t *testing.T) {
 		"no Kubernetes object":               "NAME READY\ndb-0 1/1\n",
 		"dump:2: the JSON is cut off":        "{\"items\": [\n{\"kind\": \"hunter2",
 		"dump:3: a Node has no name":         "{\n\"items\": [\n{\"kind\": \"Node\"}]}",
-		"more than 32 MiB":                   strings.Repeat("a", maxPiece+1),
+		"more than 32 MiB":                   strings.Repeat("a", maxPieceSize+1),
 	} {
-		_, err := newDump("dump").read(t.Context(), strings.NewReader(text))
+		_, err := newDumpReader("dump").read(t.Context(), strings.NewReader(text))
 		require.ErrorContains(t, err, says)
 		assert.NotContains(t, err.Error(), "hunter2")
 	}
@@ -192,7 +192,7 @@ func FuzzDump(f *testing.F) {
 	f.Add(sample)
 	f.Add(`{"items":[{"kind":"Node","metadata":{"name":"one"}}],"kind":"List"}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		if _, err := newDump("dump").read(t.Context(), strings.NewReader(text)); err != nil {
+		if _, err := newDumpReader("dump").read(t.Context(), strings.NewReader(text)); err != nil {
 			assert.Contains(t, err.Error(), "dump:")
 		}
 	})

@@ -13,25 +13,24 @@ import (
 
 var yamlAnchor = regexp.MustCompile(`&[\w-]+(\s|$)`)
 
-// yamlCutter takes the items out of lists in block style. Whatever it cannot read alone stays
-// in the document, which the ordinary parser gets at its end.
-type yamlCutter struct {
-	dump    *dump
+// yamlSplitter extracts the items of block-style YAML lists one by one, so that a whole list is never
+// in memory. An item that cannot be parsed alone stays in the document, which is parsed at its end.
+type yamlSplitter struct {
+	dump    *dumpReader
 	scanner *tree.Scanner
 
-	// document has an empty line for each that was taken out, so that errors have the right line.
+	// document has an empty line for each extracted line, so that errors have the right line number.
 	document     []byte
 	documentLine int
 
-	inItems  bool
-	item     []byte
-	itemLine int
-	// dash is the column of the item's dash.
-	dash int
+	inItems    bool
+	item       []byte
+	itemLine   int
+	dashColumn int
 }
 
-func (d *dump) readYAML(in *bufio.Reader, firstLine int) error {
-	c := &yamlCutter{dump: d, scanner: tree.NewScanner(), documentLine: firstLine}
+func (d *dumpReader) readYAML(in *bufio.Reader, firstLine int) error {
+	c := &yamlSplitter{dump: d, scanner: tree.NewScanner(), documentLine: firstLine}
 
 	var line []byte
 	number := firstLine
@@ -45,14 +44,14 @@ func (d *dump) readYAML(in *bufio.Reader, firstLine int) error {
 		}
 
 		line = append(line, part...)
-		if len(c.document)+len(c.item)+len(line) > maxPiece {
-			return d.fault(number, tooLarge)
+		if len(c.document)+len(c.item)+len(line) > maxPieceSize {
+			return d.errorAt(number, tooLarge)
 		}
 		if continues {
 			continue
 		}
 
-		if err := c.take(line, number); err != nil {
+		if err := c.addLine(line, number); err != nil {
 			return err
 		}
 		line = line[:0]
@@ -65,12 +64,12 @@ func (d *dump) readYAML(in *bufio.Reader, firstLine int) error {
 	return c.endDocument()
 }
 
-func (c *yamlCutter) take(line []byte, number int) error {
+func (c *yamlSplitter) addLine(line []byte, number int) error {
 	content := bytes.TrimLeft(line, " ")
 	indent := len(line) - len(content)
 	blank := len(content) == 0 || content[0] == '#'
 
-	if continues := blank || indent > c.dash; continues && len(c.item) > 0 {
+	if continues := blank || indent > c.dashColumn; continues && len(c.item) > 0 {
 		c.item = appendLine(c.item, line)
 		return nil
 	}
@@ -81,7 +80,7 @@ func (c *yamlCutter) take(line []byte, number int) error {
 	if c.inItems && bytes.HasPrefix(content, []byte("- ")) {
 		c.item = appendLine(c.item, line)
 		c.itemLine = number
-		c.dash = indent
+		c.dashColumn = indent
 		return nil
 	}
 
@@ -100,7 +99,7 @@ func (c *yamlCutter) take(line []byte, number int) error {
 
 func appendLine(text, line []byte) []byte { return append(append(text, line...), '\n') }
 
-func (c *yamlCutter) endItem() error {
+func (c *yamlSplitter) endItem() error {
 	text := c.item
 	c.item = c.item[:0]
 	if len(text) == 0 {
@@ -117,13 +116,15 @@ func (c *yamlCutter) endItem() error {
 		c.document = append(c.document, '\n')
 	}
 	if err := c.dump.addItem(item); err != nil {
-		return c.dump.fault(c.itemLine, err.Error())
+		return c.dump.errorAt(c.itemLine, err.Error())
 	}
 	return nil
 }
 
-func (c *yamlCutter) parseItem(text []byte) (item model.Value, alone bool) {
-	options := tree.Options{Begin: c.dash + len("- "), Depth: tree.Usual.Depth}
+// parseItem parses one item, with the fast scanner if possible. alone is false if it needs the rest of
+// the document.
+func (c *yamlSplitter) parseItem(text []byte) (item model.Value, alone bool) {
+	options := tree.Options{Begin: c.dashColumn + len("- "), Depth: tree.Usual.Depth}
 	if t, plain := c.scanner.Scan(text, options); plain {
 		return model.ValueOf(t), true
 	}
@@ -131,7 +132,8 @@ func (c *yamlCutter) parseItem(text []byte) (item model.Value, alone bool) {
 		return model.Value{}, false // a later item may refer to it
 	}
 
-	// kubectl wraps long arguments and values, which only the much slower parser reads.
+	// kubectl wraps long container arguments, which only the slow parser can read. Containers are not
+	// needed, so retry without them.
 	if t, plain := c.scanner.Scan(withoutContainers(text, options.Begin+len("  ")), options); plain {
 		return model.ValueOf(t), true
 	}
@@ -147,7 +149,8 @@ func (c *yamlCutter) parseItem(text []byte) (item model.Value, alone bool) {
 	return items[0], true
 }
 
-// withoutContainers drops the lists of containers from an object whose spec has its keys at a column.
+// withoutContainers drops containers and initContainers from an object whose spec keys are at the given
+// column.
 func withoutContainers(text []byte, column int) []byte {
 	var kept []byte
 	dropping := false
@@ -168,13 +171,13 @@ func withoutContainers(text []byte, column int) []byte {
 	return kept
 }
 
-func (c *yamlCutter) endDocument() error {
+func (c *yamlSplitter) endDocument() error {
 	t, plain := c.scanner.Scan(c.document, tree.Options{Depth: tree.Usual.Depth})
 	if !plain {
 		return c.dump.addDocuments(c.document, c.documentLine)
 	}
 	if err := c.dump.addDocument(model.ValueOf(t)); err != nil {
-		return c.dump.fault(c.documentLine, err.Error())
+		return c.dump.errorAt(c.documentLine, err.Error())
 	}
 	return nil
 }

@@ -26,8 +26,8 @@ func contextConfig(kubeconfig clientcmd.ClientConfig, name string) (*rest.Config
 	return clientcmd.NewNonInteractiveClientConfig(raw, name, &clientcmd.ConfigOverrides{}, kubeconfig.ConfigAccess()).ClientConfig()
 }
 
-// kubeconfigSecret is where Cluster API and HyperShift keep a cluster's admin kubeconfig. The
-// name follows from the cluster's alone, so no field of a manifest can point at another Secret.
+// kubeconfigSecret returns where Cluster API or HyperShift stores a cluster's admin kubeconfig. It
+// depends only on the cluster's name, so no field of a manifest can point at another Secret.
 func kubeconfigSecret(id workloadcluster.ID) (name, key string) {
 	if id.Hosted {
 		return id.Name + "-admin-kubeconfig", "kubeconfig"
@@ -52,7 +52,7 @@ func (r *Reader) readWithSecret(ctx context.Context, id workloadcluster.ID) (*wo
 	err = client.Get().AbsPath("/api/v1").Namespace(id.Namespace).Resource("secrets").Name(name).Do(withoutLogs(ctx)).Into(&secret)
 	if err != nil {
 		return nil, &workloadcluster.UnavailableError{
-			Because: fmt.Sprintf("Secret %s/%s cannot be read: the management cluster %s", id.Namespace, name, failure(err)),
+			Because: fmt.Sprintf("Secret %s/%s cannot be read: the management cluster %s", id.Namespace, name, describeFailure(err)),
 			How:     useContext + ", or check that the Secret exists and that the role of gitops/rbac/workload-secrets.yaml names it",
 		}
 	}

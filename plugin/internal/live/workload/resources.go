@@ -14,7 +14,7 @@ type need int
 
 const (
 	always need = iota
-	ifPodsNameIt
+	ifPodsReferToIt
 	// onRequest resources only add detail, so a failure to list them is ignored.
 	onRequest
 )
@@ -33,9 +33,9 @@ var resources = []resource{
 	{kind: workloadcluster.PodKind, api: corev1.SchemeGroupVersion, name: "pods"},
 	{kind: workloadcluster.BudgetKind, api: policyv1.SchemeGroupVersion, name: "poddisruptionbudgets"},
 	{kind: workloadcluster.NamespaceKind, api: corev1.SchemeGroupVersion, name: "namespaces"},
-	{kind: workloadcluster.DaemonSetKind, api: appsv1.SchemeGroupVersion, name: "daemonsets", need: ifPodsNameIt},
-	{kind: workloadcluster.ClaimKind, api: corev1.SchemeGroupVersion, name: "persistentvolumeclaims", need: ifPodsNameIt},
-	{kind: workloadcluster.VolumeKind, api: corev1.SchemeGroupVersion, name: "persistentvolumes", need: ifPodsNameIt},
+	{kind: workloadcluster.DaemonSetKind, api: appsv1.SchemeGroupVersion, name: "daemonsets", need: ifPodsReferToIt},
+	{kind: workloadcluster.ClaimKind, api: corev1.SchemeGroupVersion, name: "persistentvolumeclaims", need: ifPodsReferToIt},
+	{kind: workloadcluster.VolumeKind, api: corev1.SchemeGroupVersion, name: "persistentvolumes", need: ifPodsReferToIt},
 	{kind: workloadcluster.EventKind, api: corev1.SchemeGroupVersion, name: "events", need: onRequest, fieldSelector: "type=Warning"},
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// Selects reports whether any value says how to read a cluster.
+// Selects reports whether any value of --workload says how to read the cluster.
 func (r *Reader) Selects(id workloadcluster.ID) bool {
 	_, named := r.originOf(id)
 	return named || r.fromSecrets

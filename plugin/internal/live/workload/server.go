@@ -24,20 +24,20 @@ import (
 
 const (
 	defaultTimeout = 30 * time.Second
-	// pageSize bounds memory, since only one page is ever held untrimmed.
+	// pageSize limits memory, since only one page at a time is held in full.
 	pageSize = "500"
 	// maxPages ends a list that never does. It is many times the 150,000 Pods that Kubernetes supports.
 	maxPages = 4000
-	// attempts is how often a cluster is read if its lists keep breaking off.
-	attempts = 3
+	// maxAttempts is how often a cluster is read if its lists keep being interrupted.
+	maxAttempts = 3
 )
 
-// errBrokenOff marks a list that failed after it had begun, as when its continue token expires.
-var errBrokenOff = errors.New("the list broke off")
+// errInterrupted marks a list that failed after it had begun, as when its continue token expires.
+var errInterrupted = errors.New("the list broke off")
 
 func (r *Reader) connect(config *rest.Config) (*rest.RESTClient, error) {
 	config = rest.CopyConfig(config)
-	config.QPS = -1 // there is one request at a time
+	config.QPS = -1 // no rate limit: there is one request at a time
 	config.WarningHandlerWithContext = rest.NoWarnings{}
 	config.NegotiatedSerializer = scheme.Codecs.WithoutConversion()
 	config.AcceptContentTypes = runtime.ContentTypeProtobuf + "," + runtime.ContentTypeJSON
@@ -50,7 +50,7 @@ func (r *Reader) connect(config *rest.Config) (*rest.RESTClient, error) {
 	return rest.UnversionedRESTClientForConfigAndClient(config, &http.Client{
 		Transport: transport,
 		Timeout:   cmp.Or(r.options.Timeout, defaultTimeout),
-		// The transport would send the credentials along to any host.
+		// Do not follow redirects, since the transport would send the credentials to any host.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	})
 }
@@ -70,8 +70,8 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 		if err == nil {
 			return c, nil
 		}
-		if attempt == attempts || !errors.Is(err, errBrokenOff) {
-			return nil, notListed(failed, err)
+		if attempt == maxAttempts || !errors.Is(err, errInterrupted) {
+			return nil, listError(failed, err)
 		}
 	}
 }
@@ -79,7 +79,7 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 func (r *Reader) listAll(ctx context.Context, client *rest.RESTClient) (c *workloadcluster.Cluster, failed resource, err error) {
 	builder := workloadcluster.NewBuilder()
 	for _, res := range resources {
-		if res.need == ifPodsNameIt && !builder.PodsName(res.kind) {
+		if res.need == ifPodsReferToIt && !builder.PodsName(res.kind) {
 			continue
 		}
 		if res.need == onRequest && !r.options.Events {
@@ -98,7 +98,7 @@ func list(ctx context.Context, client *rest.RESTClient, res resource, builder *w
 		page, err := listPage(ctx, client, res, next)
 		if err != nil {
 			if next != "" || errors.Is(err, io.ErrUnexpectedEOF) {
-				return errors.Join(errBrokenOff, err)
+				return errors.Join(errInterrupted, err)
 			}
 			return err
 		}
@@ -137,7 +137,7 @@ func listPage(ctx context.Context, client *rest.RESTClient, res resource, next s
 // withoutLogs keeps client-go from logging addresses and, when verbose, the body of each response.
 func withoutLogs(ctx context.Context) context.Context { return logr.NewContext(ctx, logr.Discard()) }
 
-func notListed(res resource, err error) error {
+func listError(res resource, err error) error {
 	how := "check that `kubectl get nodes` reaches the workload cluster from here, or give --workload a dump"
 	switch {
 	case apierrors.IsForbidden(err):
@@ -145,12 +145,12 @@ func notListed(res resource, err error) error {
 	case apierrors.IsUnauthorized(err):
 		how = "renew the credentials for the workload cluster"
 	}
-	return &workloadcluster.UnavailableError{Because: res.name + " cannot be listed: the workload cluster " + failure(err), How: how}
+	return &workloadcluster.UnavailableError{Because: res.name + " cannot be listed: the workload cluster " + describeFailure(err), How: how}
 }
 
-// failure says how a server failed. The error's own text is left out, since it repeats parts of
-// the kubeconfig and whatever the server sent.
-func failure(err error) string {
+// describeFailure says how a request failed. It omits the error's text, which may quote the kubeconfig
+// or the server's response.
+func describeFailure(err error) string {
 	if status, ok := errors.AsType[*apierrors.StatusError](err); ok {
 		code := int(status.Status().Code)
 		return fmt.Sprintf("answers %d %s", code, http.StatusText(code))

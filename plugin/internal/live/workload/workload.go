@@ -36,7 +36,7 @@ type Options struct {
 	Timeout time.Duration
 	// Events also lists the Warning Events of Nodes.
 	Events bool
-	// Stdin is the dump named "-". It is nil if the command cannot spare it.
+	// Stdin is the dump named "-". It is nil if the command uses standard input for something else.
 	Stdin io.Reader
 }
 
@@ -50,9 +50,9 @@ type Reader struct {
 	opened sync.Map
 }
 
-// origin is a dump or a context.
+// origin is where a cluster is read from: a dump (a file of saved objects) or a kubeconfig context.
 type origin struct {
-	// value is that of the flag.
+	// value is the value of --workload.
 	value   string
 	path    string
 	context *rest.Config
@@ -120,7 +120,7 @@ func (r *Reader) Read(ctx context.Context, id workloadcluster.ID) (*workloadclus
 	case from.context != nil:
 		c, err = r.readServer(ctx, from.context)
 	case named:
-		c, err = r.readDump(ctx, newDump(from.path))
+		c, err = r.readDump(ctx, newDumpReader(from.path))
 	case r.fromSecrets:
 		from.value = FromSecrets
 		c, err = r.readWithSecret(ctx, id)

@@ -14,19 +14,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// explained are the reasons for what happens to a NodePool, and for allowing it.
-func explained(n predict.Change) []string {
+// reasonsWithApproval returns why a NodePool rolls or not, and why that is allowed.
+func reasonsWithApproval(n predict.Change) []string {
 	if n.Allowed == "" {
 		return n.Reasons
 	}
 	return append(slices.Clone(n.Reasons), "allowed: "+n.Allowed)
 }
 
-// NodePoolFate says whether a NodePool rolls, and how.
-func NodePoolFate(n predict.Change, proviso string) string {
+// NodePoolVerdictText says whether a NodePool rolls, and how. The proviso, such as " as far as is
+// known", is appended to "does not roll".
+func NodePoolVerdictText(n predict.Change, proviso string) string {
 	switch {
 	case AnswerOf(*verdict.OfNodePool(n).Rollout) == Deleted:
-		return "is deleted with " + machines([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
+		return "is deleted with " + machineCountText([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
 	case n.Change == predict.Removed && n.Rolls != nodepool.No:
@@ -47,17 +48,17 @@ func NodePoolFate(n predict.Change, proviso string) string {
 	return "may roll (" + n.How + ")"
 }
 
-// Steps are those of the Cluster's change, the first that rolls first.
-func (s Outlook) Steps() []string {
+// Steps describes each step of the Cluster's upgrade plan, in order.
+func (s ClusterSummary) Steps() []string {
 	if s.Change == nil {
 		return nil
 	}
-	at := s.Change.Present()
-	return lists.Map(s.Change.Steps(), func(step plan.Step) string { return stepText(step, &at) })
+	controlPlaneVersion := s.Change.Present()
+	return lists.Map(s.Change.Steps(), func(step plan.Step) string { return stepText(step, &controlPlaneVersion) })
 }
 
-// Order numbers the steps.
-func (s Outlook) Order() []string {
+// NumberedSteps returns Steps with the prefixes "1. ", "2. " and so on.
+func (s ClusterSummary) NumberedSteps() []string {
 	steps := s.Steps()
 	for i := range steps {
 		steps[i] = strconv.Itoa(i+1) + ". " + steps[i]
@@ -65,8 +66,8 @@ func (s Outlook) Order() []string {
 	return steps
 }
 
-// Remarks name the pools that do not follow the Cluster's change, and where it stops.
-func (s Outlook) Remarks() []string {
+// Remarks names the pools that stay at their version, and says where the upgrade stalls.
+func (s ClusterSummary) Remarks() []string {
 	if s.Change.Refused {
 		return nil
 	}
@@ -77,15 +78,16 @@ func (s Outlook) Remarks() []string {
 	return out
 }
 
-// NextEdits are what to do instead of a refused change of the Cluster.
-func (s Outlook) NextEdits() []string { return s.Change.nextEdits() }
+// NextEdits returns the edits to make instead of a refused change of the Cluster.
+func (s ClusterSummary) NextEdits() []string { return s.Change.nextEdits() }
 
-// OtherReasons are those of a NodePool that the section about its cause does not give.
+// OtherReasons returns the reasons for a NodePool's verdict, except those that the report already shows
+// as the cause of its rollout.
 func OtherReasons(n predict.Change) []string {
 	switch {
 	case AnswerOf(*verdict.OfNodePool(n).Rollout) == rollout.No:
-		return explained(n)
-	case n.Cause == "": // the section has them all
+		return reasonsWithApproval(n)
+	case n.Cause == "": // without a main cause, all reasons are shown as causes
 		return nil
 	}
 	return lists.Pick(n.Reasons, func(reason string) (string, bool) { return "also: " + reason, reason != n.Cause })

@@ -11,9 +11,10 @@ func (d *Check) unaccounted() []evaluate.Change {
 	return lists.Filter(d.Changes, evaluate.Change.NeedsApproval)
 }
 
-// disposed lists the changes with a disposition, without the files that their units stand for.
-func (d *Check) disposed(as evaluate.Disposition) []evaluate.Change {
-	return lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.Disposition == as && !c.OfUnit })
+// changesWithDisposition lists the changes that the gate accounted for in the given way. It leaves out
+// files whose unit is listed instead.
+func (d *Check) changesWithDisposition(disposition evaluate.Disposition) []evaluate.Change {
+	return lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.Disposition == disposition && !c.OfUnit })
 }
 
 // writeDispositions writes, under -o wide, why each change passes or fails.
@@ -21,12 +22,12 @@ func writeDispositions(p *display.Page, d *Check) {
 	if !p.Wide || len(d.Changes) == 0 {
 		return
 	}
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Bold("Changes"))
 	for _, same := range lists.Groups(d.Changes, func(c evaluate.Change) evaluate.Disposition { return c.Disposition }) {
 		p.Line("  " + dispositionText(same[0].Disposition))
 		for _, c := range same {
-			p.Line(p.Wrap(display.Clean(display.Joined(" in ", c.Title(), c.Target)+": "+c.Reason), "    ", "      "))
+			p.Line(p.Wrap(display.Clean(display.JoinNonEmpty(" in ", c.Title(), c.Target)+": "+c.Reason), "    ", "      "))
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// Package check has the document of `check`, its verdict and its text.
+// Package check holds the report of `check`, computes its overall verdict, and writes it as text.
 package check
 
 import (
@@ -19,10 +19,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Check is the document of `check`.
+// Check is the report of `check`: which pools of machines a change replaces, compared with the base
+// (the state before the change). The gate is the optional mode that fails on an unapproved rollout.
 type Check struct {
 	document.Base
-	// Profile is the revision of the pin rules.
+	// Profile is the applied version of Cluster API's rules for pins (per-pool Kubernetes versions).
 	Profile string
 	// Clusters are sorted by namespace and name.
 	Clusters []CheckedCluster
@@ -34,16 +35,16 @@ type Check struct {
 	NodePools []predict.Change
 	// New is set where the user says that nothing exists yet, so that nothing can roll.
 	New bool
-	// Units are what delivers the manifests of a repository.
+	// Units are the parts of a repository that are rendered as a whole, such as HelmReleases.
 	Units []Unit
-	// Changes has the disposition of everything that changed.
+	// Changes says for each changed object, unit or file how the gate accounted for it.
 	Changes []evaluate.Change
 	// Files is nil unless the base is a git revision.
 	Files *ChangedFiles
 	// Notes are sentences about how the input was read, such as a resolved version range.
 	Notes []string
-	// series maps the index of a note to that of the first in its series.
-	series map[int]int
+	// seriesStart maps the index of a note to the index of the first note of the same AddNotes call.
+	seriesStart map[int]int
 	// BaseRef is the git revision of the base. Its files are named "BaseRef:path".
 	BaseRef string
 	// Approve are alternative command lines that approve what the gate refuses.
@@ -53,43 +54,45 @@ type Check struct {
 	RequireComplete bool
 	// VerdictShown leaves the verdict out of SummaryLine.
 	VerdictShown bool
-	// deletionsUnchecked is true against a cluster if the unit of the input is not known.
+	// deletionsUnchecked is true if the base is a cluster, and it is not known which of its objects
+	// came from the input.
 	deletionsUnchecked bool
 	// onlyInBase counts the pools that the input lacks, and that are assumed to stay.
 	onlyInBase int
-	// nothingDiffers is true if two revisions are the same.
+	// nothingDiffers is true if the two git revisions have the same files.
 	nothingDiffers bool
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
-	// decided is set once every Cluster was.
+	// decided is true once every pool has a verdict. See Decide.
 	decided bool
 	// gated is true if a limit such as --no-rollout is set.
 	gated bool
-	// verdict is nil until the document is sealed.
+	// verdict caches the overall verdict. It is nil until Seal is called.
 	verdict func() *Verdict
 }
 
-// CheckedCluster is one Cluster with the answer about it.
+// CheckedCluster is the change of one Cluster, with its evaluated outcome.
 type CheckedCluster struct {
 	*topology.Change
 	topology.Outcome
-	// Folder tells Clusters of one name apart that stand in several folders.
+	// Folder distinguishes Clusters that have the same name in several folders.
 	Folder string
 }
 
-// New makes the document of judged changes with what was found in them.
+// New returns the report for evaluated Cluster changes and their findings.
 func New(profile string, clusters []CheckedCluster, found model.Result) *Check {
 	return &Check{Base: document.Base{Name: "check", Result: found}, Profile: profile, Clusters: clusters}
 }
 
-// Of makes the document of an evaluation, whose verdicts are final.
+// Of returns the report for the result of a whole evaluation, which needs no call of Decide.
 func Of(profile string, r *evaluate.Result) *Check {
 	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, decided: true, gated: len(r.Gate.Targets) > 0}
 	d.setVerdicts(&r.Verdicts)
 	d.AddNotes(r.Notes)
 	d.onlyInBase = len(r.OnlyInBase)
 	d.breaksBuild = breaksBuild(r)
-	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
+	d.Summary.Objects = r.Objects
+	d.deletionsUnchecked = r.DeletionsUnchecked
 	if f := r.Files; f != nil {
 		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}
 		d.nothingDiffers = f.NoneDiffers && len(r.Changes) == 0
@@ -107,46 +110,49 @@ func (d *Check) setVerdicts(v *evaluate.Verdicts) {
 	d.Rollouts, d.NodePools, d.Classes, d.Result = v.Rollouts, v.NodePools, v.Classes, v.Result
 }
 
-// Join adds what was found in the environment of a folder. Several says which objects
-// have a namesake in another folder: of those the ones count for which something changes.
-func (d *Check) Join(other *Check, folder string, several func(model.Reference) bool) {
+// Join adds the report for another folder. Objects for which inSeveralFolders is true have the same
+// name in another folder; they are added only if something changes for them.
+func (d *Check) Join(other *Check, folder string, inSeveralFolders func(model.Reference) bool) {
 	v := d.verdictsSoFar()
-	v.Join(other.verdictsSoFar(), folder, several)
+	v.Join(other.verdictsSoFar(), folder, inSeveralFolders)
 	d.setVerdicts(v)
-	d.decided, d.gated, d.verdict = other.decided, other.gated, nil
+	d.decided, d.gated = other.decided, other.gated
+	d.verdict = nil
 }
 
-// Seal counts. A document that a program put together from the rules is decided first.
+// Seal finishes the report: it counts the findings, and calls Decide if that is still needed.
 func (d *Check) Seal() {
 	d.Base.Seal()
 	if !d.decided {
 		d.Decide()
 	}
-	d.verdict = sync.OnceValue(d.judge) // formats for programs never ask for it
+	d.verdict = sync.OnceValue(d.computeVerdict) // lazy, since JSON and similar formats do not use it
 }
 
 // Verdict says in one line what the change does to machines, and whether the gate refuses
 // it. It is empty when the input has no pools.
 func (d *Check) Verdict() string { return VerdictOf(d).String() }
 
-// Assumption is what the Verdict rests on and the input cannot show, or empty.
+// Assumption returns what the Verdict assumes and the input cannot show, or "".
 func (d *Check) Assumption() string { return VerdictOf(d).Assumption() }
 
-// Effect is the Verdict without the gate's answer, for a caller that gives its own.
+// Effect returns the Verdict without whether the gate allows the change.
 func (d *Check) Effect() string { return VerdictOf(d).summary(Extent) }
 
-// Decide tells the changes that the findings so far refuse, and gives everything
-// that owns machines one verdict. The commands of this module do not need it.
+// Decide marks the changes that the findings refuse, and gives each pool one verdict. Only programs
+// that build a report with New need it.
 func (d *Check) Decide() {
 	v := d.verdictsSoFar()
 	v.Decide()
 	d.setVerdicts(v)
-	d.decided, d.verdict = true, nil
+	d.decided = true
+	d.verdict = nil
 }
 
-// SummaryLine says what rolls, and on a line of its own what was looked at and found.
+// SummaryLine returns the end of the output: what rolls, and then a line that counts objects and
+// findings.
 func (d *Check) SummaryLine() string {
-	groups := lists.Map(byRule(d.Findings()), func(g RuleGroup) []*model.Finding { return g })
+	groups := lists.Map(groupByRule(d.Findings()), func(g RuleGroup) []*model.Finding { return g })
 	line := document.SummaryLine(&d.Base, groups)
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
@@ -157,7 +163,7 @@ func (d *Check) SummaryLine() string {
 	return line
 }
 
-// Merge adds what other rules said about the same input.
+// Merge adds the findings and notes of other rules about the same input.
 func (d *Check) Merge(r model.Result) {
 	d.Result.Merge(r)
 	d.verdict = nil
@@ -177,16 +183,17 @@ type clusterJSON struct {
 	NextEdits   []string      `json:"nextEdits"`
 }
 
-// MarshalJSON writes the contract of reports of kind Report.
+// MarshalJSON writes the documented JSON form, of kind Report.
 func (d *Check) MarshalJSON() ([]byte, error) { return json.Marshal(JSONView(d)) }
 
-// JSONView spares encoders the pass in which they validate what MarshalJSON returns.
+// JSONView returns the value that MarshalJSON encodes. Encoding it directly is faster, because an
+// encoder validates the output of a MarshalJSON method.
 func JSONView(d *Check) any {
-	clusters := lists.Map(d.reported(), func(c CheckedCluster) clusterJSON {
+	clusters := lists.Map(d.reportedClusters(), func(c CheckedCluster) clusterJSON {
 		return clusterJSON{
 			Namespace: c.New.Namespace, Name: c.New.Name, Folder: c.Folder, Change: c.Kind, Paused: c.Paused(),
 			Plan: document.NonNil(c.Steps()), Held: document.NonNil(c.Held), Headroom: c.Headroom, NextEdits: document.NonNil(c.nextEdits()),
-			Stalled: c.stalled(), Conditional: c.conditional(),
+			Stalled: c.stalled(), Conditional: c.isConditional(),
 		}
 	})
 	return struct {
@@ -205,9 +212,8 @@ func JSONView(d *Check) any {
 	}{document.HeadOf(&d.Base), d.Profile, rollout.ClusterAPI, document.NonNil(clusters), document.NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.Notes, d.Approve, document.TailOf(&d.Base)}
 }
 
-// fate says in one sentence what keeps the change from being planned, empty when
-// nothing does.
-func (c CheckedCluster) fate() string {
+// whyNotPlanned says why the change has no upgrade plan, or returns "".
+func (c CheckedCluster) whyNotPlanned() string {
 	switch {
 	case c.Stuck != "":
 		return "accepted, and then " + c.Stuck
@@ -219,7 +225,7 @@ func (c CheckedCluster) fate() string {
 	return ""
 }
 
-func (c CheckedCluster) conditional() bool { return c.Conditional && !c.Refused }
+func (c CheckedCluster) isConditional() bool { return c.Conditional && !c.Refused }
 
 func (c CheckedCluster) stalled() string {
 	if c.Refused {
@@ -235,20 +241,20 @@ func (c CheckedCluster) nextEdits() []string {
 	return c.NextEdits
 }
 
-// reported leaves out clusters that the input does not hold.
-func (d *Check) reported() []CheckedCluster {
+// reportedClusters leaves out the Clusters that are not in the input.
+func (d *Check) reportedClusters() []CheckedCluster {
 	return lists.Filter(d.Clusters, func(c CheckedCluster) bool { return c.Reported() })
 }
 
-// Empty reports whether there is nothing to speak about.
+// Empty reports whether the report has no pool and no unevaluated change.
 func (d *Check) Empty() bool {
-	return len(d.Clusters)+len(d.Rollouts)+len(d.NodePools)+len(d.unrendered(true))+len(d.unaccounted()) == 0
+	return len(d.Clusters)+len(d.Rollouts)+len(d.NodePools)+len(d.unrendered(changedUnits))+len(d.unaccounted()) == 0
 }
 
 // Names lists clusters, pools and plain objects whose machines roll, as `kubectl -o name`
 // does.
 func (d *Check) Names() []string {
-	out := lists.Map(d.reported(), func(c CheckedCluster) string { return "cluster.cluster.x-k8s.io/" + c.New.Name })
+	out := lists.Map(d.reportedClusters(), func(c CheckedCluster) string { return "cluster.cluster.x-k8s.io/" + c.New.Name })
 	for _, r := range d.Rollouts {
 		if r.Replaces() && r.Group != "" {
 			out = append(out, strings.ToLower(r.Kind)+"."+r.Group+"/"+r.Name)
@@ -265,6 +271,6 @@ func (d *Check) Names() []string {
 func (d *Check) Mask(hide func(string) string) {
 	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Units, &d.Changes, &d.Notes).Replace(hide)
 	if d.verdict != nil {
-		d.verdict = sync.OnceValue(d.judge) // it has copies of the texts
+		d.verdict = sync.OnceValue(d.computeVerdict) // the cached verdict has unmasked copies of the texts
 	}
 }

@@ -13,19 +13,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// RuleGroup is the findings of one rule. A fleet repeats them with other names and sizes,
-// so a report shows an example of each cause.
+// RuleGroup holds the findings of one rule, with the same severity. Many Clusters repeat the same
+// finding, so a report shows only an example of each cause.
 type RuleGroup []*model.Finding
 
-// RuleGroups are the findings by rule, for a report that gives the cause of each rollout elsewhere.
-func RuleGroups(d *Check) []RuleGroup { return byRule(d.withoutCauses()) }
+// RuleGroups groups the findings by rule, for a report that shows the cause of each rollout elsewhere.
+func RuleGroups(d *Check) []RuleGroup { return groupByRule(d.shortenedFindings()) }
 
-// withoutCauses takes out of the gate's findings what the report says elsewhere: how many
-// machines roll, why, the next step, and the command that approves it.
-func (d *Check) withoutCauses() []*model.Finding {
+// shortenedFindings returns the findings. From those that ask for an approval, it removes what the
+// report says elsewhere: how many machines roll, why, the next step, and the approve command.
+func (d *Check) shortenedFindings() []*model.Finding {
 	findings := d.Findings()
 	v := VerdictOf(d)
-	onlyUnknown := len(lists.Filter(findings, isUnknown)) == 1
+	isOnlyUnknown := len(lists.Filter(findings, isUnknownRolloutFinding)) == 1
 
 	return lists.Map(findings, func(f *model.Finding) *model.Finding {
 		if !gate.Approvable(f.Rule) {
@@ -33,8 +33,8 @@ func (d *Check) withoutCauses() []*model.Finding {
 		}
 
 		short := *f
-		if isUnknown(f) {
-			short.Fix = v.withoutNextStep(f.Fix, onlyUnknown)
+		if isUnknownRolloutFinding(f) {
+			short.Fix = v.withoutNextStep(f.Fix, isOnlyUnknown)
 		}
 		if f.Cause != "" {
 			short.Message = strings.Replace(short.Message, f.Cause, " needs an approval", 1)
@@ -46,7 +46,7 @@ func (d *Check) withoutCauses() []*model.Finding {
 	})
 }
 
-func byRule(findings []*model.Finding) []RuleGroup {
+func groupByRule(findings []*model.Finding) []RuleGroup {
 	type key struct {
 		rule       string
 		severity   model.Severity
@@ -57,24 +57,26 @@ func byRule(findings []*model.Finding) []RuleGroup {
 	return groups
 }
 
-// restates reports whether the findings only restate rollouts that the report lists.
-func (g RuleGroup) restates() bool {
+// restatesRollouts reports whether the findings only repeat rollouts that the report lists anyway.
+func (g RuleGroup) restatesRollouts() bool {
 	return gate.Approvable(g[0].Rule) || g[0].Rule == "rollout/stale-approval" || g[0].Severity == model.Info
 }
 
-// Examples picks up to limit findings, those with different causes first; 0 picks all.
+// Examples picks up to limit findings, preferring different causes. Limit 0 picks all.
 func (g RuleGroup) Examples(limit int) []*model.Finding {
 	if limit == 0 || len(g) <= min(limit, 2) { // "and 1 more" would save nothing
 		return g
 	}
+	// Fields that differ only in a list index or a number have the same cause.
 	byField := lists.Groups(g, func(f *model.Finding) string { return cmp.Or(f.Field, f.About) })
 	causes := lists.Groups(byField, func(same RuleGroup) string {
 		path, _, _ := strings.Cut(cmp.Or(same[0].Field, same[0].About), " ")
 		return strings.Map(withoutDigits, path)
 	})
 	out := lists.Map(causes[:min(len(causes), limit)], func(same []RuleGroup) *model.Finding { return same[0][0] })
+	// Fill up with further findings, unless they would only repeat listed rollouts.
 	for _, f := range g {
-		if len(out) >= limit || g.restates() && f.Object != nil {
+		if len(out) >= limit || g.restatesRollouts() && f.Object != nil {
 			break
 		}
 		if !slices.Contains(out, f) {
@@ -91,36 +93,36 @@ func withoutDigits(r rune) rune {
 	return r
 }
 
-// fixes are the different remedies of some findings.
-func fixes(list []*model.Finding) []string {
-	with := lists.Filter(list, func(f *model.Finding) bool { return f.Fix != nil && f.Fix.Description != "" })
-	return lists.Distinct(lists.Map(with, func(f *model.Finding) string { return f.Fix.Description }))
+func distinctAdvice(list []*model.Finding) []string {
+	withAdvice := lists.Filter(list, func(f *model.Finding) bool { return f.Fix != nil && f.Fix.Description != "" })
+	return lists.Distinct(lists.Map(withAdvice, func(f *model.Finding) string { return f.Fix.Description }))
 }
 
 // writeRuleGroup writes many findings as one paragraph.
 func writeRuleGroup(p *display.Page, g RuleGroup) {
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Severity(g[0].Severity) + "  " + p.Bold(display.Clean(g[0].Rule)) + "  " + display.Count(len(g), "finding"))
 	shown := g.Examples(p.Limit)
 	for _, f := range shown {
-		p.Line(p.Wrap(document.WithSubject(f)+document.Placed(f.Position), "  - ", "    "))
+		p.Line(p.Wrap(document.WithSubject(f)+document.PlaceSuffix(f.Position), "  - ", "    "))
 	}
 	if more := len(g) - len(shown); more > 0 {
 		p.Line("  - and " + display.Thousands(more) + " more (--limit 0 names all)")
 	}
-	for _, fix := range display.FirstFew(fixes(shown), min(p.Limit, 1)) {
+	for _, fix := range display.FirstFew(distinctAdvice(shown), min(p.Limit, 1)) {
 		p.Labelled("fix", fix)
 	}
 }
 
-// writeBriefFindings writes the findings by rule. A few that each need their own fix stay whole.
+// writeBriefFindings writes one paragraph for each rule. If a rule has only a few findings, each is
+// written in full.
 func writeBriefFindings(p *display.Page, d *Check) {
 	suppressed := 0
 	for _, g := range RuleGroups(d) {
 		switch {
 		case g[0].Suppressed != nil:
 			suppressed += len(g)
-		case len(g) == 1 || len(g) <= shownExamples && !g.restates():
+		case len(g) == 1 || len(g) <= shownExamples && !g.restatesRollouts():
 			for _, f := range g {
 				document.WriteFinding(p, document.Entry{Finding: *f})
 			}
@@ -129,7 +131,7 @@ func writeBriefFindings(p *display.Page, d *Check) {
 		}
 	}
 	if suppressed > 0 {
-		p.Gap()
+		p.BlankLine()
 		p.Line(p.Faint(display.Count(suppressed, "finding") + " suppressed; -o wide shows them"))
 	}
 	writeNotes(p, BriefNotes(d, p.Style))

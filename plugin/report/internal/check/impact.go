@@ -15,10 +15,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Impact holds the affected pools, NodePools included, by what happens to them.
+// Impact groups the affected pools, NodePools included, by what happens to their machines.
 type Impact map[rollout.Answer][]rollout.Rollout
 
-// Outcomes are in the order in which a reviewer needs them.
+// Outcomes lists what can happen to a pool, the most severe first, with a heading for each.
 var Outcomes = []struct {
 	Answer  rollout.Answer
 	heading string
@@ -45,20 +45,20 @@ func (d *Check) impact() Impact {
 		}
 	}
 	out := Impact{}
-	for answer, pools := range found { // verdicts are large, so each is copied only once
+	for answer, pools := range found { // a Rollout is large, so each is copied only once
 		out[answer] = lists.Map(pools, func(r *rollout.Rollout) rollout.Rollout { return *r })
 	}
 	return out
 }
 
-// OwnerName is the Cluster of a pool. A NodePool stands for itself.
+// OwnerName returns "namespace/name" of a pool's Cluster, or of the pool if it has no Cluster.
 func OwnerName(r rollout.Rollout) string {
-	return display.Joined(" in ", r.Namespace+"/"+cmp.Or(r.Cluster, r.Name), r.Folder)
+	return display.JoinNonEmpty(" in ", r.Namespace+"/"+cmp.Or(r.Cluster, r.Name), r.Folder)
 }
 
-// Extent is "8,315 machines in 528 pools of 100 Clusters".
+// Extent returns a text such as "8,315 machines in 528 pools of 100 Clusters".
 func Extent(list []rollout.Rollout) string {
-	text := machines(list) + " in " + Pools(list)
+	text := machineCountText(list) + " in " + PoolCountText(list)
 	standsAlone := func(r rollout.Rollout) bool { return r.Kind == document.NodePoolKind || r.Kind == "Cluster" }
 	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
 		text += " of " + display.Count(clusters, "Cluster")
@@ -66,8 +66,8 @@ func Extent(list []rollout.Rollout) string {
 	return text
 }
 
-// Pools is "1 control plane and 2 pools".
-func Pools(list []rollout.Rollout) string {
+// PoolCountText returns a text such as "1 control plane and 2 pools".
+func PoolCountText(list []rollout.Rollout) string {
 	counts := map[string]int{}
 	for _, r := range list {
 		noun := "pool"
@@ -87,7 +87,7 @@ func Pools(list []rollout.Rollout) string {
 	return strings.Join(parts, " and ")
 }
 
-// Section is the pools to which one cause does the same.
+// Section is a paragraph of the report: pools with the same outcome and the same cause.
 type Section struct {
 	heading string
 	Pools   []rollout.Rollout
@@ -97,7 +97,7 @@ type Section struct {
 func (m Impact) sections() []Section {
 	var out []Section
 	for _, o := range Outcomes {
-		groups := lists.Concat(groupPools(m[o.Answer], Heading), byCause)
+		groups := lists.Concat(groupPools(m[o.Answer], Heading), groupByCause)
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
 			out = append(out, Section{Heading(pools[0]), pools})
@@ -106,8 +106,8 @@ func (m Impact) sections() []Section {
 	return out
 }
 
-// groupPools is lists.Groups, except that a group whose pools stand together shares the memory
-// of the list. That is the usual case, and a fleet's verdicts are large.
+// groupPools is like lists.Groups, but a group of adjacent pools is a subslice of the list instead of a
+// copy. That is the usual case, and a Rollout is large.
 func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]rollout.Rollout {
 	indexes := make([]int, len(list))
 	for i := range indexes {
@@ -127,15 +127,15 @@ func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]ro
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// byCause groups pools by the line that reaches several Clusters, or else by the field
-// that each Cluster edits for itself.
-func byCause(list []rollout.Rollout) [][]rollout.Rollout {
-	first, shared := map[model.Position]string{}, map[model.Position]bool{}
+// groupByCause groups pools by their first cause. An edited line that affects several Clusters is one
+// cause. Other edits are grouped by field path.
+func groupByCause(list []rollout.Rollout) [][]rollout.Rollout {
+	firstOwner, shared := map[model.Position]string{}, map[model.Position]bool{}
 	for _, r := range list {
 		if len(r.Because) > 0 && r.Because[0].File != "" {
 			at := r.Because[0].Position
-			first[at] = cmp.Or(first[at], OwnerName(r))
-			shared[at] = shared[at] || first[at] != OwnerName(r)
+			firstOwner[at] = cmp.Or(firstOwner[at], OwnerName(r))
+			shared[at] = shared[at] || firstOwner[at] != OwnerName(r)
 		}
 	}
 	return groupPools(list, func(r rollout.Rollout) string {
@@ -143,7 +143,7 @@ func byCause(list []rollout.Rollout) [][]rollout.Rollout {
 			return listIndex.ReplaceAllString(r.Field, "")
 		}
 		c := r.Because[0]
-		if isRemoval(r, c) { // each has a reason with its own name in it
+		if isRemoval(r, c) { // Via has the name of the removed object, so it would split the group
 			return c.Path
 		}
 		if shared[c.Position] {
@@ -153,31 +153,35 @@ func byCause(list []rollout.Rollout) [][]rollout.Rollout {
 	})
 }
 
-// isRemoval reports whether a cause is the deletion of a whole object. Via is the reason then.
+// isRemoval reports whether a cause is the deletion of a whole object. Its Via then holds the reason.
 func isRemoval(r rollout.Rollout, c rollout.Cause) bool {
 	return r.How == rollout.Deleted && c.Path == "metadata.name" && len(c.Via) > 0
 }
 
-// describeCause says what changed, and what carries that to the machines.
+// describeCause returns what changed, and the objects through which the change reaches the machines.
 func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
-	if via = strings.Join(c.Via, ", "); isRemoval(r, c) {
+	via = strings.Join(c.Via, ", ")
+	if isRemoval(r, c) {
 		return via, ""
 	}
 	return c.Describe(), via
 }
 
-// furtherInside are the differences in renamed templates that are not among the edits.
-func furtherInside(r rollout.Rollout) []rollout.Cause {
+// templateDifferences returns the differences between a pool's old and new templates that its Edits do
+// not list.
+func templateDifferences(r rollout.Rollout) []rollout.Cause {
 	edits := r.Edits()
 	return lists.Filter(r.Inside(), func(c rollout.Cause) bool {
 		return !slices.ContainsFunc(edits, func(e rollout.Cause) bool { return e.Path == c.Path && slices.Equal(e.Via, c.Via) })
 	})
 }
 
-func (s Section) reasons() []reason { return reasons(s.Pools) }
+func (s Section) sharedCauses() []sharedCause { return sharedCausesOf(s.Pools) }
 
 // Title says what happens to how many machines.
-func (s Section) Title() string { return s.heading + ": " + Extent(s.Pools) + Extended(s.Pools) }
+func (s Section) Title() string {
+	return s.heading + ": " + Extent(s.Pools) + UpdateExtensionCaveat(s.Pools)
+}
 
 // Fact is a labelled line of a section.
 type Fact struct{ Label, Text string }
@@ -185,7 +189,8 @@ type Fact struct{ Label, Text string }
 // shownExamples is how many different values of a fact are shown.
 const shownExamples = 3
 
-// Facts are the edited lines, their effect on the machine templates, and the pools.
+// Facts returns the lines of a section: the edits, their effect on the machine templates, the
+// approvals, and the pools.
 func (s Section) Facts(c document.Context) []Fact {
 	var edits, vias []string
 	var effects []effect
@@ -193,18 +198,22 @@ func (s Section) Facts(c document.Context) []Fact {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
 		}
-		for _, cause := range append(r.Edits(), furtherInside(r)...) {
+		for _, cause := range append(r.Edits(), templateDifferences(r)...) {
 			cause.File = document.Relative(c, cause.File)
 			text, via := describeCause(r, cause)
-			text += document.Placed(cause.Position)
-			if cause.Inside {
+			text += document.PlaceSuffix(cause.Position)
+			if cause.Inside { // a difference inside a template, rather than an edit
 				effects = append(effects, effect{cause.Path, via + " " + text})
-			} else if edits = append(edits, text); via != "" {
+				continue
+			}
+			edits = append(edits, text)
+			if via != "" {
 				vias = append(vias, via)
 			}
 		}
 		effects = append(effects, templateEffects(r)...)
 	}
+
 	var out []Fact
 	add := func(label string, texts []string) {
 		for _, text := range display.FirstFew(lists.Distinct(texts), min(c.Style.Limit, shownExamples)) {
@@ -214,8 +223,8 @@ func (s Section) Facts(c document.Context) []Fact {
 	add("cause", edits)
 	add("through", vias)
 	add("template", effectTexts(effects))
-	add("allowed", s.permissions())
-	return append(out, Fact{"where", s.where(c.Style.Limit)})
+	add("allowed", s.approvalReasons())
+	return append(out, Fact{"where", s.poolNamesText(c.Style.Limit)})
 }
 
 // effect is a changed field of a machine template.
@@ -225,7 +234,7 @@ func templateEffects(r rollout.Rollout) []effect {
 	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) effect { return effect{c.Kind + c.Path, c.String()} })
 }
 
-// effectTexts has one example for each field.
+// effectTexts returns one example for each changed field.
 func effectTexts(effects []effect) []string {
 	return lists.Map(lists.Groups(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
 		if len(same) == 1 {
@@ -235,8 +244,8 @@ func effectTexts(effects []effect) []string {
 	})
 }
 
-// permissions are the reasons given, with their share where they do not cover all pools.
-func (s Section) permissions() []string {
+// approvalReasons returns why the pools may roll. A reason that covers only some pools says how many.
+func (s Section) approvalReasons() []string {
 	return lists.Pick(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
 		text := same[0].Allowed
 		if len(same) < len(s.Pools) {
@@ -246,16 +255,16 @@ func (s Section) permissions() []string {
 	})
 }
 
-// where names the pools while they are few, else their Clusters.
-func (s Section) where(limit int) string {
+// poolNamesText names the pools by Cluster. If there are many, it names only the Clusters.
+func (s Section) poolNamesText(limit int) string {
 	return strings.Join(display.FirstFew(lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
 		switch r := pools[0]; {
 		case len(pools) == 1 && (r.Cluster == "" || r.Kind == "Cluster"):
-			return r.Kind + " " + display.Joined(" in ", r.Namespace+"/"+sized(r), r.Folder)
-		case len(s.Pools) > longLane && limit > 0:
-			return OwnerName(r) + " (" + machines(pools) + ")"
+			return r.Kind + " " + display.JoinNonEmpty(" in ", r.Namespace+"/"+labelWithSize(r), r.Folder)
+		case len(s.Pools) > maxListed && limit > 0:
+			return OwnerName(r) + " (" + machineCountText(pools) + ")"
 		default:
-			return OwnerName(r) + ": " + strings.Join(lists.Map(pools, sized), ", ")
+			return OwnerName(r) + ": " + strings.Join(lists.Map(pools, labelWithSize), ", ")
 		}
 	}), limit), "; ")
 }

@@ -10,91 +10,91 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Mermaid draws what rolls of every Cluster: the steps of an upgrade, one node a
-// batch and lanes side by side, and one node for each other cause.
+// Mermaid draws a flowchart of what rolls in each Cluster: the steps of an upgrade, with one node for
+// each batch of pools, and one node for each other cause.
 func (d *Check) Mermaid() string {
 	g := &planGraph{}
 	g.WriteString("flowchart TD\n")
-	all, groups := d.grouped(Outlooks(d))
+	all, groups := d.groupByClass(ClusterSummaries(d))
 	for i, s := range all {
-		fmt.Fprintf(g, "  subgraph cluster%d[%s]\n", i, display.MermaidLabel(strings.TrimSpace(s.Title()+" "+s.about(" "))))
-		g.cluster(s)
+		fmt.Fprintf(g, "  subgraph cluster%d[%s]\n", i, display.MermaidLabel(strings.TrimSpace(s.Title()+" "+s.changeText(" "))))
+		g.addCluster(s)
 		g.WriteString("  end\n")
 	}
 	for _, s := range groups {
-		g.node(s.String(), nil, "")
+		g.addNode(s.String(), nil, "")
 	}
 	g.WriteString("  classDef held stroke-dasharray: 5 5\n  classDef refused stroke:#c00,color:#c00\n")
 	return g.String()
 }
 
-// planGraph collects nodes; their names count up.
+// planGraph builds the text of a Mermaid flowchart. Its nodes are named n1, n2 and so on.
 type planGraph struct {
 	strings.Builder
-	nodes int
+	nodeCount int
 }
 
-func (g *planGraph) cluster(s Outlook) {
-	if s.refused() {
-		g.node(s.Fate(), nil, ":::refused")
+func (g *planGraph) addCluster(s ClusterSummary) {
+	if s.isRefused() {
+		g.addNode(s.WhyNotPlanned(), nil, ":::refused")
 		return
 	}
-	nodes := g.nodes
+	nodesBefore := g.nodeCount
 	if s.Change != nil {
-		if fate := s.Fate(); fate != "" {
-			g.node(fate, nil, ":::held")
+		if text := s.WhyNotPlanned(); text != "" {
+			g.addNode(text, nil, ":::held")
 		}
-		g.steps(*s.Change)
+		g.addSteps(*s.Change)
 	}
-	for _, why := range s.reasons() {
-		if s.planned(why) {
+	for _, cause := range s.sharedCauses() {
+		if s.isShownInPlan(cause) {
 			continue
 		}
 		verb := "roll "
-		if AnswerOf(why.Rollouts[0]) == Deleted {
+		if AnswerOf(cause.Rollouts[0]) == Deleted {
 			verb = "delete "
 		}
-		g.node(verb+PoolList(why.Rollouts, false)+": "+why.Text, nil, "")
+		g.addNode(verb+PoolList(cause.Rollouts, false)+": "+cause.Text, nil, "")
 	}
-	if unknown := s.Which(rollout.Unknown); len(unknown) > 0 {
-		g.node("unknown whether it rolls: "+PoolList(unknown, false), nil, ":::held")
+	if unknown := s.PoolsWithAnswer(rollout.Unknown); len(unknown) > 0 {
+		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, ":::held")
 	}
-	if g.nodes == nodes {
-		g.node("nothing rolls"+s.Proviso, nil, "")
+	if g.nodeCount == nodesBefore {
+		g.addNode("nothing rolls"+s.Proviso, nil, "")
 	}
 	if s.Change != nil {
 		for _, stay := range s.Change.Stays {
-			g.node(stayText(stay), nil, ":::held")
+			g.addNode(stayText(stay), nil, ":::held")
 		}
 	}
 }
 
-// steps chains the steps; one that runs in parallel starts where the one before
-// it started.
-func (g *planGraph) steps(c CheckedCluster) {
-	var starts, ends []string
-	at := c.Present()
+// addSteps connects the steps of the upgrade plan. A parallel step has the same predecessors as the
+// step before it.
+func (g *planGraph) addSteps(c CheckedCluster) {
+	var predecessors, lastNodes []string
+	controlPlaneVersion := c.Present()
 	for _, s := range c.Steps() {
 		if !s.Parallel {
-			starts, ends = ends, nil
+			predecessors, lastNodes = lastNodes, nil
 		}
 		if s.Target == plan.ControlPlane {
-			ends = append(ends, g.node(stepText(s, &at), starts, ""))
+			lastNodes = append(lastNodes, g.addNode(stepText(s, &controlPlaneVersion), predecessors, ""))
 			continue
 		}
 		verb, to := actionText(s)
-		for _, lane := range [][][]string{s.MachineDeployments, s.MachinePools} {
-			if len(lane) > 0 {
-				ends = append(ends, g.lane(verb, to, lane, starts))
+		for _, batches := range [][][]string{s.MachineDeployments, s.MachinePools} {
+			if len(batches) > 0 {
+				lastNodes = append(lastNodes, g.addBatches(verb, to, batches, predecessors))
 			}
 		}
 	}
 	if c.stalled() != "" {
-		g.node("stops: "+c.stalled(), ends, ":::held")
+		g.addNode("stops: "+c.stalled(), lastNodes, ":::held")
 	}
 }
 
-// actionText is what a step does to pools, before and after their names.
+// actionText returns the words before and after the pool names of a step.
 func actionText(s plan.Step) (verb, to string) {
 	switch {
 	case s.Target == plan.Delete:
@@ -105,25 +105,25 @@ func actionText(s plan.Step) (verb, to string) {
 	return "roll ", " to " + s.To
 }
 
-// lane chains the batches of a lane and returns the last node.
-func (g *planGraph) lane(verb, to string, batches [][]string, from []string) string {
+// addBatches adds a chain of nodes, one for each batch of pools, and returns the name of the last node.
+func (g *planGraph) addBatches(verb, to string, batches [][]string, from []string) string {
 	rest := 0
-	if len(batches) > longLane+1 {
-		batches, rest = batches[:longLane], len(batches)-longLane
+	if len(batches) > maxListed+1 {
+		batches, rest = batches[:maxListed], len(batches)-maxListed
 	}
 	for _, batch := range batches {
-		from = []string{g.node(verb+batchText(batch)+to, from, "")}
+		from = []string{g.addNode(verb+batchText(batch)+to, from, "")}
 	}
 	if rest > 0 {
-		from = []string{g.node(verb+strconv.Itoa(rest)+" more, one after the other"+to, from, "")}
+		from = []string{g.addNode(verb+strconv.Itoa(rest)+" more, one after the other"+to, from, "")}
 	}
 	return from[0]
 }
 
-// node adds a node with arrows from others and returns its name.
-func (g *planGraph) node(text string, from []string, class string) string {
-	g.nodes++
-	name := "n" + strconv.Itoa(g.nodes)
+// addNode adds a node with an arrow from each node in from, and returns its name.
+func (g *planGraph) addNode(text string, from []string, class string) string {
+	g.nodeCount++
+	name := "n" + strconv.Itoa(g.nodeCount)
 	fmt.Fprintf(g, "    %s[%s]%s\n", name, display.MermaidLabel(text), class)
 	for _, f := range from {
 		fmt.Fprintf(g, "    %s --> %s\n", f, name)

@@ -12,15 +12,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// missingInput is the first thing for lack of which a verdict is unknown. The findings and
-// notes of the report have the others.
+// missingInput is the first missing input that makes the verdict unknown. The verdict names only this
+// one; the findings and "not evaluated" notes list the others.
 type missingInput struct {
-	about missingFor
-	// what names the file, unit or object, and step says how to supply it.
-	what, step string
+	part missingFor
+	// description names the file, unit or object, and remedy says how to supply it.
+	description, remedy string
 }
 
-// missingFor is the part of the verdict that a missing input explains.
+// missingFor says what could not be evaluated for lack of the input: a unit (such as a HelmRelease), a
+// pool, a changed object, or the input as a whole.
 type missingFor int
 
 const (
@@ -31,7 +32,7 @@ const (
 	forInput
 )
 
-// Ids of what was not evaluated, by what they leave unknown. The likeliest reason is first.
+// The ids of "not evaluated" notes, grouped by what they leave unknown. The likeliest reason is first.
 var (
 	unitNotes = []string{"patched"}
 	poolNotes = []string{
@@ -41,47 +42,48 @@ var (
 	changeNotes = []string{"unaccounted", "input"}
 )
 
-// findMissing reads the notes, and not the gaps behind them, because only notes are masked.
+// findMissing returns the missing input to name in the verdict. Its texts come from the notes, because
+// secrets are masked only there.
 func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change) missingInput {
-	for _, u := range d.unapprovedFirst(d.unrendered(true)) {
+	for _, u := range d.unapprovedFirst(d.unrendered(changedUnits)) {
 		if n, found := d.noteOfUnit(u); found {
-			return missingInput{about: forUnit, what: u.brief(), step: display.Clean(n.How)}
+			return missingInput{part: forUnit, description: u.briefFailure(), remedy: display.Clean(n.How)}
 		}
 	}
 
 	if i := slices.IndexFunc(unknown, func(r rollout.Rollout) bool { return !mayBeDeleted(r) }); i >= 0 {
-		aboutPool := func(n model.NotEvaluated) bool { return isAbout(n.Object, unknown[i]) }
+		aboutPool := func(n model.NotEvaluated) bool { return isPoolOrItsCluster(n.Object, unknown[i]) }
 		if n, found := d.firstNote(poolNotes, aboutPool); found {
-			return missingOf(forPool, n)
+			return newMissingInput(forPool, n)
 		}
 	}
 
 	if len(changes) > 0 {
 		if n, found := d.noteOfChange(changes[0]); found {
-			return missingOf(forChange, n)
+			return newMissingInput(forChange, n)
 		}
 	}
 
 	for _, gap := range coverage.Of(d).Gaps(coverage.Rollouts, coverage.Whole) {
 		if n, found := d.firstNote([]string{gap.ID}, func(n model.NotEvaluated) bool { return n.How == gap.How }); found {
-			return missingOf(forInput, n)
+			return newMissingInput(forInput, n)
 		}
 	}
 	return missingInput{}
 }
 
-// unapprovedFirst puts the units first for which the gate fails.
+// unapprovedFirst moves the units that fail the check for lack of an approval to the front.
 func (d *Check) unapprovedFirst(units []Unit) []Unit {
 	refused := map[model.ObjectRef]bool{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && f.Suppressed == nil && gate.Approvable(f.Rule) {
-			refused[identity(f.Object)] = true
+			refused[objectKey(f.Object)] = true
 		}
 	}
 
 	var first, rest []Unit
 	for _, u := range units {
-		if refused[u.identity()] {
+		if refused[u.objectKey()] {
 			first = append(first, u)
 		} else {
 			rest = append(rest, u)
@@ -90,10 +92,10 @@ func (d *Check) unapprovedFirst(units []Unit) []Unit {
 	return append(first, rest...)
 }
 
-func (d *Check) firstNote(ids []string, fits func(model.NotEvaluated) bool) (model.NotEvaluated, bool) {
+func (d *Check) firstNote(ids []string, matches func(model.NotEvaluated) bool) (model.NotEvaluated, bool) {
 	for _, id := range ids {
 		for _, n := range d.Result.NotEvaluated {
-			if n.ID == id && fits(n) {
+			if n.ID == id && matches(n) {
 				return n, true
 			}
 		}
@@ -101,38 +103,39 @@ func (d *Check) firstNote(ids []string, fits func(model.NotEvaluated) bool) (mod
 	return model.NotEvaluated{}, false
 }
 
-func identity(o *model.ObjectRef) model.ObjectRef {
+func objectKey(o *model.ObjectRef) model.ObjectRef {
 	return model.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }
 
-func (u Unit) identity() model.ObjectRef {
+func (u Unit) objectKey() model.ObjectRef {
 	return model.ObjectRef{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name}
 }
 
-func identityOfChange(c evaluate.Change) model.ObjectRef {
+func objectKeyOfChange(c evaluate.Change) model.ObjectRef {
 	return model.ObjectRef{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
 }
 
-// longestBriefReason admits "its chart is remote", but not the error of a template.
+// longestBriefReason is enough for "its chart is remote", but not for the error of a template.
 const longestBriefReason = 60
 
-// brief tells of an unrendered unit in the verdict. Its finding or note tells of it in full.
-func (u Unit) brief() string {
+// briefFailure says in a few words that the unit was not rendered.
+func (u Unit) briefFailure() string {
 	text := u.title() + " could not be evaluated"
 	if len(u.Reason) <= longestBriefReason {
-		text = display.Joined(": ", text, u.Reason)
+		text = display.JoinNonEmpty(": ", text, u.Reason)
 	}
 	return display.Clean(text)
 }
 
-// noteOfUnit says why a unit was not rendered. A chart or a folder has no object to name it by.
+// noteOfUnit returns the note that says why a unit was not rendered. A chart or folder is not an
+// object, so its note is found through its entry in Changes.
 func (d *Check) noteOfUnit(u Unit) (model.NotEvaluated, bool) {
-	if n, found := d.firstNote(unitNotes, aboutObject(u.identity())); found {
+	if n, found := d.firstNote(unitNotes, aboutObject(u.objectKey())); found {
 		return n, true
 	}
 
 	for _, c := range d.Changes {
-		if c.Type != evaluate.Unit || c.Note == nil || identityOfChange(c) != u.identity() {
+		if c.Type != evaluate.Unit || c.Note == nil || objectKeyOfChange(c) != u.objectKey() {
 			continue
 		}
 		return *c.Note, true
@@ -145,16 +148,15 @@ func (d *Check) noteOfChange(c evaluate.Change) (model.NotEvaluated, bool) {
 	if c.Note != nil {
 		return *c.Note, true
 	}
-	return d.firstNote(changeNotes, aboutObject(identityOfChange(c)))
+	return d.firstNote(changeNotes, aboutObject(objectKeyOfChange(c)))
 }
 
 // aboutObject selects the notes about an object.
 func aboutObject(object model.ObjectRef) func(model.NotEvaluated) bool {
-	return func(n model.NotEvaluated) bool { return n.Object != nil && identity(n.Object) == object }
+	return func(n model.NotEvaluated) bool { return n.Object != nil && objectKey(n.Object) == object }
 }
 
-// isAbout reports whether an object is the pool, or its Cluster.
-func isAbout(o *model.ObjectRef, r rollout.Rollout) bool {
+func isPoolOrItsCluster(o *model.ObjectRef, r rollout.Rollout) bool {
 	if o == nil || o.Namespace != r.Namespace {
 		return false
 	}
@@ -167,15 +169,15 @@ func isAbout(o *model.ObjectRef, r rollout.Rollout) bool {
 // longestReason keeps the error of a patch from filling the verdict.
 const longestReason = 200
 
-func missingOf(about missingFor, n model.NotEvaluated) missingInput {
-	what := display.WithoutMiddle(display.Clean(n.Because), longestReason)
-	return missingInput{about: about, what: what, step: display.Clean(n.How)}
+func newMissingInput(part missingFor, n model.NotEvaluated) missingInput {
+	description := display.WithoutMiddle(display.Clean(n.Because), longestReason)
+	return missingInput{part: part, description: description, remedy: display.Clean(n.How)}
 }
 
-// explaining is what is missing, if that explains a part of the verdict.
-func (m missingInput) explaining(part missingFor) string {
-	if m.about != part {
+// descriptionFor returns the description if the input is missing for that part, or else "".
+func (m missingInput) descriptionFor(part missingFor) string {
+	if m.part != part {
 		return ""
 	}
-	return m.what
+	return m.description
 }

@@ -10,18 +10,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Notes are what a report for people says under "not evaluated".
+// Notes is the "not evaluated" section of a report: the checks that lacked input. Routine notes, which
+// nearly every run has, are collapsed into one line.
 type Notes struct {
 	Shown   []document.Note
 	routine evidence.Routine
-	// others is true if the report tells of more than the routine notes.
-	others bool
-	// baseIsManifest is true if the cluster was not asked.
+	// hasImportant is true if there are notes besides the routine ones.
+	hasImportant bool
+	// baseIsManifest is true if the change was compared with files instead of a live cluster.
 	baseIsManifest bool
 }
 
-// notesOf leaves out what the verdict or a finding states already. Under --require-complete
-// a routine note may fail the run, so all are shown.
+// notesOf returns the notes, without those that the verdict or a finding already states. With
+// --require-complete a routine note may fail the run, so all are shown.
 func notesOf(d *Check, style display.Style) Notes {
 	all := d.Result.NotEvaluated
 	style.Complete = style.Complete || d.RequireComplete
@@ -32,13 +33,13 @@ func notesOf(d *Check, style display.Style) Notes {
 	important, routine := evidence.Fold(all, d.NodePools)
 	notes := Notes{
 		routine:        routine,
-		others:         len(important) > 0,
-		baseIsManifest: slices.ContainsFunc(routine, assumesBase),
+		hasImportant:   len(important) > 0,
+		baseIsManifest: slices.ContainsFunc(routine, assumesBaseIsApplied),
 	}
 
 	v := VerdictOf(d)
 	for _, n := range document.Notes(evidence.Unstated(important, d.Findings(), document.Place), style) {
-		if len(n.Places) == 0 && v.quotes(n.NotEvaluated) {
+		if len(n.Places) == 0 && v.restatesNote(n.NotEvaluated) {
 			continue
 		}
 		if v.isNextStep(n.How) {
@@ -49,9 +50,9 @@ func notesOf(d *Check, style display.Style) Notes {
 	return notes
 }
 
-func assumesBase(n model.NotEvaluated) bool { return n.ID == "persisted-is-live" }
+func assumesBaseIsApplied(n model.NotEvaluated) bool { return n.ID == "persisted-is-live" }
 
-// BriefNotes keeps one example where the same evidence is missing in many ways.
+// BriefNotes returns the notes, with only one example where many have the same id.
 func BriefNotes(d *Check, style display.Style) Notes {
 	notes := notesOf(d, style)
 	if !style.Complete && style.Limit > 0 {
@@ -78,15 +79,15 @@ func oneExampleEach(all []document.Note) []document.Note {
 	return out
 }
 
-// Folded are the routine notes, for a format in which the reader can unfold them.
+// Folded returns the routine notes, for a format that has collapsible sections.
 func (n Notes) Folded() []document.Note {
 	return oneExampleEach(document.Notes(n.routine, display.Style{Complete: true}))
 }
 
-// FoldedTitle is "6 more checks need the cluster".
+// FoldedTitle returns a text such as "6 more checks need the cluster".
 func (n Notes) FoldedTitle() string {
 	noun := "check"
-	if n.others {
+	if n.hasImportant {
 		noun = "more check"
 	}
 	verb := " need "
@@ -122,7 +123,7 @@ func writeNotes(p *display.Page, notes Notes) {
 	case len(notes.Shown) > 0:
 		p.Line(p.Wrap(notes.foldedLine(), "  ", "    "))
 	default:
-		p.Gap()
+		p.BlankLine()
 		p.Line(p.Wrap(p.Yellow("not evaluated")+": "+notes.foldedLine(), "", "  "))
 	}
 }

@@ -16,46 +16,54 @@ import (
 // ScreenLines is one screen of 40 lines, less the summary on standard error.
 const ScreenLines = 38
 
-// Text writes the verdict, what happens to machines, the findings and how to approve.
-// It goes Cluster by Cluster while that fits on a screen, and cause by cause otherwise.
+// Text returns the verdict, what happens to machines, the findings and how to approve. It has a
+// paragraph for each Cluster if that fits on a screen, and otherwise one for each cause.
 func (d *Check) Text(style display.Style) string {
-	blocks, idle := d.blocks(), ""
-	touched := lists.Filter(blocks, func(b block) bool { return !b.idle })
-	untouched := len(blocks) - len(touched)
+	blocks := d.blocks()
+	unaffectedLine := ""
+	affected := lists.Filter(blocks, func(b block) bool { return !b.isUnaffected })
+	unaffectedCount := len(blocks) - len(affected)
 	byCluster := func(p *display.Page) {
 		for _, b := range blocks {
 			b.write(p)
 		}
-		writeParagraph(p, idle)
+		writeParagraph(p, unaffectedLine)
 	}
 	inFull := func(p *display.Page) { writeFullFindings(p, d) }
 	inBrief := func(p *display.Page) { writeBriefFindings(p, d) }
-	fits := func(findings func(*display.Page)) bool {
+	fitsScreen := func(findings func(*display.Page)) bool {
 		unwrapped := style
 		unwrapped.Width = 0
-		return len(blocks) < ScreenLines && strings.Count(d.page(unwrapped, byCluster, findings), "\n") <= ScreenLines
+		return len(blocks) < ScreenLines && strings.Count(d.layOut(unwrapped, byCluster, findings), "\n") <= ScreenLines
 	}
-	if !style.Wide && untouched > 0 && (untouched > display.Few || !fits(inFull)) {
-		blocks, idle = touched, "Not affected"+VerdictOf(d).Proviso()+": "+d.owners(untouched)+" (-o wide lists them)."
+
+	// Replace the unaffected Clusters by their number if they are many, or if space is short.
+	if !style.Wide && unaffectedCount > 0 && (unaffectedCount > display.Few || !fitsScreen(inFull)) {
+		blocks = affected
+		unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffectedCount) + " (-o wide lists them)."
 	}
-	switch {
-	case style.Wide || !d.repeatsCause(style.Limit) && fits(inFull):
-		return d.page(style, byCluster, inFull)
-	case len(blocks) <= 1 && len(lists.Concat(VerdictOf(d).Impact.sections(), Section.reasons)) <= shownExamples || fits(inBrief):
-		return d.page(style, byCluster, inBrief)
+
+	// Use the most detailed layout that fits. Grouping by cause does not shorten one Cluster with few causes.
+	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(inFull) {
+		return d.layOut(style, byCluster, inFull)
 	}
-	return d.page(style, func(p *display.Page) { writeSections(p, d) }, inBrief)
+	isSmall := len(blocks) <= 1 && len(lists.Concat(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
+	if isSmall || fitsScreen(inBrief) {
+		return d.layOut(style, byCluster, inBrief)
+	}
+	return d.layOut(style, func(p *display.Page) { writeSections(p, d) }, inBrief)
 }
 
-func (d *Check) page(style display.Style, pools, findings func(*display.Page)) string {
+// layOut returns the whole report, with the given writers for the pools and the findings.
+func (d *Check) layOut(style display.Style, writePools, writeFindings func(*display.Page)) string {
 	p := &display.Page{Style: style}
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
 		p.Labelled("assumes", d.Assumption())
 		p.Labelled("next", VerdictOf(d).NextStep())
 	}
-	pools(p)
-	findings(p)
+	writePools(p)
+	writeFindings(p)
 	writeDispositions(p, d)
 	writeParagraph(p, CoverageOf(d, style)...)
 	if guide := VerdictOf(d).Guide(); guide != "" {
@@ -68,7 +76,8 @@ func (d *Check) page(style display.Style, pools, findings func(*display.Page)) s
 	return p.String()
 }
 
-// repeatsCause reports whether the gate refuses several pools for one edited line.
+// repeatsCause reports whether one edited line causes several findings that need an approval. It is
+// false with --limit 0.
 func (d *Check) repeatsCause(limit int) bool {
 	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
 	return limit > 0 && len(lists.Groups(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
@@ -86,21 +95,21 @@ func ApproveIntro(alternative int) string {
 func writeParagraph(p *display.Page, lines ...string) {
 	for i, text := range lists.Filter(lines, func(text string) bool { return text != "" }) {
 		if i == 0 {
-			p.Gap()
+			p.BlankLine()
 		}
 		p.Line(p.Wrap(display.Clean(text), "", "  "))
 	}
 }
 
 func writeFullFindings(p *display.Page, d *Check) {
-	of := document.Apart(p.Style, func(f *model.Finding) document.Gist {
-		if gate.Approvable(f.Rule) { // its message is the pool's name and size
-			return document.Gist{}
+	keyOf := document.UnlessWide(p.Style, func(f *model.Finding) document.GroupKey {
+		if gate.Approvable(f.Rule) { // not grouped, since its message has the pool's name and size
+			return document.GroupKey{}
 		}
-		return document.FindingGist(f)
+		return document.FindingKey(f)
 	})
-	if text := document.GroupsText(document.Alike(withoutRepeatedFixes(d.withoutCauses()), of), nil, p.Style); text != "" {
-		p.Gap()
+	if text := document.GroupsText(document.GroupByKey(withoutRepeatedFixes(d.shortenedFindings()), keyOf), nil, p.Style); text != "" {
+		p.BlankLine()
 		p.WriteString(text)
 	}
 	writeNotes(p, notesOf(d, p.Style))
@@ -108,13 +117,14 @@ func writeFullFindings(p *display.Page, d *Check) {
 
 // block is the paragraph about one Cluster or NodePool.
 type block struct {
-	// rank is the index of its first outcome.
-	rank  int
-	idle  bool
-	write func(*display.Page)
+	// rank is the Rank of its pools.
+	rank         int
+	isUnaffected bool
+	write        func(*display.Page)
 }
 
-// Rank is the first place in Outcomes that one of the pools has, or the one after the last.
+// Rank returns the index in Outcomes of the most severe outcome of the pools. It returns len(Outcomes)
+// if none is affected.
 func Rank(pools ...rollout.Rollout) int {
 	first := len(Outcomes)
 	for i := range pools {
@@ -131,21 +141,23 @@ func Rank(pools ...rollout.Rollout) int {
 // blocks lists the paragraphs, deletions first.
 func (d *Check) blocks() []block {
 	var blocks []block
-	for _, s := range Outlooks(d) {
+	for _, s := range ClusterSummaries(d) {
 		r := Rank(s.Rollouts...)
-		blocks = append(blocks, block{r, r == len(Outcomes) && (s.Change == nil || !s.changed()), func(p *display.Page) { writeOutlook(p, s) }})
+		isUnaffected := r == len(Outcomes) && (s.Change == nil || !s.isChanged())
+		blocks = append(blocks, block{r, isUnaffected, func(p *display.Page) { writeClusterSummary(p, s) }})
 	}
 	proviso := VerdictOf(d).Proviso()
 	for _, n := range d.NodePools {
 		r := Rank(*verdict.OfNodePool(n).Rollout)
-		blocks = append(blocks, block{r, r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0, func(p *display.Page) { writeNodePool(p, n, proviso) }})
+		isUnaffected := r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0
+		blocks = append(blocks, block{r, isUnaffected, func(p *display.Page) { writeNodePool(p, n, proviso) }})
 	}
 	slices.SortStableFunc(blocks, func(a, b block) int { return a.rank - b.rank })
 	return blocks
 }
 
-// owners counts things that are Clusters or NodePools.
-func (d *Check) owners(n int) string {
+// ownerCountText returns n with the noun that fits the report: Clusters, NodePools or both.
+func (d *Check) ownerCountText(n int) string {
 	switch {
 	case len(d.NodePools) == 0:
 		return display.Count(n, "Cluster")
@@ -157,37 +169,37 @@ func (d *Check) owners(n int) string {
 
 // writeSections writes one paragraph for each cause.
 func writeSections(p *display.Page, d *Check) {
-	sections, rest := VerdictOf(d).Impact.Limited(p.Limit)
+	sections, omitted := VerdictOf(d).Impact.LargestSections(p.Limit)
 	for _, s := range sections {
-		p.Gap()
+		p.BlankLine()
 		p.Line(p.Yellow(p.Wrap(s.Title(), "", "  ")))
 		for _, f := range s.Facts(document.Context{Style: p.Style}) {
 			p.Labelled(f.Label, f.Text)
 		}
 	}
-	writeParagraph(p, slices.Concat(rest, Created(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
+	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
 }
 
-// Limited keeps the largest causes of each outcome, and sums up the others.
-func (m Impact) Limited(limit int) (shown []Section, rest []string) {
+// LargestSections returns up to limit sections of each outcome, and sentences that count the others.
+func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
 	for _, same := range lists.Groups(m.sections(), func(s Section) string { return s.heading }) {
 		if limit > 0 && len(same) > limit+1 {
 			pools := lists.Concat(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
-			rest = append(rest, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+Extent(pools)+" (--limit 0 names all).")
+			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+Extent(pools)+" (--limit 0 names all).")
 			same = same[:limit]
 		}
 		shown = append(shown, same...)
 	}
-	return shown, rest
+	return shown, omitted
 }
 
-// Created names the new Clusters that are accepted, and the new pools of the others.
-func Created(d *Check) []string {
+// CreatedLines names the new Clusters that are accepted, and the new pools of existing Clusters.
+func CreatedLines(d *Check) []string {
 	var clusters, pools []string
-	for _, s := range Outlooks(d) {
+	for _, s := range ClusterSummaries(d) {
 		switch {
-		case s.refused():
-		case s.creates():
+		case s.isRefused():
+		case s.isNewCluster():
 			clusters = append(clusters, s.namespace+"/"+s.name)
 		default:
 			for _, r := range lists.Filter(s.Rollouts, isNew) {

@@ -54,7 +54,7 @@ func TestNodePoolsAreGroupedByTheEditedField(t *testing.T) {
 		d.NodePools = append(d.NodePools, workers)
 	}
 	d.Seal()
-	sections, _ := check.VerdictOf(d).Impact.Limited(0)
+	sections, _ := check.VerdictOf(d).Impact.LargestSections(0)
 	require.Len(t, sections, 2)
 	assert.Len(t, sections[0].Pools, 2)
 }

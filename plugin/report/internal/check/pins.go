@@ -9,18 +9,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// restingOnPins names the pools that get a pin, or that a pin keeps from an upgrade, upgrades by
-// itself, or gets refused. No release of Cluster API is known to act on pins.
-func (d *Check) restingOnPins() []string {
+// poolsDependingOnPins names the pools whose verdict assumes that Cluster API honors pins (a worker
+// pool's own Kubernetes version), which no release is known to do. These pools get a pin, are held back
+// or upgraded by one, or are refused because of one.
+func (d *Check) poolsDependingOnPins() []string {
 	var out []string
 	refusals := d.pinRefusals()
 	for _, c := range d.Clusters {
 		if c.Refused {
-			out = append(out, refusedPins(c.Change, refusals[*c.New.Ref()])...)
+			out = append(out, refusedPinnedPools(c.Change, refusals[*c.New.Ref()])...)
 			continue
 		}
 
-		pools := firstPins(c.Change)
+		pools := newlyPinnedPools(c.Change)
 		if c.Headroom != nil {
 			for _, stay := range c.Stays {
 				if stay.Why == "pinned" {
@@ -28,7 +29,7 @@ func (d *Check) restingOnPins() []string {
 					pools = append(pools, name)
 				}
 			}
-			pools = append(pools, raisedPins(c.Change)...)
+			pools = append(pools, poolsUpgradedByPin(c.Change)...)
 		}
 		out = append(out, lists.Distinct(pools)...)
 	}
@@ -37,8 +38,9 @@ func (d *Check) restingOnPins() []string {
 
 func hasPin(e *topology.Entry) bool { return e != nil && e.Get("version").Exists() }
 
-// firstPins names the pools that the change gives a pin.
-func firstPins(c *topology.Change) (pools []string) {
+// newlyPinnedPools names the pools to which the change adds a pin. The Released profile (Cluster API's
+// current rules) has no pins.
+func newlyPinnedPools(c *topology.Change) (pools []string) {
 	if c.Profile == topology.Released {
 		return nil
 	}
@@ -50,9 +52,8 @@ func firstPins(c *topology.Change) (pools []string) {
 	return pools
 }
 
-// raisedPins names the pools that roll to a version of their own.
-func raisedPins(c *topology.Change) (pools []string) {
-	if c.Old == nil { // a new fleet would pay for owners of which none rolls
+func poolsUpgradedByPin(c *topology.Change) (pools []string) {
+	if c.Old == nil { // nothing rolls in a new Cluster, and Owners is costly
 		return nil
 	}
 	for _, owner := range c.Owners() {
@@ -77,8 +78,9 @@ func (d *Check) pinRefusals() map[model.ObjectRef][]string {
 	return out
 }
 
-// refusedPins leaves out deferred pools, to which some of the same rules apply.
-func refusedPins(c *topology.Change, subjects []string) (pools []string) {
+// refusedPinnedPools names the pools among subjects that have a pin. The same rules also report pools
+// whose upgrade is only deferred.
+func refusedPinnedPools(c *topology.Change, subjects []string) (pools []string) {
 	if c.Profile == topology.Released {
 		return nil
 	}

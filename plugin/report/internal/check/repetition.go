@@ -7,9 +7,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// quotes reports whether the verdict and its next step say all that a note does.
-func (v *Verdict) quotes(n model.NotEvaluated) bool {
-	switch v.missing.about {
+// restatesNote reports whether the verdict and its next step already say everything that a "not
+// evaluated" note says, so that the report can omit the note.
+func (v *Verdict) restatesNote(n model.NotEvaluated) bool {
+	switch v.missing.part {
 	case forPool:
 	case forInput:
 		// The verdict names the unknown parts instead, and never names the object.
@@ -19,32 +20,33 @@ func (v *Verdict) quotes(n model.NotEvaluated) bool {
 	default:
 		return false
 	}
-	return v.missing.what == display.Clean(n.Because) && v.isNextStep(n.How)
+	return v.missing.description == display.Clean(n.Because) && v.isNextStep(n.How)
 }
 
 func (v *Verdict) isNextStep(remedy string) bool { return v.NextStep() == display.Clean(remedy) }
 
-func isUnknown(f *model.Finding) bool { return f.Rule == "rollout/not-known" }
+func isUnknownRolloutFinding(f *model.Finding) bool { return f.Rule == "rollout/not-known" }
 
-// withoutNextStep is the fix of an unknown change. Among several, one without a fix would look
-// as if it had none.
-func (v *Verdict) withoutNextStep(fix *model.Fix, alone bool) *model.Fix {
+// withoutNextStep removes advice that repeats the verdict's next step. If there are several unknown
+// changes, it refers to that step instead, so that none seems to lack advice.
+func (v *Verdict) withoutNextStep(fix *model.Fix, isOnlyUnknown bool) *model.Fix {
 	switch {
 	case fix == nil || !v.isNextStep(fix.Description):
 		return fix
-	case alone || fix.Description == "":
+	case isOnlyUnknown || fix.Description == "":
 		return nil
 	}
 	return &model.Fix{Description: "take the next step above"}
 }
 
-// withoutRepeatedFixes gives the fix once for a run of unknown changes, such as an upgrade of ten charts.
+// withoutRepeatedFixes replaces the advice by "as above" where consecutive unknown changes, such as
+// upgrades of ten charts, have the same.
 func withoutRepeatedFixes(findings []*model.Finding) []*model.Finding {
 	short := slices.Clone(findings)
 	previous := ""
 	for i, f := range findings {
 		fix := ""
-		if isUnknown(f) && f.Fix != nil && f.Suppressed == nil {
+		if isUnknownRolloutFinding(f) && f.Fix != nil && f.Suppressed == nil {
 			fix = f.Fix.Description
 		}
 

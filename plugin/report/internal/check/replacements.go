@@ -9,8 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// replacements is 0 unless a chained upgrade replaces machines more than once.
-func (d *Check) replacements(rolling []rollout.Rollout) int {
+// countRepeatedReplacements returns the total number of machine replacements if an upgrade through
+// several versions replaces some machines more than once. Otherwise it returns 0.
+func (d *Check) countRepeatedReplacements(rolling []rollout.Rollout) int {
 	upgrades := d.chainedUpgrades()
 	total, repeated := 0, false
 	for _, r := range rolling {
@@ -22,6 +23,7 @@ func (d *Check) replacements(rolling []rollout.Rollout) int {
 			key.kind, key.pool = r.Kind, r.Pool
 		}
 		times := 1
+		// Only a pool of a topology follows the steps of the upgrade plan.
 		if r.Group == "" && r.Kind != document.NodePoolKind && !r.ByImage {
 			times = max(1, upgrades[key])
 		}
@@ -34,10 +36,12 @@ func (d *Check) replacements(rolling []rollout.Rollout) int {
 	return total
 }
 
-// topologyPart is a pool of a Cluster, or without kind and pool its control plane.
+// topologyPart identifies a pool of a Cluster. With empty kind and pool, it identifies the control
+// plane.
 type topologyPart struct{ namespace, cluster, folder, kind, pool string }
 
-// chainedUpgrades counts the versions that each part of a chained upgrade goes to.
+// chainedUpgrades counts how often each pool is upgraded, in the Clusters whose plan goes through
+// several versions.
 func (d *Check) chainedUpgrades() map[topologyPart]int {
 	out := map[topologyPart]int{}
 	for _, c := range d.Clusters {

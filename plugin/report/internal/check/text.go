@@ -18,15 +18,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// writeOutlook tells of one Cluster.
-func writeOutlook(p *display.Page, s Outlook) {
-	p.Gap()
-	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.About()), " "))
-	writeCourse(p, s)
+func writeClusterSummary(p *display.Page, s ClusterSummary) {
+	p.BlankLine()
+	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
+	writeClusterDetails(p, s)
 }
 
-// writeCourse tells what rolls, in which order, and what does not.
-func writeCourse(p *display.Page, s Outlook) {
+// writeClusterDetails writes what rolls, in which order, and what does not.
+func writeClusterDetails(p *display.Page, s ClusterSummary) {
 	if s.Change == nil {
 		writeVerdicts(p, s)
 		return
@@ -35,14 +34,14 @@ func writeCourse(p *display.Page, s Outlook) {
 	if c.Paused() {
 		p.Line(p.Wrap("the Cluster is paused: nothing of this happens before it is unpaused", "  ", "  "))
 	}
-	if fate := display.Clean(s.Fate()); c.Refused {
-		p.Line(p.Red(p.Wrap(fate, "  ", "    ")))
-	} else if fate != "" {
-		p.Line(p.Wrap(fate, "  ", "    "))
+	if whyNotPlanned := display.Clean(s.WhyNotPlanned()); c.Refused {
+		p.Line(p.Red(p.Wrap(whyNotPlanned, "  ", "    ")))
+	} else if whyNotPlanned != "" {
+		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
 	}
 	writeVerdicts(p, s)
-	for i, step := range s.Order() {
-		if i == 0 && !s.creates() {
+	for i, step := range s.NumberedSteps() {
+		if i == 0 && !s.isNewCluster() {
 			p.Line("  in this order:")
 		}
 		p.Line(p.Wrap(step, "    ", "       "))
@@ -50,112 +49,112 @@ func writeCourse(p *display.Page, s Outlook) {
 	for _, text := range s.Remarks() {
 		p.Line(p.Wrap(text, "  ", "    "))
 	}
-	if c.conditional() && len(c.Steps()) > 0 {
+	if c.isConditional() && len(c.Steps()) > 0 {
 		p.Line(p.Wrap(p.Yellow("conditional")+": what could not be evaluated (below) may change these steps", "  ", "    "))
 	}
-	writeEdits(p, c.nextEdits())
+	writeNextEdits(p, c.nextEdits())
 }
 
 // writeVerdicts says which machines are replaced, how many and why, then which are not.
-func writeVerdicts(p *display.Page, s Outlook) {
-	if s.refused() && !s.rolls() || s.creates() {
+func writeVerdicts(p *display.Page, s ClusterSummary) {
+	if s.isRefused() && !s.anyPoolRolls() || s.isNewCluster() {
 		return
 	}
-	yes, timed, unknown := s.Which(rollout.Yes), s.Which(Later), s.Which(rollout.Unknown)
+	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
 	if Rank(s.Rollouts...) == len(Outcomes) {
 		p.Line("  nothing rolls" + s.Proviso)
-		writeRest(p, "creates", lists.Filter(s.Rollouts, isNew))
+		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}
-	writeReplaced(p, "deletes ", s.Which(Deleted))
+	writeReplaced(p, "deletes ", s.PoolsWithAnswer(Deleted))
 	writeReplaced(p, "may delete ", lists.Filter(unknown, mayBeDeleted))
-	writeReplaced(p, "rolls ", yes)
-	writeReplaced(p, "rolls later ", timed)
-	writeRest(p, "refused", s.Which(rollout.Refused))
-	writeRest(p, "unknown whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
-	idle := s.Which(rollout.No)
-	writeRest(p, "creates", lists.Filter(idle, isNew))
-	writeRest(p, "does not roll"+s.Proviso, slices.DeleteFunc(idle, isNew))
+	writeReplaced(p, "rolls ", rolling)
+	writeReplaced(p, "rolls later ", later)
+	writePoolLine(p, "refused", s.PoolsWithAnswer(rollout.Refused))
+	writePoolLine(p, "unknown whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
+	unaffected := s.PoolsWithAnswer(rollout.No)
+	writePoolLine(p, "creates", lists.Filter(unaffected, isNew))
+	writePoolLine(p, "does not roll"+s.Proviso, slices.DeleteFunc(unaffected, isNew))
 }
 
 func isNew(r rollout.Rollout) bool { return r.New }
 
-// writeReplaced has a line for the pools of each cause, with their machines, and the cause below it.
+// writeReplaced writes a line for the pools of each cause, with their machines, and the cause below it.
 func writeReplaced(p *display.Page, label string, list []rollout.Rollout) {
-	for _, why := range reasons(list) {
-		pools := why.Rollouts
+	for _, cause := range sharedCausesOf(list) {
+		pools := cause.Rollouts
 		names := PoolList(pools, p.Wide)
 		if len(pools) == 1 {
 			only := pools[0]
 			only.Machines = nil // the line begins with that number
-			names = sized(only)
+			names = labelWithSize(only)
 		}
 
-		head := p.Yellow(label+machines(pools)) + Extended(pools)
+		head := p.Yellow(label+machineCountText(pools)) + UpdateExtensionCaveat(pools)
 		p.Line(p.Wrap(head+": "+display.Clean(names), "  ", "      "))
-		writeReason(p, why)
+		writeCause(p, cause)
 	}
-	for _, text := range allowances(list) {
+	for _, text := range approvalLines(list) {
 		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
 	}
 }
 
-// writeReason gives a cause, where it is written, and how it gets to the machines.
-func writeReason(p *display.Page, why reason) {
-	if why.Text != "" {
-		p.Line(p.Wrap(display.Clean(why.Text+document.Placed(why.At)), "    ", "      "))
+// writeCause writes a cause, its position, and how it reaches the machines.
+func writeCause(p *display.Page, cause sharedCause) {
+	if cause.Text != "" {
+		p.Line(p.Wrap(display.Clean(cause.Text+document.PlaceSuffix(cause.At)), "    ", "      "))
 	}
-	if why.Via != "" {
-		p.Line(p.Wrap("through "+display.Clean(why.Via), "    ", "      "))
+	if cause.Via != "" {
+		p.Line(p.Wrap("through "+display.Clean(cause.Via), "    ", "      "))
 	}
 	if p.Wide {
-		for _, text := range why.further() {
+		for _, text := range cause.furtherEdits() {
 			p.Line(p.Wrap(display.Clean(text), "    ", "      "))
 		}
 	}
-	effects := effectTexts(lists.Concat(why.Rollouts, templateEffects))
+	effects := effectTexts(lists.Concat(cause.Rollouts, templateEffects))
 	if !p.Wide {
 		effects = display.FirstFew(effects, shownExamples)
 	}
 	for _, text := range effects {
 		p.Line(p.Wrap("template: "+display.Clean(text), "    ", "      "))
 	}
-	for _, text := range why.inside(p.Style) {
+	for _, text := range cause.templateDifferenceTexts(p.Style) {
 		p.Line(p.Wrap(display.Clean(text), "    ", "      "))
 	}
 }
 
-// allowances says for which reasons machines may roll where that needs one.
-func allowances(list []rollout.Rollout) []string {
-	with := lists.Filter(list, func(r rollout.Rollout) bool { return r.Allowed != "" })
-	return lists.Distinct(lists.Map(with, func(r rollout.Rollout) string { return "allowed: " + r.Allowed }))
+// approvalLines returns the distinct reasons for which the rollouts are allowed.
+func approvalLines(list []rollout.Rollout) []string {
+	approved := lists.Filter(list, func(r rollout.Rollout) bool { return r.Allowed != "" })
+	return lists.Distinct(lists.Map(approved, func(r rollout.Rollout) string { return "allowed: " + r.Allowed }))
 }
 
-func writeRest(p *display.Page, label string, list []rollout.Rollout) {
+func writePoolLine(p *display.Page, label string, list []rollout.Rollout) {
 	if len(list) > 0 {
 		p.Line(p.Wrap(label+": "+display.Clean(PoolList(list, p.Wide)), "  ", "    "))
 	}
 }
 
-// PoolList names verdicts with their sizes; only the wide page names all of many.
+// PoolList names pools with their sizes. A long list is cut short unless wide is set.
 func PoolList(verdicts []rollout.Rollout, wide bool) string {
 	var parts []string
 	for i, r := range verdicts {
-		if i == longLane && !wide && len(verdicts) > longLane+1 {
-			parts = append(parts, "and "+display.Thousands(len(verdicts)-longLane)+" more")
+		if i == maxListed && !wide && len(verdicts) > maxListed+1 {
+			parts = append(parts, "and "+display.Thousands(len(verdicts)-maxListed)+" more")
 			break
 		}
-		parts = append(parts, sized(r))
+		parts = append(parts, labelWithSize(r))
 	}
 	return strings.Join(parts, ", ")
 }
 
 // writeNodePool says whether a HyperShift pool rolls.
 func writeNodePool(p *display.Page, n predict.Change, proviso string) {
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+n.Namespace+"/"+n.Name)) + "  " + n.Change)
-	p.Line("  " + NodePoolFate(n, proviso))
-	for _, reason := range explained(n) {
+	p.Line("  " + NodePoolVerdictText(n, proviso))
+	for _, reason := range reasonsWithApproval(n) {
 		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
 	}
 	if AnswerOf(*verdict.OfNodePool(n).Rollout) != Deleted {
@@ -163,23 +162,23 @@ func writeNodePool(p *display.Page, n predict.Change, proviso string) {
 	}
 }
 
-// writeForecast tells pass by pass what the operator does.
+// writeForecast writes what the HyperShift operator will do in each reconcile.
 func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	if f == nil {
 		return
 	}
 	p.Line("  what the operator does:")
 	state := f.From
-	for i, pass := range f.Passes {
-		text := strings.Join(pass.Does, "; ")
+	for i, reconcile := range f.Passes {
+		text := strings.Join(reconcile.Does, "; ")
 		switch {
-		case pass.State == state || pass.State == nodepool.Undetermined:
+		case reconcile.State == state || reconcile.State == nodepool.Undetermined:
 		case state == nodepool.Undetermined:
-			text = string(pass.State) + ": " + text
+			text = string(reconcile.State) + ": " + text
 		default:
-			text = string(state) + " becomes " + string(pass.State) + ": " + text
+			text = string(state) + " becomes " + string(reconcile.State) + ": " + text
 		}
-		state = pass.State
+		state = reconcile.State
 		p.Line(p.Wrap(display.Clean(text), "    "+strconv.Itoa(i+1)+". ", "       "))
 	}
 	if f.NextEdit != "" {
@@ -187,21 +186,21 @@ func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	}
 }
 
-// stepText is a step as a sentence; at is where the control plane is before it.
-func stepText(s plan.Step, at *version.Version) string {
+// stepText describes a step of an upgrade plan. It advances controlPlaneVersion if the step changes it.
+func stepText(s plan.Step, controlPlaneVersion *version.Version) string {
 	var text string
 	switch {
 	case s.Target != plan.ControlPlane:
 		text = poolsText(s)
 	case s.Create:
 		text = "create the control plane at " + s.To
-	case at.String() == s.To:
+	case controlPlaneVersion.String() == s.To:
 		text = "control plane finishes " + s.To
 	default:
-		text = "control plane " + at.String() + " -> " + s.To
+		text = "control plane " + controlPlaneVersion.String() + " -> " + s.To
 	}
 	if to, err := version.ParseTolerant(s.To); err == nil && s.Target == plan.ControlPlane {
-		*at = to
+		*controlPlaneVersion = to
 	}
 	if s.Parallel {
 		text += ", at the same time"
@@ -209,18 +208,19 @@ func stepText(s plan.Step, at *version.Version) string {
 	return display.Clean(text)
 }
 
-// poolsText names the pools of a step, lane by lane.
+// poolsText describes a step for worker pools. MachineDeployments and MachinePools upgrade side by
+// side, each in batches.
 func poolsText(s plan.Step) string {
-	var lanes []string
-	for _, lane := range []struct {
+	var kindTexts []string
+	for _, pools := range []struct {
 		kind    string
 		batches [][]string
 	}{{"MachineDeployment", s.MachineDeployments}, {"MachinePool", s.MachinePools}} {
-		if len(lane.batches) > 0 {
-			lanes = append(lanes, laneText(lane.kind, lane.batches))
+		if len(pools.batches) > 0 {
+			kindTexts = append(kindTexts, batchesText(pools.kind, pools.batches))
 		}
 	}
-	text := strings.Join(lanes, "; side by side ")
+	text := strings.Join(kindTexts, "; side by side ")
 	switch {
 	case s.Target == plan.Delete:
 		return "delete " + text
@@ -230,38 +230,40 @@ func poolsText(s plan.Step) string {
 	return "roll to " + s.To + ": " + text
 }
 
-// longLane is how many batches a line names before it counts the rest.
-const longLane = 8
+// maxListed is how many pools or batches a line names before it counts the rest.
+const maxListed = 8
 
-func laneText(kind string, batches [][]string) string {
+func batchesText(kind string, batches [][]string) string {
 	total := 0
 	var parts []string
 	for i, batch := range batches {
 		total += len(batch)
-		if i < longLane {
+		if i < maxListed {
 			parts = append(parts, batchText(batch))
 		}
 	}
 	text := strings.Join(parts, ", then ")
-	if len(batches) > longLane {
+	if len(batches) > maxListed {
 		text += fmt.Sprintf(", and so on up to %s", batchText(batches[len(batches)-1]))
 	}
 	if total > 1 {
 		kind += "s"
 	}
-	if total > longLane {
+	if total > maxListed {
 		kind = strconv.Itoa(total) + " " + kind
 	}
 	return kind + " " + text
 }
 
 func batchText(names []string) string {
-	if len(names) <= longLane {
+	if len(names) <= maxListed {
 		return strings.Join(names, " + ")
 	}
-	return strings.Join(names[:longLane], " + ") + fmt.Sprintf(" + %d more", len(names)-longLane)
+	return strings.Join(names[:maxListed], " + ") + fmt.Sprintf(" + %d more", len(names)-maxListed)
 }
 
+// stayText describes a pool that keeps its version. For a pool with its own (pinned) version, headroom
+// is how many more minor versions the control plane may advance.
 func stayText(s topology.Stay) string {
 	text := fmt.Sprintf("%s stays at %s (%s)", s.Pool, s.Version, s.Why)
 	if s.Why != "pinned" {
@@ -276,7 +278,7 @@ func stayText(s topology.Stay) string {
 	return display.Clean(text)
 }
 
-func writeEdits(p *display.Page, list []string) {
+func writeNextEdits(p *display.Page, list []string) {
 	if len(list) == 0 {
 		return
 	}

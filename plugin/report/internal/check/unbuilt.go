@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// breaksBuild reports whether a change fails the gate with a unit that Flux or Argo CD cannot build
-// either, and that did not fail so in the base revision.
+// breaksBuild reports whether the change breaks a unit, such as a Kustomization: Flux or Argo CD cannot
+// build it either, it fails the gate, and it did not fail to build in the base revision.
 func breaksBuild(r *evaluate.Result) bool {
 	if r.Files == nil {
 		return false

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Unit is something that delivers manifests: a Flux Kustomization, a HelmRelease, an
-// Argo CD Application, a kustomization, a chart or a folder.
+// Unit is rendered and applied as a whole: a Flux Kustomization, a HelmRelease, an Argo CD Application,
+// a kustomization, a chart or a folder.
 type Unit struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace,omitempty"`
@@ -25,10 +25,10 @@ type Unit struct {
 	Skipped bool `json:"skipped,omitempty"`
 }
 
-func (u Unit) title() string { return u.Kind + " " + display.Joined("/", u.Namespace, u.Name) }
+func (u Unit) title() string { return u.Kind + " " + display.JoinNonEmpty("/", u.Namespace, u.Name) }
 
-// namesakes names the units that several targets have under one name.
-func namesakes(units []Unit) string {
+// titleWithCount names units that have the same title in several management clusters.
+func titleWithCount(units []Unit) string {
 	if len(units) == 1 {
 		return units[0].title()
 	}
@@ -44,6 +44,9 @@ type ChangedFiles struct {
 	Excluded int `json:"excluded"`
 }
 
+// Values for the parameter of unrendered.
+const changedUnits, unchangedUnits = true, false
+
 // unrendered lists the changed, or the unchanged, units that failed to render.
 func (d *Check) unrendered(changed bool) []Unit {
 	return lists.Filter(d.Units, func(u Unit) bool { return !u.Rendered && !u.Skipped && u.Changed == changed })
@@ -52,12 +55,12 @@ func (d *Check) unrendered(changed bool) []Unit {
 // CoverageOf says, one sentence each, which parts of the repository the check left out.
 func CoverageOf(d *Check, style display.Style) []string {
 	var out []string
-	if units := d.unrendered(false); len(units) > 0 {
+	if units := d.unrendered(unchangedUnits); len(units) > 0 {
 		noun := "unchanged unit"
-		if d.Files == nil { // only a git base tells
+		if d.Files == nil { // only a git base shows whether a unit changed
 			noun = "unit"
 		}
-		out = append(out, display.Count(len(units), noun)+" could not be rendered: "+display.SomeOf(lists.Groups(units, Unit.title), 3, namesakes)+".")
+		out = append(out, display.Count(len(units), noun)+" could not be rendered: "+display.SomeOf(lists.Groups(units, Unit.title), 3, titleWithCount)+".")
 	}
 	if text := d.filesText(style); text != "" {
 		out = append(out, text)
@@ -71,8 +74,9 @@ func CoverageOf(d *Check, style display.Style) []string {
 	return out
 }
 
-// unreadFiles is the count for the verdict. Documentation alone is not worth a mention there,
-// but beside other files it counts, so that all formats give one number.
+// unreadFiles returns how many changed files the verdict reports as not read by any unit. It is 0 if
+// they are all documentation. Otherwise documentation is counted too, so that all formats show the same
+// number.
 func (d *Check) unreadFiles() int {
 	passing := len(lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.PassesUnread }))
 	if passing == 0 || d.Files == nil {
@@ -89,7 +93,7 @@ func (d *Check) filesText(style display.Style) string {
 	}
 
 	var parts []string
-	counted := VerdictOf(d).countsUnread() && !style.Wide
+	counted := VerdictOf(d).mentionsUnreadFiles() && !style.Wide
 	if f.Unread > 0 && !counted {
 		parts = append(parts, display.Thousands(f.Unread)+" not read by any unit")
 	}
@@ -105,21 +109,22 @@ func (d *Check) filesText(style display.Style) string {
 // AddNotes adds a series of notes that say the same of different objects. Reports for people
 // show only the first few of a series.
 func (d *Check) AddNotes(series []string) {
-	if d.series == nil {
-		d.series = map[int]int{}
+	if d.seriesStart == nil {
+		d.seriesStart = map[int]int{}
 	}
 	first := len(d.Notes)
 	for i := range series {
-		d.series[first+i] = first
+		d.seriesStart[first+i] = first
 	}
 	d.Notes = append(d.Notes, series...)
 }
 
-// notesBySeries gives a note that is in no series a group of its own.
+// notesBySeries groups the notes by the AddNotes call that added them. Any other note forms its own
+// group.
 func (d *Check) notesBySeries() [][]string {
 	var out [][]string
 	for i, note := range d.Notes {
-		if first, inSeries := d.series[i]; !inSeries || first == i {
+		if first, inSeries := d.seriesStart[i]; !inSeries || first == i {
 			out = append(out, nil)
 		}
 		out[len(out)-1] = append(out[len(out)-1], note)

@@ -15,104 +15,109 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
-// Verdict is what a change does to machines, and what becomes of the run. Formats only word it.
+// Verdict is the overall answer of `check`: what a change does to machines, and whether the run passes.
+// The gate is the optional mode that fails on an unapproved rollout. All formats take their wording
+// from this value.
 type Verdict struct {
 	// Impact holds the affected pools.
-	Impact   Impact
-	standing standing
+	Impact Impact
+	status runStatus
 	// waived is true if the run passes only because of --fail-on never.
 	waived bool
-	// failing counts the findings of the worst severity that fails the run.
-	failing  int
-	severity model.Severity
-	// failedChecks are those of them that the verdict names.
+	// failingCount counts the findings of the worst severity that fails the run.
+	failingCount int
+	severity     model.Severity
+	// failedChecks are the lint and render-version failures among those findings.
 	failedChecks failedChecks
-	// record says what each requested check examined.
-	record *coverage.Record
+	// coverage says what each requested check could and could not examine.
+	coverage *coverage.Record
 
-	// refusedClusters are those whose pools the change does not reach, since admission rejects it.
+	// refusedClusters counts the Clusters whose change admission rejects.
 	refusedClusters int
-	// refusedObjects are the other objects that it rejects.
+	// refusedObjects are the other objects that admission rejects.
 	refusedObjects []model.ObjectRef
 	// replacements is 0 unless a chained upgrade replaces machines more than once.
 	replacements int
 	cannotStart  bool
 	cannotDrain  bool
 
-	// unknown and unknownEmpty are the pools without an answer. The latter have no machine to lose.
+	// unknown and unknownEmpty are the pools with an unknown verdict. The latter have no machines.
 	unknown, unknownEmpty []rollout.Rollout
-	unrendered            int
-	unaccounted           []evaluate.Change
-	// lacksEvidence is true if a side lacks what any answer may rest on, and gateLacksEvidence
-	// if the gate misses anything.
-	lacksEvidence, gateLacksEvidence bool
+	// unrendered counts the changed units, such as HelmReleases, that could not be rendered.
+	unrendered int
+	// unaccounted are the changed objects and files that no rule evaluated.
+	unaccounted []evaluate.Change
+	// lacksEssentialInput is true if input is missing that any pool may depend on. gateReportsUnknown
+	// is true if the gate has a finding about an unknown rollout.
+	lacksEssentialInput, gateReportsUnknown bool
 	// unreadParts counts the parts of the input that could not be read.
 	unreadParts int
-	// unreadFiles counts the changed files that no unit reads, if any passes only for that reason.
+	// unreadFiles counts the changed files that nothing renders, unless they are all documentation.
 	unreadFiles int
-	// unknownFields are those that the change adds, and for which the API server may refuse it.
-	unknownFields []string
-	basis         basis
-	missing       missingInput
+	// unknownFields are added fields that no schema has, so the API server may refuse the change.
+	unknownFields   []string
+	noRolloutReason noRolloutReason
+	missing         missingInput
 
-	// These are left out although the change may pass the gate.
-	scaledDown          int
-	controllers, pinned []string
-	notCovered          []evaluate.Change
-	excluded            int
-	onlyInBase          int
-	deletionsUnchecked  bool
-	breaksBuild         bool
+	// The remaining fields become caveats in the text, even if the change passes the gate.
+	scaledDown           int // machines that a lower replica count removes
+	changedControllers   []string
+	poolsDependingOnPins []string          // a pin is a pool's own Kubernetes version
+	notCovered           []evaluate.Change // changes outside the scope of the rules
+	excluded             int               // changes that the user excluded
+	onlyInBase           int               // existing pools that the input lacks
+	deletionsUnchecked   bool
+	breaksBuild          bool
 }
 
-// standing is what becomes of the run.
-type standing int
+// runStatus says whether the run passes, and if not, why.
+type runStatus int
 
 const (
-	ungated    standing = iota // it passes, and no limit is set
-	allowed                    // it passes the limits
-	incomplete                 // --require-complete or a bug fails it
-	failed                     // a finding fails it
-	blocked                    // the gate fails it
+	ungated    runStatus = iota // it passes, and no limit is set
+	allowed                     // it passes the limits
+	incomplete                  // --require-complete or a bug fails it
+	failed                      // a finding fails it
+	blocked                     // the gate fails it
 )
 
-// basis is what a claim that nothing rolls rests on.
-type basis int
+// noRolloutReason says why nothing rolls, if that is the verdict.
+type noRolloutReason int
 
 const (
-	compared basis = iota
-	noPools
-	nothingExists
-	nothingDiffers
+	compared       noRolloutReason = iota // the pools were compared
+	noPools                               // there were no pools to compare
+	nothingExists                         // --base none
+	nothingDiffers                        // the git revisions are the same
 )
 
-// VerdictOf is computed once for a sealed document.
+// VerdictOf returns the verdict of a report. After Seal, it is computed only once.
 func VerdictOf(d *Check) *Verdict {
 	if d.verdict != nil {
 		return d.verdict()
 	}
-	return d.judge()
+	return d.computeVerdict()
 }
 
-func (d *Check) judge() *Verdict {
+func (d *Check) computeVerdict() *Verdict {
 	record := coverage.Of(d)
 	v := &Verdict{
-		Impact:             d.impact(),
-		record:             record,
-		unrendered:         len(d.unrendered(true)),
-		unaccounted:        d.unaccounted(),
-		lacksEvidence:      len(record.Gaps(coverage.Rollouts, coverage.Whole)) > 0,
-		unreadParts:        len(record.Gaps(coverage.Rollouts, coverage.Part)),
-		unreadFiles:        d.unreadFiles(),
-		controllers:        advisory.Changed(d.Result.Findings),
-		pinned:             d.restingOnPins(),
-		notCovered:         d.disposed(evaluate.NotCovered),
-		excluded:           len(d.disposed(evaluate.Excluded)),
-		deletionsUnchecked: d.deletionsUnchecked,
-		onlyInBase:         d.onlyInBase,
-		breaksBuild:        d.breaksBuild,
+		Impact:               d.impact(),
+		coverage:             record,
+		unrendered:           len(d.unrendered(changedUnits)),
+		unaccounted:          d.unaccounted(),
+		lacksEssentialInput:  len(record.Gaps(coverage.Rollouts, coverage.Whole)) > 0,
+		unreadParts:          len(record.Gaps(coverage.Rollouts, coverage.Part)),
+		unreadFiles:          d.unreadFiles(),
+		changedControllers:   advisory.Changed(d.Result.Findings),
+		poolsDependingOnPins: d.poolsDependingOnPins(),
+		notCovered:           d.changesWithDisposition(evaluate.NotCovered),
+		excluded:             len(d.changesWithDisposition(evaluate.Excluded)),
+		deletionsUnchecked:   d.deletionsUnchecked,
+		onlyInBase:           d.onlyInBase,
+		breaksBuild:          d.breaksBuild,
 	}
-	v.replacements = d.replacements(v.Impact[rollout.Yes])
+	v.replacements = d.countRepeatedReplacements(v.Impact[rollout.Yes])
 	v.unknown = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
 	v.unknownEmpty = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
 	v.missing = d.findMissing(v.unknown, v.unaccounted)
@@ -122,28 +127,31 @@ func (d *Check) judge() *Verdict {
 	for i := range d.NodePools {
 		v.scaledDown += d.NodePools[i].ScaledDown
 	}
+
 	switch {
 	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
-		v.basis = noPools
+		v.noRolloutReason = noPools
 	case record.Lacks(coverage.Rollouts):
-		v.basis = noPools
+		v.noRolloutReason = noPools
 	case d.New:
-		v.basis = nothingExists
+		v.noRolloutReason = nothingExists
 	case d.nothingDiffers:
-		v.basis = nothingDiffers
+		v.noRolloutReason = nothingDiffers
 	}
-	v.findStanding(d)
+
+	v.setStatus(d)
 	v.failedChecks = findFailedChecks(d.Findings(), v.severity)
-	v.findRefusals(d)
-	v.readFindings(d.Findings())
-	if d.FailOn == "never" && v.standing >= failed {
+	v.setRefusals(d)
+	v.applyFindings(d.Findings())
+	if d.FailOn == "never" && v.status >= failed {
 		v.waived = d.outcome(d.FailOn).Status == coverage.Passed
 	}
 	return v
 }
 
-// findStanding tells of errors even under --fail-on never.
-func (v *Verdict) findStanding(d *Check) {
+// setStatus sets the status from the findings and notes. It treats --fail-on never like the default, so
+// that the verdict still mentions errors.
+func (v *Verdict) setStatus(d *Check) {
 	failOn := d.FailOn
 	if failOn == "" || failOn == "never" {
 		failOn = string(model.Error)
@@ -152,13 +160,13 @@ func (v *Verdict) findStanding(d *Check) {
 	switch outcome := d.outcome(failOn); {
 	case len(outcome.Findings) > 0:
 		worst := slices.MinFunc(outcome.Findings, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
-		v.standing = failed
+		v.status = failed
 		v.severity = worst.Severity
-		v.failing = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity }))
+		v.failingCount = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity }))
 	case outcome.Status != coverage.Passed:
-		v.standing = incomplete
+		v.status = incomplete
 	case d.gated:
-		v.standing = allowed
+		v.status = allowed
 	}
 }
 
@@ -166,17 +174,18 @@ func (d *Check) outcome(failOn string) coverage.Outcome {
 	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Judge(d.Findings(), d.NotEvaluated())
 }
 
-// findRefusals counts Clusters apart from their pools, which a changed class may roll all the same.
-func (v *Verdict) findRefusals(d *Check) {
+// setRefusals collects what admission rejects. A Cluster counts even if its pools roll, which a changed
+// ClusterClass can cause.
+func (v *Verdict) setRefusals(d *Check) {
 	clusters := map[string]bool{}
-	named := map[model.ObjectRef]bool{}
+	counted := map[model.ObjectRef]bool{}
 	addCluster := func(r rollout.Rollout) {
 		clusters[OwnerName(r)] = true
-		named[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
+		counted[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
 	}
 	for _, r := range v.Impact[rollout.Refused] {
 		addCluster(r)
-		named[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+		counted[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
 	}
 	for _, c := range d.Clusters {
 		if c.Refused && c.Stuck == "" {
@@ -184,13 +193,14 @@ func (v *Verdict) findRefusals(d *Check) {
 		}
 	}
 	v.refusedClusters = len(clusters)
+
 	for _, f := range d.Findings() {
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue
 		}
 		ref := model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}
-		if !named[ref] {
-			named[ref] = true
+		if !counted[ref] {
+			counted[ref] = true
 			v.refusedObjects = append(v.refusedObjects, ref)
 		}
 	}
@@ -199,15 +209,15 @@ func (v *Verdict) findRefusals(d *Check) {
 // startRules report an error if the new machines of a rollout would not start.
 var startRules = []string{kubeflags.Rule, kubeflags.ValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
 
-func (v *Verdict) readFindings(findings []*model.Finding) {
+func (v *Verdict) applyFindings(findings []*model.Finding) {
 	for _, f := range findings {
-		if isUnknown(f) {
-			v.gateLacksEvidence = true
+		if isUnknownRolloutFinding(f) {
+			v.gateReportsUnknown = true
 		}
 		switch {
 		case f.Suppressed != nil:
 		case gate.Enforces(f.Rule):
-			v.standing = blocked
+			v.status = blocked
 		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
 			v.cannotStart = true
 		case f.Rule == drain.BlockedRule:
@@ -218,20 +228,19 @@ func (v *Verdict) readFindings(findings []*model.Finding) {
 	}
 }
 
-// mayReachAnyPool is true after a change that was not evaluated: the rules cannot tell which
-// pools it reaches.
+// mayReachAnyPool reports whether something was not evaluated that could affect any pool.
 func (v *Verdict) mayReachAnyPool() bool {
-	return len(v.unaccounted)+v.unrendered > 0 || v.lacksEvidence
+	return len(v.unaccounted)+v.unrendered > 0 || v.lacksEssentialInput
 }
 
-// hasUnknownParts reports whether a certain pool, change or unit has no answer.
+// hasUnknownParts reports whether a specific pool, change or unit could not be evaluated.
 func (v *Verdict) hasUnknownParts() bool {
 	return len(v.unknown)+len(v.unaccounted)+v.unrendered > 0
 }
 
-// mayRoll reports whether machines may roll beside those that are known to.
+// mayRoll reports whether machines may roll besides those that are known to.
 func (v *Verdict) mayRoll() bool {
-	return len(v.unknown) > 0 || v.mayReachAnyPool() || v.gateLacksEvidence
+	return len(v.unknown) > 0 || v.mayReachAnyPool() || v.gateReportsUnknown
 }
 
 func mayBeDeleted(r rollout.Rollout) bool {

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// failedChecks are the failures that are not about what a change does to machines.
+// failedChecks are the failures of lint and render-version, which are not about rollouts.
 type failedChecks struct {
 	// texts name each kind of failure once. count is the number of their findings.
 	texts []string

@@ -15,11 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// String is the verdict in one line. It is empty if there is nothing to tell.
+// String returns the verdict in one line. It is empty if there is nothing to report.
 func (v *Verdict) String() string {
 	text := v.summary(Extent)
-	if v.standing == blocked {
-		text = display.Joined(": ", "not allowed", text)
+	if v.status == blocked {
+		text = display.JoinNonEmpty(": ", "not allowed", text)
 	}
 	if v.waived && text != "" {
 		text += "; passes only because of --fail-on never"
@@ -27,110 +27,114 @@ func (v *Verdict) String() string {
 	return text
 }
 
-// lastLine names the pools while they are few: "rolls 6 machines: shop/control-plane (3), shop/md-0 (3)".
+// lastLine returns the verdict for the end of the output. It names the pools if they are few: "rolls 6
+// machines: shop/control-plane (3), shop/md-0 (3)".
 func (v *Verdict) lastLine() string {
 	text := v.summary(func(list []rollout.Rollout) string {
 		switch {
-		case len(list) > longLane:
+		case len(list) > maxListed:
 			return Extent(list)
-		case v.standing == blocked: // the report has counted the machines twice by now
-			return summed(list)
+		case v.status == blocked: // the report has already counted the machines twice
+			return namesWithSizes(list)
 		}
-		return machines(list) + ": " + summed(list)
+		return machineCountText(list) + ": " + namesWithSizes(list)
 	})
-	if v.standing == blocked {
-		return display.Joined(": ", "not allowed", text)
+	if v.status == blocked {
+		return display.JoinNonEmpty(": ", "not allowed", text)
 	}
 	return text
 }
 
-// NextStep supplies the first thing that an unknown verdict lacks. It is empty for any other
+// NextStep says how to supply the first input that an unknown verdict lacks. It is empty for any other
 // verdict, and once the change is approved.
 func (v *Verdict) NextStep() string {
-	if v.standing == allowed {
+	if v.status == allowed {
 		return ""
 	}
-	return v.missing.step
+	return v.missing.remedy
 }
 
-// Assumption is what the verdict rests on and the input cannot show. It is empty if there is nothing.
+// Assumption returns a sentence if the verdict assumes that Cluster API honors pins (per-pool
+// Kubernetes versions), or else "".
 func (v *Verdict) Assumption() string {
-	if len(v.pinned) == 0 {
+	if len(v.poolsDependingOnPins) == 0 {
 		return ""
 	}
 
-	pins := "the pin of " + v.pinned[0]
-	if len(v.pinned) > 1 {
-		pins = "the pins of " + display.Count(len(v.pinned), "pool")
+	pins := "the pin of " + v.poolsDependingOnPins[0]
+	if len(v.poolsDependingOnPins) > 1 {
+		pins = "the pins of " + display.Count(len(v.poolsDependingOnPins), "pool")
 	}
 	return "Cluster API honors " + pins + ". No release does: it refuses or ignores the field."
 }
 
-// Guide is the address of the page for an author whom the gate blocks. It is empty for any other.
+// Guide returns the address of the help page if the gate blocks the change, or else "".
 func (v *Verdict) Guide() string {
-	if v.standing != blocked || v.waived {
+	if v.status != blocked || v.waived {
 		return ""
 	}
 	return project.FileURL("docs/guides/blocked.md")
 }
 
-// summary begins with what no approval lifts: a failed check or a refusal. An all-clear begins
-// with whatever else fails the run.
+// summary joins the parts of the verdict. Failed checks and refusals come first, because no approval
+// overrides them. "Nothing rolls" is preceded by whatever else fails the run. The describe function
+// words a list of pools.
 func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 	var now []string
 	if list := v.Impact[Deleted]; len(list) > 0 {
 		now = append(now, "deletes "+describe(list))
 	}
 	if list := v.Impact[rollout.Yes]; len(list) > 0 {
-		now = append(now, "rolls "+describe(list)+v.courseText())
+		now = append(now, "rolls "+describe(list)+v.rolloutWarnings())
 	}
 	later := ""
 	if list := v.Impact[Later]; len(list) > 0 {
 		later = "rolls later " + describe(list)
 	}
 
-	// The record names each incomplete check, unless the verdict has better words for its gaps.
-	untold := v.record
+	// The coverage caveat names each incomplete check. It omits the rollout check if unknownText or
+	// nothingRollsText already says what is missing.
+	unreported := v.coverage
 	if v.mayRoll() {
-		untold = v.record.Without(coverage.Rollouts)
+		unreported = v.coverage.Without(coverage.Rollouts)
 	}
 
 	parts := []string{v.refusalText()}
 	switch {
-	case len(now) > 0, later != "" && v.mayRoll():
+	case len(now) > 0, later != "" && v.mayRoll(): // pools are known to roll
 		parts = slices.Concat(parts, now, []string{later, v.unknownText()})
 	case v.mayRoll():
 		parts = append(parts, v.mayRollText()+v.unknownText())
-	case later != "":
+	case later != "": // only scheduled rollouts
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later, v.unreadText()}
-	case v.basis != noPools:
-		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.allClear(), v.unreadText()}
-		if v.unreadParts > 0 && v.standing != incomplete {
-			untold = v.record.Without(coverage.Rollouts)
+	case v.noRolloutReason != noPools: // nothing rolls
+		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.nothingRollsText(), v.unreadText()}
+		if v.unreadParts > 0 && v.status != incomplete {
+			unreported = v.coverage.Without(coverage.Rollouts)
 		}
-	case v.record.Caveat() != "":
+	case v.coverage.Caveat() != "": // no pools, and an incomplete check
 		parts = []string{cmp.Or(v.refusalText(), v.failureText())}
 	}
 
-	if v.standing == incomplete {
-		parts = slices.Insert(parts, 0, untold.Caveat())
+	if v.status == incomplete {
+		parts = slices.Insert(parts, 0, unreported.Caveat())
 	} else {
-		parts = append(parts, untold.Caveat())
+		parts = append(parts, unreported.Caveat())
 	}
 
 	parts = slices.Concat(v.failedChecks.texts, parts, v.caveats())
 	if v.cannotDrain {
 		parts = append(parts, "a drain cannot finish")
 	}
-	return display.Joined("; ", parts...)
+	return display.JoinNonEmpty("; ", parts...)
 }
 
-// mayRollText leads to the reason for an unknown answer. It warns where the run passes all the same.
+// mayRollText returns the words that introduce an unknown verdict. They warn if the run passes anyway.
 func (v *Verdict) mayRollText() string {
 	switch {
-	case v.standing == ungated:
+	case v.status == ungated:
 		return "machines may roll, and no gate is set: "
-	case v.standing == allowed:
+	case v.status == allowed:
 		return "machines may roll, which is allowed: "
 	case v.waived:
 		return "machines may roll: "
@@ -149,21 +153,21 @@ func (v *Verdict) refusalText() string {
 	if clusters+objects == "" {
 		return ""
 	}
-	return "the change would be refused for " + display.Joined(" and ", clusters, objects)
+	return "the change would be refused for " + display.JoinNonEmpty(" and ", clusters, objects)
 }
 
 func (v *Verdict) failureText() string {
 	switch {
-	case v.failing > v.failedChecks.count:
-		return "the change has " + display.Count(v.failing, string(v.severity))
-	case v.standing == incomplete && v.record.Caveat() == "":
+	case v.failingCount > v.failedChecks.count:
+		return "the change has " + display.Count(v.failingCount, string(v.severity))
+	case v.status == incomplete && v.coverage.Caveat() == "":
 		return "not everything was evaluated"
 	}
 	return ""
 }
 
-// courseText says how the rollout would go, where that is a surprise.
-func (v *Verdict) courseText() string {
+// rolloutWarnings says if machines are replaced more than once, or if new machines would not start.
+func (v *Verdict) rolloutWarnings() string {
 	text := ""
 	if v.replacements > 0 {
 		text = ", with "
@@ -178,11 +182,11 @@ func (v *Verdict) courseText() string {
 	return text
 }
 
-// unknownText says what keeps the verdict from being complete.
+// unknownText names what could not be evaluated.
 func (v *Verdict) unknownText() string {
 	var parts []string
-	if pools := strings.Join(unknownPools(v.unknown, ""), ", "); pools != "" {
-		parts = append(parts, display.Joined(": ", pools, v.missing.explaining(forPool)))
+	if pools := strings.Join(unknownPoolTexts(v.unknown, ""), ", "); pools != "" {
+		parts = append(parts, display.JoinNonEmpty(": ", pools, v.missing.descriptionFor(forPool)))
 	}
 	if len(v.unaccounted) > 0 {
 		parts = append(parts, display.SomeOf(v.unaccounted, 1, evaluate.Change.Title)+" could not be evaluated")
@@ -196,14 +200,15 @@ func (v *Verdict) unknownText() string {
 	}
 
 	if !v.hasUnknownParts() && v.mayRoll() {
-		return cmp.Or(v.missing.explaining(forInput), "input is missing")
+		return cmp.Or(v.missing.descriptionFor(forInput), "input is missing")
 	}
 	return strings.Join(parts, ", ")
 }
 
-// unrenderedText tells of the first changed unit that was not rendered, and counts the others.
+// unrenderedText names the first changed unit (such as a HelmRelease) that was not rendered, and counts
+// the others.
 func (v *Verdict) unrenderedText() string {
-	first := v.missing.explaining(forUnit)
+	first := v.missing.descriptionFor(forUnit)
 	switch {
 	case first == "":
 		return display.Count(v.unrendered, "changed unit") + " could not be rendered"
@@ -213,14 +218,14 @@ func (v *Verdict) unrenderedText() string {
 	return first
 }
 
-func unknownPools(list []rollout.Rollout, attribute string) []string {
+func unknownPoolTexts(list []rollout.Rollout, suffix string) []string {
 	var parts []string
 	for _, same := range lists.Groups(list, func(r rollout.Rollout) [2]bool { return [2]bool{mayBeDeleted(r), r.Kind == "Cluster"} }) {
 		noun := "pool"
 		if same[0].Kind == "Cluster" {
 			noun = "Cluster"
 		}
-		if text := display.Count(len(same), noun) + attribute; mayBeDeleted(same[0]) {
+		if text := display.Count(len(same), noun) + suffix; mayBeDeleted(same[0]) {
 			parts = slices.Insert(parts, 0, text+" may be deleted")
 		} else {
 			parts = append(parts, text+" could not be evaluated")
@@ -229,33 +234,34 @@ func unknownPools(list []rollout.Rollout, attribute string) []string {
 	return parts
 }
 
-// allClear says that nothing rolls, with the limits of that claim.
-func (v *Verdict) allClear() string {
+// nothingRollsText says that nothing rolls, with the limits of that claim.
+func (v *Verdict) nothingRollsText() string {
 	switch {
 	case v.unreadParts > 0:
 		return "nothing rolls in what could be read; " + display.Count(v.unreadParts, "part") + " of the input could not"
-	case len(v.controllers) > 0:
+	case len(v.changedControllers) > 0:
 		return "nothing rolls" + asFarAsKnown
 	case v.onlyInBase > 0:
 		return "nothing rolls in the input, which lacks " + display.Count(v.onlyInBase, "pool") + " of the base"
-	case v.basis == nothingExists:
+	case v.noRolloutReason == nothingExists:
 		return "nothing rolls, since --base none says that nothing exists yet"
-	case v.basis == nothingDiffers:
+	case v.noRolloutReason == nothingDiffers:
 		return "nothing rolls, since nothing differs from the base revision"
 	}
 	return "nothing rolls"
 }
 
-// countsUnread reports whether the summary has an unreadText.
-func (v *Verdict) countsUnread() bool {
+// mentionsUnreadFiles reports whether the summary includes unreadText.
+func (v *Verdict) mentionsUnreadFiles() bool {
 	rollsNow := len(v.Impact[Deleted])+len(v.Impact[rollout.Yes]) > 0
 	if rollsNow || v.mayRoll() {
 		return false
 	}
-	return v.unreadFiles > 0 && v.basis != noPools
+	return v.unreadFiles > 0 && v.noRolloutReason != noPools
 }
 
-// unreadText follows an all-clear: a script may do anything with a file that no unit reads.
+// unreadText counts the changed files that no unit reads. It qualifies "nothing rolls", because a
+// script could apply such a file.
 func (v *Verdict) unreadText() string {
 	switch v.unreadFiles {
 	case 0:
@@ -266,7 +272,8 @@ func (v *Verdict) unreadText() string {
 	return display.Count(v.unreadFiles, "changed file") + " were not read"
 }
 
-// Proviso follows each statement that a Cluster or NodePool keeps its machines.
+// Proviso returns the suffix for each statement that a Cluster or NodePool does not roll: " as far as
+// is known", or "".
 func (v *Verdict) Proviso() string {
 	if v.mayReachAnyPool() {
 		return asFarAsKnown
@@ -275,17 +282,17 @@ func (v *Verdict) Proviso() string {
 }
 
 func (v *Verdict) caveats() []string {
-	parts := unknownPools(v.unknownEmpty, " without machines")
+	parts := unknownPoolTexts(v.unknownEmpty, " without machines")
 	if len(v.unknownFields) > 0 && v.refusalText() == "" {
 		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.Few(lists.Distinct(v.unknownFields), 2)))
 	}
 	if v.scaledDown > 0 {
 		parts = append(parts, "scales down by "+display.Count(v.scaledDown, "machine"))
 	}
-	if len(v.controllers) == 1 {
-		parts = append(parts, "the controller "+v.controllers[0]+" changes")
-	} else if len(v.controllers) > 1 {
-		parts = append(parts, "the controllers "+lists.Few(v.controllers, 2)+" change")
+	if len(v.changedControllers) == 1 {
+		parts = append(parts, "the controller "+v.changedControllers[0]+" changes")
+	} else if len(v.changedControllers) > 1 {
+		parts = append(parts, "the controllers "+lists.Few(v.changedControllers, 2)+" change")
 	}
 	if len(v.notCovered) > 0 {
 		parts = append(parts, "not covered: "+display.SomeOf(v.notCovered, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))

@@ -14,13 +14,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/printer"
 )
 
-// ConfigMapKey is where a ConfigMap has the report, as JSON in gzip.
+// ConfigMapKey is the key under which a ConfigMap stores the report, as gzipped JSON.
 const ConfigMapKey = "report.json.gz"
 
-// ReportLabel of a ConfigMap with a report names the command.
+// ReportLabel is the label of a stored report. Its value names the command.
 const ReportLabel = "rollout-pin.dev/report"
 
-// maxConfigMap is what the API server takes, less some room for the rest.
+// maxConfigMap is the API server's limit in bytes, less some room for metadata.
 const maxConfigMap = 1<<20 - 1<<12
 
 // ConfigMap writes a ConfigMap that holds the report for "report merge".
@@ -36,13 +36,13 @@ func ConfigMap(w io.Writer, doc document.Document, c document.Context) error {
 	if zipped.Len() > maxConfigMap {
 		return fmt.Errorf("the report has %d bytes in gzip and a ConfigMap holds %d: use more shards", zipped.Len(), maxConfigMap)
 	}
-	var owners []fields
+	var owners []jsonObject
 	if c.Owner.UID != "" {
-		owners = []fields{{"apiVersion": "batch/v1", "kind": "Job", "name": c.Owner.Name, "uid": c.Owner.UID}}
+		owners = []jsonObject{{"apiVersion": "batch/v1", "kind": "Job", "name": c.Owner.Name, "uid": c.Owner.UID}}
 	}
-	data, err := yaml.Marshal(fields{
+	data, err := yaml.Marshal(jsonObject{
 		"apiVersion": "v1", "kind": "ConfigMap", "binaryData": map[string][]byte{ConfigMapKey: zipped.Bytes()},
-		"metadata": fields{"name": policyName(doc.Command()) + shardSuffix(doc), "labels": managed(doc.Command()), "ownerReferences": owners}.known(),
+		"metadata": jsonObject{"name": policyName(doc.Command()) + shardSuffix(doc), "labels": reportLabels(doc.Command()), "ownerReferences": owners}.withoutEmpty(),
 	})
 	if err != nil {
 		return fmt.Errorf("encode report: %w", err)
@@ -51,7 +51,7 @@ func ConfigMap(w io.Writer, doc document.Document, c document.Context) error {
 	return err
 }
 
-// shardSuffix tells the objects of shards apart.
+// shardSuffix returns a suffix such as "-3" that gives each shard's report its own name.
 func shardSuffix(doc document.Document) string {
 	if d, ok := doc.(*explain.Explain); ok && d.Shard != nil {
 		return "-" + strconv.Itoa(d.Shard.Index)

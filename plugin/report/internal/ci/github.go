@@ -14,33 +14,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Escapes of GitHub workflow commands: in messages, and in properties, where
-// more characters separate.
+// Escapes for the messages and for the properties of GitHub workflow commands.
 var (
 	githubData     = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
 	githubProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-// githubLimit is how many annotations of a level GitHub takes from one step; it drops
-// the others without a word.
+// githubLimit is how many annotations of one level GitHub accepts from a step. It silently drops the
+// others.
 const githubLimit = 10
 
 // annotation is a workflow command that shows in a pull request.
 type annotation struct {
 	level       string
-	place       []string
+	location    []string
 	title, text string
 }
 
-// GitHub writes an annotation for each finding that counts, the worst first, and
-// for what is missing.
+// GitHub writes an annotation for each unsuppressed finding, the worst first, and for each check that
+// was not evaluated.
 func GitHub(w io.Writer, doc document.Document, c document.Context) error {
-	open := lists.Filter(worstFirst(doc.Findings()), func(f *model.Finding) bool { return f.Suppressed == nil })
-	findings := lists.Map(open, func(f *model.Finding) annotation {
-		return annotation{githubLevel(f.Severity), githubPlace(doc, f, c), f.Rule, githubText(f)}
+	unsuppressed := lists.Filter(worstFirst(doc.Findings()), func(f *model.Finding) bool { return f.Suppressed == nil })
+	findings := lists.Map(unsuppressed, func(f *model.Finding) annotation {
+		return annotation{githubLevel(f.Severity), githubLocation(doc, f, c), f.Rule, githubText(f)}
 	})
-	for _, a := range within(findings, document.Notes(doc.NotEvaluated(), c.Style)) {
-		properties := slices.Concat(a.place, []string{"title=" + githubProperty.Replace(display.Clean(a.title))})
+	for _, a := range fitGitHubLimit(findings, document.Notes(doc.NotEvaluated(), c.Style)) {
+		properties := slices.Concat(a.location, []string{"title=" + githubProperty.Replace(display.Clean(a.title))})
 		if _, err := fmt.Fprintf(w, "::%s %s::%s\n", a.level, strings.Join(properties, ","), githubData.Replace(a.text)); err != nil {
 			return err
 		}
@@ -48,9 +47,9 @@ func GitHub(w io.Writer, doc document.Document, c document.Context) error {
 	return nil
 }
 
-// within keeps what GitHub shows. Where it is too much, one annotation names all that
-// could not be evaluated, and one says how many findings are left out.
-func within(findings []annotation, notes []document.Note) []annotation {
+// fitGitHubLimit returns the annotations for findings and notes. If GitHub would drop some, the notes
+// are combined into one annotation, and another counts the omitted findings.
+func fitGitHubLimit(findings []annotation, notes []document.Note) []annotation {
 	room := map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(notes)}
 	for _, a := range findings {
 		room[a.level]--
@@ -58,33 +57,35 @@ func within(findings []annotation, notes []document.Note) []annotation {
 	if min(room["error"], room["warning"], room["notice"]) >= 0 {
 		return append(findings, lists.Map(notes, noteAnnotation)...)
 	}
-	missing := inOne(notes)
+
+	missing := combineNotes(notes)
 	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(missing) - 1}
 	var out []annotation
-	left := map[string]int{}
+	omitted := map[string]int{}
 	for _, a := range findings {
 		if room[a.level]--; room[a.level] >= 0 {
 			out = append(out, a)
 		} else {
-			left[a.level]++
+			omitted[a.level]++
 		}
 	}
+
 	out = append(out, missing...)
-	if len(left) == 0 {
+	if len(omitted) == 0 {
 		return out
 	}
 	text := fmt.Sprintf("left out, because GitHub shows %d annotations of a level: %s, %s, %s; the other formats have them all",
-		githubLimit, display.Count(left["error"], "error"), display.Count(left["warning"], "warning"), display.Count(left["notice"], "info"))
+		githubLimit, display.Count(omitted["error"], "error"), display.Count(omitted["warning"], "warning"), display.Count(omitted["notice"], "info"))
 	return append(out, annotation{"notice", nil, "more findings", text})
 }
 
 func noteAnnotation(n document.Note) annotation {
-	text := display.Joined(": ", document.About(n.Object, "")+n.Places.String(), display.Clean(n.Because))
-	return annotation{"notice", nil, "not evaluated: " + n.ID, display.Joined("\n", text, display.Clean(n.How))}
+	text := display.JoinNonEmpty(": ", document.About(n.Object, "")+n.Places.String(), display.Clean(n.Because))
+	return annotation{"notice", nil, "not evaluated: " + n.ID, display.JoinNonEmpty("\n", text, display.Clean(n.How))}
 }
 
-// inOne names all missing evidence in one annotation.
-func inOne(missing []document.Note) []annotation {
+// combineNotes returns at most one annotation, which names all notes.
+func combineNotes(missing []document.Note) []annotation {
 	if len(missing) < 2 {
 		return lists.Map(missing, noteAnnotation)
 	}
@@ -113,8 +114,8 @@ func githubLevel(s model.Severity) string {
 	return string(s)
 }
 
-// githubPlace is file, line and column, as far as they are known.
-func githubPlace(doc document.Document, f *model.Finding, c document.Context) []string {
+// githubLocation returns the properties for file, line and column, as far as they are known.
+func githubLocation(doc document.Document, f *model.Finding, c document.Context) []string {
 	if f.File == "" {
 		return nil
 	}
@@ -129,7 +130,7 @@ func githubPlace(doc document.Document, f *model.Finding, c document.Context) []
 }
 
 func githubText(f *model.Finding) string {
-	text := display.Joined(": ", document.About(f.Object, f.Subject), display.Clean(f.Message))
+	text := display.JoinNonEmpty(": ", document.About(f.Object, f.Subject), display.Clean(f.Message))
 	if len(f.Path) > 0 {
 		text += "\nflow: " + display.Clean(strings.Join(f.Path, " -> "))
 	}

@@ -12,10 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// JUnit writes one suite: a test case for the run itself, so that a clean
-// run is no empty suite, and one for each finding and each piece of missing
-// evidence. What fails the run is a failure; findings below the threshold pass
-// with their text; what is suppressed or not evaluated is skipped.
+// JUnit writes one test suite. It has a test case for the run itself, so that it is never empty, and
+// one for each finding and each "not evaluated" note. A finding that fails the run is a failure, and
+// other findings pass. Suppressed findings and notes are skipped.
 func JUnit(w io.Writer, doc document.Document, c document.Context) error {
 	suite := junit.Testsuite{Name: "rollout-pin " + doc.Command(), Time: "0.000"}
 	suite.AddTestcase(junitRun(doc))
@@ -33,7 +32,7 @@ func JUnit(w io.Writer, doc document.Document, c document.Context) error {
 	return suites.WriteXML(w)
 }
 
-// junitRun tells whether the run was able to judge at all.
+// junitRun returns the test case for the run itself, which has an error after an internal error.
 func junitRun(doc document.Document) junit.Testcase {
 	tc := junit.Testcase{Classname: "rollout-pin", Name: doc.Command() + " ran", Time: "0.000"}
 	for _, n := range doc.NotEvaluated() {
@@ -81,7 +80,7 @@ func junitClass(o *model.ObjectRef, file string) string {
 	return "rollout-pin"
 }
 
-// junitText is what the page for people says about the finding.
+// junitText returns the finding as -o wide prints it.
 func junitText(f *model.Finding) string {
 	p := &display.Page{Style: display.Style{Wide: true}}
 	document.WriteFinding(p, document.Entry{Finding: *f})

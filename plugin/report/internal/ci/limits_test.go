@@ -46,7 +46,7 @@ func TestSARIFShowsTheWorst(t *testing.T) {
 	require.Len(t, results, sarifLimit)
 	assert.Equal(t, "error", results[0].Level)
 	last := results[sarifLimit-1]
-	assert.Equal(t, leftOutRule, last.RuleID)
+	assert.Equal(t, omittedFindingsRule, last.RuleID)
 	assert.Equal(t, "warning", last.Level)
 	assert.Contains(t, last.Message.Text, "12 more findings are left out")
 }

@@ -19,25 +19,25 @@ import (
 
 // Markdown writes a section for a pull request or a job summary.
 func Markdown(w io.Writer, doc document.Document, c document.Context) error {
-	open := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
+	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
 	suppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed != nil })
 	m := &markdown{Context: c}
 	m.printf("### rollout-pin %s\n\n", escapeMarkdown(doc.Command()))
 	if d, ok := doc.(*check.Check); ok {
-		m.check(d)
+		m.writeCheck(d)
 		_, err := io.WriteString(w, m.String())
 		return err
 	}
 	switch d := doc.(type) {
 	case *explain.Explain:
-		m.explain(d)
+		m.writeExplain(d)
 	case *merge.Joined:
-		m.explain(&d.Explain)
+		m.writeExplain(&d.Explain)
 	}
-	m.count(open)
-	m.table(open)
-	m.missing(doc.NotEvaluated())
-	m.suppressed(suppressed)
+	m.writeCounts(unsuppressed)
+	m.writeFindings(unsuppressed)
+	m.writeNotEvaluated(doc.NotEvaluated())
+	m.writeSuppressed(suppressed)
 	_, err := io.WriteString(w, m.String())
 	return err
 }
@@ -49,22 +49,22 @@ type markdown struct {
 
 func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, args...) }
 
-func (m *markdown) count(open []*model.Finding) {
-	errors, warnings, infos := model.Count(document.Values(open))
-	if len(open) == 0 {
+func (m *markdown) writeCounts(unsuppressed []*model.Finding) {
+	errors, warnings, infos := model.Count(document.Values(unsuppressed))
+	if len(unsuppressed) == 0 {
 		m.printf("No findings.\n")
 		return
 	}
 	m.printf("%s, %s, %s\n", display.Count(errors, "error"), display.Count(warnings, "warning"), display.Count(infos, "info"))
 }
 
-func (m *markdown) table(open []*model.Finding) {
-	if len(open) == 0 {
+func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
+	if len(unsuppressed) == 0 {
 		return
 	}
 	m.printf("\n| Severity | Rule | Where | Finding |\n|---|---|---|---|\n")
-	for _, e := range document.Entries(open, m.Style) {
-		m.printf("| %s | %s | %s | %s |\n", markdownSeverity(e.Severity), m.link(e.Rule), m.all(e.Places, e.Object, e.Subject, e.Position), m.what(&e.Finding))
+	for _, e := range document.Entries(unsuppressed, m.Style) {
+		m.printf("| %s | %s | %s | %s |\n", markdownSeverity(e.Severity), m.ruleLink(e.Rule), m.locationsCell(e.Places, e.Object, e.Subject, e.Position), m.messageCell(&e.Finding))
 	}
 }
 
@@ -75,31 +75,31 @@ func markdownSeverity(s model.Severity) string {
 	return escapeMarkdown(string(s))
 }
 
-// link points at the page of a rule that this version knows.
-func (m *markdown) link(id string) string {
+// ruleLink links a rule's id to its documentation, if this version knows the rule.
+func (m *markdown) ruleLink(id string) string {
 	if _, ok := document.RuleOf(m.Context, id); !ok {
 		return escapeMarkdown(id)
 	}
 	return "[" + escapeMarkdown(id) + "](" + RuleURL(id) + ")"
 }
 
-// all names one place, or the first of many.
-func (m *markdown) all(many document.Places, o *model.ObjectRef, subject string, at model.Position) string {
-	if len(many) == 0 {
-		return m.where(o, subject, at)
+// locationsCell names the first few places of a grouped entry, or else the single location.
+func (m *markdown) locationsCell(places document.Places, o *model.ObjectRef, subject string, at model.Position) string {
+	if len(places) == 0 {
+		return m.locationCell(o, subject, at)
 	}
-	for i := range many {
-		many[i].File = document.Relative(m.Context, many[i].File)
+	for i := range places {
+		places[i].File = document.Relative(m.Context, places[i].File)
 	}
-	return "**" + escapeMarkdown(many.String()) + "**<br>" + markdownLines(many.Named(m.Style.Limit))
+	return "**" + escapeMarkdown(places.String()) + "**<br>" + markdownLines(places.Named(m.Style.Limit))
 }
 
-func (m *markdown) where(o *model.ObjectRef, subject string, at model.Position) string {
+func (m *markdown) locationCell(o *model.ObjectRef, subject string, at model.Position) string {
 	at.File = document.Relative(m.Context, at.File)
-	return display.Joined("<br>", escapeMarkdown(document.Place(at)), escapeMarkdown(document.About(o, "")), escapeMarkdown(subject))
+	return display.JoinNonEmpty("<br>", escapeMarkdown(document.Place(at)), escapeMarkdown(document.About(o, "")), escapeMarkdown(subject))
 }
 
-func (m *markdown) what(f *model.Finding) string {
+func (m *markdown) messageCell(f *model.Finding) string {
 	out := escapeMarkdown(f.Message)
 	if len(f.Path) > 0 {
 		out += "<br>Flow: " + escapeMarkdown(strings.Join(f.Path, " → "))
@@ -110,43 +110,43 @@ func (m *markdown) what(f *model.Finding) string {
 	return out
 }
 
-func (m *markdown) missing(list []model.NotEvaluated) {
+func (m *markdown) writeNotEvaluated(list []model.NotEvaluated) {
 	if len(list) == 0 {
 		return
 	}
 	m.printf("\n#### Not evaluated\n\n| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n")
 	for _, n := range document.Notes(list, m.Style) {
-		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.all(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
+		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
 	}
 }
 
-func (m *markdown) suppressed(list []*model.Finding) {
+func (m *markdown) writeSuppressed(list []*model.Finding) {
 	if len(list) == 0 {
 		return
 	}
 	m.printf("\n<details><summary>%s suppressed</summary>\n\n| Rule | Where | Finding | Suppressed |\n|---|---|---|---|\n", display.Count(len(list), "finding"))
 	for _, f := range list {
-		m.printf("| %s | %s | %s | %s |\n", m.link(f.Rule), m.where(f.Object, f.Subject, f.Position), escapeMarkdown(f.Message), escapeMarkdown(document.SuppressedText(f.Suppressed)))
+		m.printf("| %s | %s | %s | %s |\n", m.ruleLink(f.Rule), m.locationCell(f.Object, f.Subject, f.Position), escapeMarkdown(f.Message), escapeMarkdown(document.SuppressedText(f.Suppressed)))
 	}
 	m.printf("\n</details>\n")
 }
 
-// explain tells of every pool that is not Healthy: its cause, and what comes next.
-func (m *markdown) explain(d *explain.Explain) {
+// writeExplain writes a table of the pools that are not Healthy, with the cause and the next step.
+func (m *markdown) writeExplain(d *explain.Explain) {
 	if d.Count() == 0 {
 		return
 	}
-	m.printf("**%s**\n\n", escapeMarkdown(explain.Healths(d)))
+	m.printf("**%s**\n\n", escapeMarkdown(explain.HealthCountsText(d)))
 	var rows strings.Builder
-	unwell := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
-	for _, l := range unwell[:min(len(unwell), explain.ManyPools)] {
-		why, next := l.Tale()
-		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.State + " (" + l.Rollout + ")"} {
+	unhealthy := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
+	for _, pool := range unhealthy[:min(len(unhealthy), explain.ManyPools)] {
+		why, next := pool.WhyAndNext()
+		for _, cell := range []string{pool.Kind + " " + pool.Namespace + "/" + pool.Name, string(pool.Health), pool.State + " (" + pool.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")
 	}
-	if more := len(unwell) - explain.ManyPools; more > 0 {
+	if more := len(unhealthy) - explain.ManyPools; more > 0 {
 		rows.WriteString("| and " + display.Thousands(more) + " more | | | | |\n")
 	}
 	if rows.Len() > 0 {
@@ -168,8 +168,8 @@ var markdownEscapes = strings.NewReplacer(
 // these after it has decoded entities, so only a code span keeps them plain text.
 var autolink = regexp.MustCompile(`[\w./:@#%?=+-]*(?:@\w|#\d|://|(?i:www\.|gh-\d))[\w./:@#%?=+-]*`)
 
-// quotedCode matches a command or a name in backticks, such as our messages have. It stands apart
-// from its neighbours, and holds nothing that could end a table cell or begin a tag.
+// quotedCode matches a command or a name in backticks, as our messages have them. It must be a separate
+// word, and have no character that could end a table cell or begin a tag.
 var quotedCode = regexp.MustCompile("(?:^|[ (])(`[\\w ./:=,{}'-]+`)[.,:;)]?(?: |$)")
 
 // escapeMarkdown keeps text plain, except that quoted code is shown as code.

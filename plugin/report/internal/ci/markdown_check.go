@@ -22,12 +22,12 @@ const (
 	unknownBudget  = 6000
 	notesBudget    = 2000
 	commandBudget  = 4000
-	foldedBudget   = 3750 // four times
+	foldedBudget   = 3750 // for each of the four collapsed sections
 	longestMessage = 600
 )
 
-// check writes the body of a pull request comment.
-func (m *markdown) check(d *check.Check) {
+// writeCheck writes the report of `check` as the body of a pull request comment.
+func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
 	if line := v.String(); line != "" {
 		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
@@ -36,52 +36,55 @@ func (m *markdown) check(d *check.Check) {
 		m.printf("Assumes: %s\n\n", escapeMarkdown(assumption))
 	}
 	if step := v.NextStep(); step != "" {
-		m.printf("Next: %s\n\n", clipped(step))
+		m.printf("Next: %s\n\n", escapeAndClip(step))
 	}
-	sections, rest := v.Impact.Limited(m.Style.Limit)
-	m.within(causesBudget, append(lists.Map(sections, m.section), paragraphs(append(rest, check.Created(d)...))...))
+	sections, omitted := v.Impact.LargestSections(m.Style.Limit)
+	m.writeWithinBudget(causesBudget, append(lists.Map(sections, m.sectionText), paragraphs(append(omitted, check.CreatedLines(d)...))...))
 
-	var errors, others, suppressed []string
+	var errorsAndWarnings, infos, suppressed []string
 	for _, g := range check.RuleGroups(d) {
 		switch rows := m.findingRows(g); {
 		case g[0].Suppressed != nil:
 			suppressed = append(suppressed, rows...)
 		case g[0].Severity == model.Info:
-			others = append(others, rows...)
+			infos = append(infos, rows...)
 		default:
-			errors = append(errors, rows...)
+			errorsAndWarnings = append(errorsAndWarnings, rows...)
 		}
 	}
 	const findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
-	m.count(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
-	m.boundedTable(findingsHead, errorsBudget, errors)
+	m.writeCounts(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
+	m.writeTable(findingsHead, errorsBudget, errorsAndWarnings)
+
 	const notesHead = "| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n"
 	notes := check.BriefNotes(d, m.Style)
-	m.boundedTable("#### Not evaluated\n\n"+notesHead, unknownBudget, lists.Map(notes.Shown, m.noteRow))
+	m.writeTable("#### Not evaluated\n\n"+notesHead, unknownBudget, lists.Map(notes.Shown, m.noteRow))
 	m.printf("\n")
-	m.within(notesBudget, paragraphs(check.CoverageOf(d, m.Style)))
+	m.writeWithinBudget(notesBudget, paragraphs(check.CoverageOf(d, m.Style)))
+
 	if guide := v.Guide(); guide != "" {
 		m.printf("Help: [My pull request is blocked](%s)\n\n", guide)
 	}
+
 	var commands []string
 	for i, command := range d.Approve {
 		// The command is one line that begins with a word, so it cannot close the fence.
 		commands = append(commands, check.ApproveIntro(i)+"\n\n```sh\n"+display.Clean(command)+"\n```\n\n")
 	}
-	m.within(commandBudget, commands)
+	m.writeWithinBudget(commandBudget, commands)
 
-	m.folded("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d))
-	m.folded("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
-	m.folded(display.Count(d.Summary.Infos, "info"), findingsHead, others)
-	m.folded(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, suppressed)
+	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d))
+	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
+	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, infos)
+	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, suppressed)
 }
 
 func (m *markdown) noteRow(n document.Note) string {
-	return tableRow(escapeMarkdown(n.Label()), m.all(n.Places, n.Object, "", model.Position{}), clipped(n.Because), clipped(n.How))
+	return tableRow(escapeMarkdown(n.Label()), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeAndClip(n.Because), escapeAndClip(n.How))
 }
 
-func (m *markdown) section(s check.Section) string {
-	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string { return "- " + f.Label + ": " + clipped(f.Text) + "\n" })
+func (m *markdown) sectionText(s check.Section) string {
+	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string { return "- " + f.Label + ": " + escapeAndClip(f.Text) + "\n" })
 	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
 }
 
@@ -89,41 +92,42 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 	shown := g.Examples(m.Style.Limit)
 	rows, lastFix := make([]string, len(shown)), ""
 	for i, f := range shown {
-		where, what := m.where(f.Object, f.Subject, f.Position), clipped(f.Message)
+		where, what := m.locationCell(f.Object, f.Subject, f.Position), escapeAndClip(f.Message)
 		if more := len(g) - len(shown); more > 0 && i == len(shown)-1 {
 			where += "<br>**and " + display.Thousands(more) + " more**"
 		}
 		if f.Suppressed != nil {
-			what += "<br>**Suppressed** " + clipped(document.SuppressedText(f.Suppressed))
+			what += "<br>**Suppressed** " + escapeAndClip(document.SuppressedText(f.Suppressed))
 		} else if f.Fix != nil && f.Fix.Description != lastFix {
 			lastFix = f.Fix.Description
-			what += "<br>**Fix:** " + clipped(f.Fix.Description)
+			what += "<br>**Fix:** " + escapeAndClip(f.Fix.Description)
 		}
-		rows[i] = tableRow(markdownSeverity(f.Severity), m.link(f.Rule), where, what)
+		rows[i] = tableRow(markdownSeverity(f.Severity), m.ruleLink(f.Rule), where, what)
 	}
 	return rows
 }
 
-// clusterRows say what happens in each affected Cluster, and in which order.
+// clusterRows returns a table row for each affected Cluster or NodePool: what happens, and in which
+// order.
 func clusterRows(d *check.Check) []string {
 	var rows []string
-	for _, s := range check.Outlooks(d) {
+	for _, s := range check.ClusterSummaries(d) {
 		var parts []string
 		for _, o := range check.Outcomes {
-			for _, list := range lists.Groups(s.Which(o.Answer), check.Heading) {
-				parts = append(parts, clipped(check.Heading(list[0])+": "+check.PoolList(list, false)))
+			for _, list := range lists.Groups(s.PoolsWithAnswer(o.Answer), check.Heading) {
+				parts = append(parts, escapeAndClip(check.Heading(list[0])+": "+check.PoolList(list, false)))
 			}
 		}
-		if order := s.Order(); len(order) > 1 && len(parts) > 0 {
-			parts = append(parts, clipped("In this order: "+strings.Join(order, "; ")))
+		if order := s.NumberedSteps(); len(order) > 1 && len(parts) > 0 {
+			parts = append(parts, escapeAndClip("In this order: "+strings.Join(order, "; ")))
 		}
 		if len(parts) > 0 {
-			rows = append(rows, tableRow(clipped(s.Title()), strings.Join(parts, "<br>")))
+			rows = append(rows, tableRow(escapeAndClip(s.Title()), strings.Join(parts, "<br>")))
 		}
 	}
 	for _, n := range d.NodePools {
 		if check.AnswerOf(*verdict.OfNodePool(n).Rollout) != rollout.No {
-			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(display.Joined("; ", check.NodePoolFate(n, ""), strings.Join(check.OtherReasons(n), "; ")))))
+			rows = append(rows, tableRow(escapeAndClip("NodePool "+n.Namespace+"/"+n.Name), escapeAndClip(display.JoinNonEmpty("; ", check.NodePoolVerdictText(n, ""), strings.Join(check.OtherReasons(n), "; ")))))
 		}
 	}
 	return rows
@@ -132,20 +136,20 @@ func clusterRows(d *check.Check) []string {
 func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 
 func paragraphs(texts []string) []string {
-	return lists.Pick(texts, func(text string) (string, bool) { return clipped(text) + "\n\n", text != "" })
+	return lists.Pick(texts, func(text string) (string, bool) { return escapeAndClip(text) + "\n\n", text != "" })
 }
 
-// clipped escapes a text of the input, which may have any length. It cuts between words,
-// since half of a secret would not be masked.
-func clipped(text string) string {
+// escapeAndClip masks, shortens and escapes a text of any length. It cuts between words, since half of
+// a secret would not be recognized and masked.
+func escapeAndClip(text string) string {
 	if text = mask.Text(text); len(text) > longestMessage {
 		text = text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
 	}
 	return escapeMarkdown(text)
 }
 
-// within writes the parts that fit the budget, and counts the others.
-func (m *markdown) within(budget int, parts []string) {
+// writeWithinBudget writes the parts that fit into budget bytes, and counts the others.
+func (m *markdown) writeWithinBudget(budget int, parts []string) {
 	for i, part := range parts {
 		if budget -= len(part); budget < 0 {
 			m.printf("\n%s more did not fit; `-o json` has everything.\n\n", display.Thousands(len(parts)-i))
@@ -155,17 +159,17 @@ func (m *markdown) within(budget int, parts []string) {
 	}
 }
 
-func (m *markdown) boundedTable(head string, budget int, rows []string) {
+func (m *markdown) writeTable(head string, budget int, rows []string) {
 	if len(rows) > 0 {
 		m.printf("\n%s", head)
-		m.within(budget, rows)
+		m.writeWithinBudget(budget, rows)
 	}
 }
 
-func (m *markdown) folded(summary, head string, rows []string) {
+func (m *markdown) writeCollapsedTable(summary, head string, rows []string) {
 	if len(rows) > 0 {
 		m.printf("<details><summary>%s</summary>\n", summary)
-		m.boundedTable(head, foldedBudget, rows)
+		m.writeTable(head, foldedBudget, rows)
 		m.printf("\n</details>\n")
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// policyAPI is one of the APIs that take such reports; their results are the same.
+// policyAPI is a Kubernetes API for policy reports. Both APIs have the same results.
 type policyAPI struct{ version, kind, clusterKind string }
 
 var (
@@ -30,31 +30,35 @@ var (
 // of little more than a megabyte.
 const policyLimit = 1000
 
-// write writes a stream of one report for each namespace and a cluster-wide one for what
-// has none; a run without results writes an empty cluster-wide one. An error is a fail,
-// warnings and infos are warn, what is suppressed is skip, and missing evidence is error:
-// the policy could not be evaluated.
+// write writes a YAML stream with one report for each namespace, and a cluster-wide report for results
+// without a namespace. A run without results writes an empty cluster-wide report.
+//
+// An error becomes "fail", a warning or info "warn", a suppressed finding "skip", and a check that was
+// not evaluated "error".
 func (api policyAPI) write(w io.Writer, doc document.Document) error {
 	findings, missing := map[string][]*model.Finding{}, map[string][]model.NotEvaluated{}
-	spaces := map[string]bool{}
+	namespaces := map[string]bool{}
 	if d, ok := doc.(interface{ Namespaces() []string }); ok {
 		for _, ns := range d.Namespaces() {
-			spaces[reportNamespace(&model.ObjectRef{Namespace: ns})] = true
+			namespaces[reportNamespace(&model.ObjectRef{Namespace: ns})] = true
 		}
 	}
 	for _, f := range doc.Findings() {
 		ns := reportNamespace(f.Object)
-		findings[ns], spaces[ns] = append(findings[ns], f), true
+		findings[ns] = append(findings[ns], f)
+		namespaces[ns] = true
 	}
 	for _, n := range doc.NotEvaluated() {
 		ns := reportNamespace(n.Object)
-		missing[ns], spaces[ns] = append(missing[ns], n), true
+		missing[ns] = append(missing[ns], n)
+		namespaces[ns] = true
 	}
-	if len(spaces) == 0 {
-		spaces[""] = true
+	if len(namespaces) == 0 {
+		namespaces[""] = true
 	}
+
 	var b bytes.Buffer
-	for _, ns := range slices.Sorted(maps.Keys(spaces)) {
+	for _, ns := range slices.Sorted(maps.Keys(namespaces)) {
 		data, err := yaml.Marshal(api.report(doc, ns, policyResults(findings[ns], missing[ns])))
 		if err == nil {
 			data, err = display.SanitizeYAML(data)
@@ -69,18 +73,18 @@ func (api policyAPI) write(w io.Writer, doc document.Document) error {
 	return err
 }
 
-// policyResults has every finding, the worst of very many, and once what is missing for
-// the same reason.
-func policyResults(findings []*model.Finding, missing []model.NotEvaluated) []fields {
+// policyResults returns a result for each finding and for each group of equal notes. Above policyLimit,
+// it keeps the worst findings.
+func policyResults(findings []*model.Finding, missing []model.NotEvaluated) []jsonObject {
 	notes := document.Notes(missing, display.Style{Complete: true})
 	if room := max(policyLimit-len(notes), 1); len(findings) > room {
 		findings = worstFirst(findings)
-		findings = append(findings[:room-1:room-1], leftOut(findings[room-1:], "a report holds "+display.Thousands(policyLimit)+" results"))
+		findings = append(findings[:room-1:room-1], omittedFindingsSummary(findings[room-1:], "a report holds "+display.Thousands(policyLimit)+" results"))
 	}
 	return slices.Concat(lists.Map(findings, policyFinding), lists.Map(notes, policyMissing))
 }
 
-func (api policyAPI) report(doc document.Document, namespace string, results []fields) fields {
+func (api policyAPI) report(doc document.Document, namespace string, results []jsonObject) jsonObject {
 	kind := api.kind
 	if namespace == "" {
 		kind = api.clusterKind
@@ -89,14 +93,13 @@ func (api policyAPI) report(doc document.Document, namespace string, results []f
 	for _, r := range results {
 		summary[r["result"].(string)]++
 	}
-	return fields{
+	return jsonObject{
 		"apiVersion": api.version, "kind": kind, "summary": summary, "results": document.NonNil(results),
-		"metadata": fields{"name": policyName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": managed(doc.Command())}.known(),
+		"metadata": jsonObject{"name": policyName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": reportLabels(doc.Command())}.withoutEmpty(),
 	}
 }
 
-// managed are the labels of objects that hold a report.
-func managed(command string) map[string]string {
+func reportLabels(command string) map[string]string {
 	return map[string]string{"app.kubernetes.io/managed-by": "rollout-pin", ReportLabel: strings.ReplaceAll(command, " ", "-")}
 }
 
@@ -106,8 +109,8 @@ func policyName(command string) string {
 	return "rollout-pin-" + strings.ReplaceAll(command, " ", "-")
 }
 
-// reportNamespace is the namespace of the report for an object: "" also for
-// names that no API server would take.
+// reportNamespace returns the namespace of the report for an object. It is "" if the object has no
+// valid namespace.
 func reportNamespace(o *model.ObjectRef) string {
 	if o == nil || len(validation.IsDNS1123Label(o.Namespace)) > 0 {
 		return ""
@@ -115,7 +118,7 @@ func reportNamespace(o *model.ObjectRef) string {
 	return o.Namespace
 }
 
-func policyFinding(f *model.Finding) fields {
+func policyFinding(f *model.Finding) jsonObject {
 	result := "warn"
 	switch {
 	case f.Suppressed != nil:
@@ -124,26 +127,26 @@ func policyFinding(f *model.Finding) fields {
 		result = "fail"
 	}
 	group, _, _ := strings.Cut(f.Rule, "/")
-	out := fields{
+	out := jsonObject{
 		"rule": display.Clean(f.Rule), "severity": policySeverity(f.Severity), "resources": resources(f.Object), "properties": policyProperties(f),
-	}.known()
-	return out.with(fields{"source": "rollout-pin", "policy": display.Clean(group), "result": result, "scored": result == "fail", "message": display.Clean(f.Message)})
+	}.withoutEmpty()
+	return out.with(jsonObject{"source": "rollout-pin", "policy": display.Clean(group), "result": result, "scored": result == "fail", "message": display.Clean(f.Message)})
 }
 
-func policyMissing(n document.Note) fields {
+func policyMissing(n document.Note) jsonObject {
 	all := resources(n.Object)
 	for _, p := range n.Places {
 		all = append(all, resources(p.Object)...)
 	}
-	out := fields{
+	out := jsonObject{
 		"rule": display.Clean(n.ID), "resources": all,
-		"properties": fields{"evidence": display.Clean(n.ID), "rules": display.Clean(strings.Join(n.Rules, " ")), "how": display.Clean(n.How)}.known(),
-	}.known()
-	return out.with(fields{"source": "rollout-pin", "policy": "not-evaluated", "result": "error", "scored": false, "message": display.Clean(n.Because)})
+		"properties": jsonObject{"evidence": display.Clean(n.ID), "rules": display.Clean(strings.Join(n.Rules, " ")), "how": display.Clean(n.How)}.withoutEmpty(),
+	}.withoutEmpty()
+	return out.with(jsonObject{"source": "rollout-pin", "policy": "not-evaluated", "result": "error", "scored": false, "message": display.Clean(n.Because)})
 }
 
-// policySeverity uses the words that every release of the API takes; the first ones of
-// v1alpha2 know no "info".
+// policySeverity returns a severity that every release of the API accepts. Early releases of v1alpha2
+// have no "info".
 func policySeverity(s model.Severity) string {
 	switch s {
 	case model.Error:
@@ -164,8 +167,8 @@ func resources(o *model.ObjectRef) []model.ObjectRef {
 }
 
 // policyProperties holds what the API has no field for.
-func policyProperties(f *model.Finding) fields {
-	p := fields{"fingerprint": f.Fingerprint(), "subject": display.Clean(f.Subject), "field": display.Clean(f.Field), "file": display.Clean(f.File)}
+func policyProperties(f *model.Finding) jsonObject {
+	p := jsonObject{"fingerprint": f.Fingerprint(), "subject": display.Clean(f.Subject), "field": display.Clean(f.Field), "file": display.Clean(f.File)}
 	if f.Line > 0 {
 		p["line"] = strconv.Itoa(f.Line)
 	}
@@ -175,7 +178,7 @@ func policyProperties(f *model.Finding) fields {
 	if f.Suppressed != nil {
 		p["suppressed"] = display.Clean(document.SuppressedText(f.Suppressed))
 	}
-	return p.known()
+	return p.withoutEmpty()
 }
 
 // PolicyReport writes the reports of the Kubernetes policy working group.
@@ -183,7 +186,7 @@ func PolicyReport(w io.Writer, doc document.Document, _ document.Context) error 
 	return policyReports.write(w, doc)
 }
 
-// OpenReports writes those of its successor, OpenReports.
+// OpenReports writes the reports of OpenReports, the successor of PolicyReport.
 func OpenReports(w io.Writer, doc document.Document, _ document.Context) error {
 	return openReports.write(w, doc)
 }

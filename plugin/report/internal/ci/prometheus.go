@@ -22,7 +22,10 @@ func Prometheus(w io.Writer, doc document.Document, _ document.Context) error {
 	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == document.UnreachableContext })
 	for i := range r.Pools {
 		p := &r.Pools[i]
-		p.Context, p.Namespace, p.Name, p.Cluster = display.Clean(p.Context), display.Clean(p.Namespace), display.Clean(p.Name), display.Clean(p.Cluster)
+		p.Context = display.Clean(p.Context)
+		p.Namespace = display.Clean(p.Namespace)
+		p.Name = display.Clean(p.Name)
+		p.Cluster = display.Clean(p.Cluster)
 	}
 	for _, f := range d.Findings() {
 		if f.Suppressed == nil {

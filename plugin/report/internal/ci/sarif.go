@@ -18,54 +18,54 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// RuleURL is the page of a rule.
+// RuleURL returns the address of a rule's documentation.
 func RuleURL(id string) string { return project.FileURL("docs/rules/" + id + ".md") }
 
-// SARIF writes SARIF 2.1.0 with one run. Missing evidence becomes
-// notifications of the invocation, so that it is never taken for a pass.
+// SARIF writes SARIF 2.1.0 with one run. Checks that were not evaluated become notifications of the
+// invocation, so that they are never taken for a pass.
 func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 	findings, rules := doc.Findings(), ruleIDs(doc)
-	descriptors := lists.Map(rules, func(id string) fields { return descriptor(c, id) })
+	descriptors := lists.Map(rules, func(id string) jsonObject { return ruleDescriptor(c, id) })
 	if len(findings) > sarifLimit {
 		findings = worstFirst(findings)
-		last := findings[sarifLimit-1:]
-		findings = append(findings[:sarifLimit-1:sarifLimit-1], leftOut(last, "code scanning shows "+display.Thousands(sarifLimit)+" of a run"))
-		rules = append(rules, leftOutRule)
-		descriptors = append(descriptors, fields{"id": leftOutRule, "shortDescription": message("More findings than a report can hold")})
+		omitted := findings[sarifLimit-1:]
+		findings = append(findings[:sarifLimit-1:sarifLimit-1], omittedFindingsSummary(omitted, "code scanning shows "+display.Thousands(sarifLimit)+" of a run"))
+		rules = append(rules, omittedFindingsRule)
+		descriptors = append(descriptors, jsonObject{"id": omittedFindingsRule, "shortDescription": message("More findings than a report can hold")})
 	}
 	position := physicalPosition(doc)
-	results := lists.Map(findings, func(f *model.Finding) fields {
+	results := lists.Map(findings, func(f *model.Finding) jsonObject {
 		r := sarifResult(c, f)
 		r["locations"] = locations(c, f.Object, f.Subject, position(f))
 		r["ruleIndex"] = slices.Index(rules, f.Rule)
 		return r
 	})
-	return document.EncodeJSON(w, fields{
+	return document.EncodeJSON(w, jsonObject{
 		"$schema": "https://raw.githubusercontent.com/oasis-tcs/sarif-spec/main/sarif-2.1/schema/sarif-schema-2.1.0.json",
 		"version": "2.1.0",
-		"runs": []fields{{
+		"runs": []jsonObject{{
 			// The category keeps reports of different commands apart where a service
 			// replaces the last report of the same category.
-			"automationDetails": fields{"id": "rollout-pin/" + strings.ReplaceAll(doc.Command(), " ", "-") + "/"},
+			"automationDetails": jsonObject{"id": "rollout-pin/" + strings.ReplaceAll(doc.Command(), " ", "-") + "/"},
 			"columnKind":        "unicodeCodePoints",
 			"language":          "en-US",
 			"newlineSequences":  []string{"\r\n", "\n"},
-			"tool":              fields{"driver": sarifDriver(c, descriptors)},
-			"invocations":       []fields{invocation(c, document.Notes(doc.NotEvaluated(), c.Style))},
+			"tool":              jsonObject{"driver": sarifDriver(c, descriptors)},
+			"invocations":       []jsonObject{sarifInvocation(c, document.Notes(doc.NotEvaluated(), c.Style))},
 			"results":           document.NonNil(results),
 		}},
 	}, "  ")
 }
 
-func sarifDriver(c document.Context, rules []fields) fields {
+func sarifDriver(c document.Context, rules []jsonObject) jsonObject {
 	semantic := strings.TrimPrefix(c.Version, "v")
 	if _, err := semver.Parse(semantic); err != nil {
 		semantic = ""
 	}
-	driver := fields{
+	driver := jsonObject{
 		"name": "rollout-pin", "informationUri": project.Homepage(), "language": "en-US", "contents": []string{"localizedData", "nonLocalizedData"},
 		"version": c.Version, "semanticVersion": semantic, "rules": rules,
-	}.known()
+	}.withoutEmpty()
 	driver["isComprehensive"] = false
 	return driver
 }
@@ -76,27 +76,27 @@ func ruleIDs(doc document.Document) []string {
 	return lists.Set(append(ids, lists.Concat(doc.NotEvaluated(), func(n model.NotEvaluated) []string { return n.Rules })...))
 }
 
-func descriptor(c document.Context, id string) fields {
+func ruleDescriptor(c document.Context, id string) jsonObject {
 	meta, ok := document.RuleOf(c, id)
 	if !ok {
-		return fields{"id": id}
+		return jsonObject{"id": id}
 	}
 	group, _, _ := strings.Cut(id, "/")
-	return fields{
+	return jsonObject{
 		"id": id, "helpUri": RuleURL(id),
 		"shortDescription": message(meta.Title),
 		"fullDescription":  message(meta.Why),
-		"help": fields{
+		"help": jsonObject{
 			"text":     meta.Why + "\n\nFix: " + meta.Fix + "\n",
 			"markdown": meta.Why + "\n\n**Fix:** " + meta.Fix + "\n",
 		},
-		"defaultConfiguration": fields{"enabled": true, "level": sarifLevel(meta.Severity)},
-		"properties":           fields{"tags": []string{group}},
+		"defaultConfiguration": jsonObject{"enabled": true, "level": sarifLevel(meta.Severity)},
+		"properties":           jsonObject{"tags": []string{group}},
 	}
 }
 
-func invocation(c document.Context, missing []document.Note) fields {
-	var failed, open []fields
+func sarifInvocation(c document.Context, missing []document.Note) jsonObject {
+	var internalErrors, notEvaluated []jsonObject
 	for _, n := range missing {
 		text := "not evaluated: " + display.Clean(n.Because)
 		if len(n.Places) > 0 {
@@ -105,18 +105,19 @@ func invocation(c document.Context, missing []document.Note) fields {
 		if n.How != "" {
 			text += "\n" + display.Clean(n.How)
 		}
-		out := fields{
-			"level": "warning", "message": message(text), "descriptor": fields{"id": n.ID},
-			"locations": locations(c, n.Object, "", model.Position{}), "properties": fields{"rules": n.Rules}.known(),
-		}.known()
+		out := jsonObject{
+			"level": "warning", "message": message(text), "descriptor": jsonObject{"id": n.ID},
+			"locations": locations(c, n.Object, "", model.Position{}), "properties": jsonObject{"rules": n.Rules}.withoutEmpty(),
+		}.withoutEmpty()
 		if n.ID == model.InternalError {
-			out["level"], failed = "error", append(failed, out)
+			out["level"] = "error"
+			internalErrors = append(internalErrors, out)
 		} else {
-			open = append(open, out)
+			notEvaluated = append(notEvaluated, out)
 		}
 	}
-	out := fields{"toolExecutionNotifications": failed, "toolConfigurationNotifications": open}.known()
-	out["executionSuccessful"] = failed == nil
+	out := jsonObject{"toolExecutionNotifications": internalErrors, "toolConfigurationNotifications": notEvaluated}.withoutEmpty()
+	out["executionSuccessful"] = internalErrors == nil
 	return out
 }
 
@@ -127,8 +128,8 @@ func sarifLevel(s model.Severity) string {
 	return "note"
 }
 
-// physicalPosition returns a function that gives every finding a file: code scanning
-// rejects a whole upload for one result without.
+// physicalPosition returns a function that gives every finding a file, because GitHub code scanning
+// rejects the whole upload if one result has none.
 func physicalPosition(doc document.Document) func(*model.Finding) model.Position {
 	return func(f *model.Finding) model.Position {
 		at := f.Position
@@ -139,7 +140,7 @@ func physicalPosition(doc document.Document) func(*model.Finding) model.Position
 		case at.File != "":
 			at.File = pathInDiff(doc, at.File)
 		case f.Object != nil:
-			at.File = display.Joined("/", "cluster", f.Object.Namespace, f.Object.Kind, f.Object.Name)
+			at.File = display.JoinNonEmpty("/", "cluster", f.Object.Namespace, f.Object.Kind, f.Object.Name)
 		default:
 			at.File = "."
 		}
@@ -148,13 +149,15 @@ func physicalPosition(doc document.Document) func(*model.Finding) model.Position
 	}
 }
 
-// earlierCommit begins the files of a unit that does not build in the base.
-var earlierCommit = regexp.MustCompile(`^[0-9a-f]{8,64}:`)
+// commitPrefix matches the "COMMIT:" before a file that was read from an earlier commit, because it
+// does not build in the base revision.
+var commitPrefix = regexp.MustCompile(`^[0-9a-f]{8,64}:`)
 
-// pathInDiff names a file of the base, such as a deleted one, as a pull request does.
+// pathInDiff removes the revision from a name such as "main:a.yaml", so that it matches the path in a
+// pull request.
 func pathInDiff(doc document.Document, file string) string {
 	if d, ok := doc.(*check.Check); ok && d.BaseRef != "" {
-		return earlierCommit.ReplaceAllString(strings.TrimPrefix(file, d.BaseRef+":"), "")
+		return commitPrefix.ReplaceAllString(strings.TrimPrefix(file, d.BaseRef+":"), "")
 	}
 	return file
 }

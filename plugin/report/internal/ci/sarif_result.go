@@ -11,11 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// fields are an object in JSON.
-type fields map[string]any
+type jsonObject map[string]any
 
-// known leaves out what says nothing: readers refuse empty values or stumble over them.
-func (o fields) known() fields {
+// withoutEmpty deletes zero values and empty collections, which some consumers reject.
+func (o jsonObject) withoutEmpty() jsonObject {
 	maps.DeleteFunc(o, func(_ string, value any) bool {
 		v := reflect.ValueOf(value)
 		return v.IsZero() || (v.Kind() == reflect.Map || v.Kind() == reflect.Slice) && v.Len() == 0
@@ -23,39 +22,39 @@ func (o fields) known() fields {
 	return o
 }
 
-// with adds what is there in any case.
-func (o fields) with(more fields) fields {
+// with adds entries, even if they are empty.
+func (o jsonObject) with(more jsonObject) jsonObject {
 	maps.Copy(o, more)
 	return o
 }
 
-func message(text string) fields { return fields{"text": text} }
+func message(text string) jsonObject { return jsonObject{"text": text} }
 
-func sarifResult(c document.Context, f *model.Finding) fields {
+func sarifResult(c document.Context, f *model.Finding) jsonObject {
 	text := display.Clean(f.Message)
 	if f.Fix != nil && f.Fix.Description != "" {
 		text += "\nFix: " + display.Clean(f.Fix.Description)
 	}
-	r := fields{
+	r := jsonObject{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
-		"partialFingerprints": fields{"rolloutPin/v1": f.Fingerprint()},
-		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) fields { return relatedLocation(c, r) }), func(l fields) bool { return len(l) > 0 }),
+		"partialFingerprints": jsonObject{"rolloutPin/v1": f.Fingerprint()},
+		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r) }), func(l jsonObject) bool { return len(l) > 0 }),
 		"codeFlows":           codeFlows(c, f),
-		"properties":          fields{"field": display.Clean(f.Field), "assumed": f.Assumed}.known(),
-	}.known()
+		"properties":          jsonObject{"field": display.Clean(f.Field), "assumed": f.Assumed}.withoutEmpty(),
+	}.withoutEmpty()
 	if f.Fix != nil && len(f.Fix.Edits) > 0 {
-		r["fixes"] = []fields{sarifFix(c, f.Fix)}
+		r["fixes"] = []jsonObject{sarifFix(c, f.Fix)}
 	}
 	// SARIF wants all results of a run to have suppressions, or none.
-	r["suppressions"] = []fields{}
+	r["suppressions"] = []jsonObject{}
 	if f.Suppressed != nil {
-		r["suppressions"] = []fields{suppression(f.Suppressed)}
+		r["suppressions"] = []jsonObject{suppression(f.Suppressed)}
 	}
 	return r
 }
 
-// locations is at most one location, never an empty one.
-func locations(c document.Context, o *model.ObjectRef, subject string, at model.Position) []fields {
+// locations returns a list of at most one SARIF location, which is never empty.
+func locations(c document.Context, o *model.ObjectRef, subject string, at model.Position) []jsonObject {
 	var parts []string
 	if o != nil {
 		parts = append(parts, o.Kind, document.Qualified(o))
@@ -63,90 +62,90 @@ func locations(c document.Context, o *model.ObjectRef, subject string, at model.
 	if subject != "" {
 		parts = append(parts, subject)
 	}
-	l := fields{"physicalLocation": physicalLocation(c, at)}.known()
+	l := jsonObject{"physicalLocation": physicalLocation(c, at)}.withoutEmpty()
 	if len(parts) > 0 {
-		l["logicalLocations"] = []fields{{"kind": "resource", "fullyQualifiedName": display.Clean(strings.Join(parts, "/"))}}
+		l["logicalLocations"] = []jsonObject{{"kind": "resource", "fullyQualifiedName": display.Clean(strings.Join(parts, "/"))}}
 	}
 	if len(l) == 0 {
 		return nil
 	}
-	return []fields{l}
+	return []jsonObject{l}
 }
 
-// physicalLocation is nil for no file; the region holds only numbers that are known.
-func physicalLocation(c document.Context, at model.Position) fields {
+// physicalLocation returns nil if the position has no file. Unknown lines and columns are omitted.
+func physicalLocation(c document.Context, at model.Position) jsonObject {
 	if at.File == "" {
 		return nil
 	}
-	p := fields{"artifactLocation": fields{"uri": document.URI(c, at.File)}}
+	p := jsonObject{"artifactLocation": jsonObject{"uri": document.URI(c, at.File)}}
 	if at.Line > 0 {
-		p["region"] = fields{"startLine": at.Line, "startColumn": at.Column}.known()
+		p["region"] = jsonObject{"startLine": at.Line, "startColumn": at.Column}.withoutEmpty()
 	}
 	return p
 }
 
-// relatedLocation is empty when the entry says nothing that a location can hold.
-func relatedLocation(c document.Context, r model.Related) fields {
-	l := fields{"physicalLocation": physicalLocation(c, r.Position)}.known()
+// relatedLocation returns an empty object if the entry has neither a position nor a text.
+func relatedLocation(c document.Context, r model.Related) jsonObject {
+	l := jsonObject{"physicalLocation": physicalLocation(c, r.Position)}.withoutEmpty()
 	if text := document.RelatedText(model.Related{Subject: r.Subject, Rule: r.Rule, Message: r.Message}); text != "" {
 		l["message"] = message(text)
 	}
 	return l
 }
 
-// codeFlows has the path of a proof as one thread flow.
-func codeFlows(c document.Context, f *model.Finding) []fields {
+// codeFlows returns the finding's Path, the steps that a value takes, as one SARIF thread flow.
+func codeFlows(c document.Context, f *model.Finding) []jsonObject {
 	if len(f.Path) == 0 {
 		return nil
 	}
-	var steps []fields
+	var steps []jsonObject
 	for i, step := range f.Path {
-		l := fields{"message": message(display.Clean(step))}
+		l := jsonObject{"message": message(display.Clean(step))}
 		if i < len(f.Related) && f.Related[i].File != "" {
 			l["physicalLocation"] = physicalLocation(c, f.Related[i].Position)
 		}
-		steps = append(steps, fields{"importance": "important", "location": l})
+		steps = append(steps, jsonObject{"importance": "important", "location": l})
 	}
-	return []fields{{"threadFlows": []fields{{"locations": steps}}}}
+	return []jsonObject{{"threadFlows": []jsonObject{{"locations": steps}}}}
 }
 
 // sarifFix groups the edits by file, in the order of their first edit.
-func sarifFix(c document.Context, f *model.Fix) fields {
+func sarifFix(c document.Context, f *model.Fix) jsonObject {
 	files := lists.Groups(f.Edits, func(e model.Edit) string { return e.File })
-	return fields{"description": message(display.Clean(f.Description)), "artifactChanges": lists.Map(files, func(edits []model.Edit) fields {
-		return fields{"artifactLocation": fields{"uri": document.URI(c, edits[0].File)}, "replacements": lists.Map(edits, replacement)}
+	return jsonObject{"description": message(display.Clean(f.Description)), "artifactChanges": lists.Map(files, func(edits []model.Edit) jsonObject {
+		return jsonObject{"artifactLocation": jsonObject{"uri": document.URI(c, edits[0].File)}, "replacements": lists.Map(edits, replacement)}
 	})}
 }
 
-func replacement(e model.Edit) fields {
-	return fields{
-		"deletedRegion":   fields{"startLine": e.Line, "startColumn": e.Column, "endLine": e.EndLine, "endColumn": e.EndColumn},
+func replacement(e model.Edit) jsonObject {
+	return jsonObject{
+		"deletedRegion":   jsonObject{"startLine": e.Line, "startColumn": e.Column, "endLine": e.EndLine, "endColumn": e.EndColumn},
 		"insertedContent": message(e.NewText),
 	}
 }
 
-func suppression(s *model.Suppression) fields {
+func suppression(s *model.Suppression) jsonObject {
 	kind := "external"
 	if s.By == "annotation" || s.By == "comment" {
 		kind = "inSource"
 	}
-	return fields{
+	return jsonObject{
 		"kind": kind, "status": "accepted", "justification": display.Clean(s.Reason),
-		"properties": fields{"by": s.By, "until": s.Until}.known(),
+		"properties": jsonObject{"by": s.By, "until": s.Until}.withoutEmpty(),
 	}
 }
 
 // sarifLimit is how many results of a run code scanning shows.
 const sarifLimit = 5000
 
-// leftOutRule stands for the findings that a limited report leaves out.
-const leftOutRule = "report/left-out"
+const omittedFindingsRule = "report/left-out"
 
-// leftOut is one finding in place of many, as bad as the worst of them and at its place.
-func leftOut(list []*model.Finding, why string) *model.Finding {
+// omittedFindingsSummary returns one finding that counts the omitted ones. The list is sorted worst
+// first, and the summary takes the severity and position of its first finding.
+func omittedFindingsSummary(list []*model.Finding, why string) *model.Finding {
 	errors, warnings, infos := model.Count(document.Values(list))
 	return &model.Finding{
-		Rule: leftOutRule, Severity: list[0].Severity, Object: list[0].Object, Position: list[0].Position, Suppressed: list[0].Suppressed,
+		Rule: omittedFindingsRule, Severity: list[0].Severity, Object: list[0].Object, Position: list[0].Position, Suppressed: list[0].Suppressed,
 		Message: display.Thousands(len(list)) + " more findings are left out, because " + why + ": " +
 			display.Count(errors, "error") + ", " + display.Count(warnings, "warning") + ", " + display.Count(infos, "info") + ", " +
 			display.Thousands(len(list)-errors-warnings-infos) + " suppressed",

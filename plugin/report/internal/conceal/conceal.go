@@ -12,10 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// identityFields identify a finding or an object. Fingerprints are made of them.
+// identityFields name the struct fields that identify a finding or an object. They are not masked,
+// because fingerprints are computed from them.
 var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
 
-// keyFields are those of some types by which a report groups and decides.
+// keyFields are further fields that are not masked, because a report groups and decides by them.
 var keyFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Finding]():      {"Field"},
 	reflect.TypeFor[model.NotEvaluated](): {"ID"},
@@ -23,11 +24,11 @@ var keyFields = map[reflect.Type][]string{
 	reflect.TypeFor[predict.Change]():     {"Change", "How"},
 }
 
-// inputTypes are what a document points at, and does not print.
+// inputTypes hold the parsed input, which a document refers to but does not print.
 var inputTypes = []reflect.Type{reflect.TypeFor[model.Object](), reflect.TypeFor[model.Snapshot](), reflect.TypeFor[model.Value]()}
 
-// Find collects the texts behind pointers. It goes by reflection, so that a new field or
-// document cannot be forgotten.
+// Find collects pointers to all printable strings that the roots reach. It uses reflection, so that a
+// new field or document cannot be forgotten.
 func Find(roots ...any) *Texts {
 	t := &Texts{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
 	for _, root := range roots {
@@ -38,7 +39,7 @@ func Find(roots ...any) *Texts {
 
 // Replace passes each text through hide.
 func (t *Texts) Replace(hide func(string) string) {
-	hidden := map[string]string{} // a fleet repeats its messages
+	hidden := map[string]string{} // a cache, since many Clusters repeat the same messages
 	changed := map[*string]string{}
 
 	// All are read before any is written, since equal Clusters share their texts.
@@ -58,10 +59,10 @@ func (t *Texts) Replace(hide func(string) string) {
 	}
 }
 
-// ShowValues reports whether any text is a side of a change.
+// ShowValues reports whether the document shows the old or new value of a changed field.
 func (t *Texts) ShowValues() bool { return len(t.changes) > 0 }
 
-// Redact hides secret values, and both sides of a change that has one.
+// Redact hides secret values. If the old or the new value of a field is secret, it hides both.
 func (t *Texts) Redact(s *mask.Secrets) {
 	if s.Empty() {
 		return
@@ -95,17 +96,17 @@ type printedField struct {
 }
 
 // printedFields lists the fields of a struct in which a secret may be shown.
-func printedFields(of reflect.Type) []printedField {
-	if slices.Contains(inputTypes, of) {
+func printedFields(structType reflect.Type) []printedField {
+	if slices.Contains(inputTypes, structType) {
 		return nil
 	}
 	var out []printedField
-	for i := range of.NumField() {
-		field := of.Field(i)
+	for i := range structType.NumField() {
+		field := structType.Field(i)
 		if !field.IsExported() && !field.Anonymous {
 			continue
 		}
-		if slices.Contains(identityFields, field.Name) || slices.Contains(keyFields[of], field.Name) {
+		if slices.Contains(identityFields, field.Name) || slices.Contains(keyFields[structType], field.Name) {
 			continue
 		}
 		if mayHoldText(field.Type) {
@@ -115,7 +116,8 @@ func printedFields(of reflect.Type) []printedField {
 	return out
 }
 
-// mayHoldText saves walking the numbers, enumerations and positions of a large fleet.
+// mayHoldText reports whether a type can contain a plain string. Skipping other types saves time in
+// large reports.
 func mayHoldText(t reflect.Type) bool {
 	switch t.Kind() {
 	case reflect.Struct:
@@ -128,7 +130,7 @@ func mayHoldText(t reflect.Type) bool {
 
 type visited struct {
 	address uintptr
-	of      reflect.Type
+	typ     reflect.Type
 }
 
 func (t *Texts) walk(v reflect.Value) {
@@ -151,7 +153,7 @@ func (t *Texts) walk(v reflect.Value) {
 		if v.Len() == 0 {
 			return
 		}
-		if text := editable(v); text != nil {
+		if text := stringPointer(v); text != nil {
 			t.all = append(t.all, text)
 		}
 	}
@@ -167,9 +169,9 @@ func (t *Texts) walkStruct(v reflect.Value) {
 	for _, field := range fields {
 		switch field.name {
 		case "From":
-			from = editable(v.Field(field.index))
+			from = stringPointer(v.Field(field.index))
 		case "To":
-			to = editable(v.Field(field.index))
+			to = stringPointer(v.Field(field.index))
 		}
 		t.walk(v.Field(field.index))
 	}
@@ -180,8 +182,9 @@ func (t *Texts) walkStruct(v reflect.Value) {
 
 func showsValue(text string) bool { return text != "" && text != engine.Hidden }
 
-// editable is nil for anything but a plain string. Named types are enumerations.
-func editable(v reflect.Value) *string {
+// stringPointer returns the address of a settable plain string, or nil. Named string types are
+// enumerations, and hold no secrets.
+func stringPointer(v reflect.Value) *string {
 	if !v.CanSet() {
 		return nil
 	}

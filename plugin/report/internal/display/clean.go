@@ -9,15 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// Clean makes text of the input harmless in one line of text: control
-// characters, line breaks, terminal sequences, invisible characters and those
-// that change the writing direction are shown as escapes such as \n or \u202e.
-// Every name and message that reaches a text format goes through it, so it
-// also redacts secrets, before wrapping or escaping can disguise them.
-func Clean(s string) string { return escapeHidden(escapeInline(mask.Text(s), `##$1\[`)) }
+// Clean makes text from the input safe to print in one line. Control characters, line breaks, terminal
+// sequences, invisible characters and changes of the writing direction are shown as escapes such as
+// \u202e. Every name and message of a text format goes through Clean, so it also redacts secrets,
+// before wrapping or escaping can disguise them.
+func Clean(s string) string { return escapeUnprintable(escapeInlineCommands(mask.Text(s), `##$1\[`)) }
 
-func escapeHidden(s string) string {
-	if utf8.ValidString(s) && strings.IndexFunc(s, hidden) < 0 {
+func escapeUnprintable(s string) string {
+	if utf8.ValidString(s) && strings.IndexFunc(s, isUnprintable) < 0 {
 		return s
 	}
 	var b strings.Builder
@@ -29,7 +28,7 @@ func escapeHidden(s string) string {
 			b.WriteString(`\r`)
 		case r == '\t':
 			b.WriteString(`\t`)
-		case !hidden(r):
+		case !isUnprintable(r):
 			b.WriteRune(r)
 		case r > 0xffff:
 			fmt.Fprintf(&b, `\U%08x`, r)
@@ -40,19 +39,18 @@ func escapeHidden(s string) string {
 	return b.String()
 }
 
-func hidden(r rune) bool { return (r < ' ' || r > '~') && !unicode.IsPrint(r) }
+func isUnprintable(r rune) bool { return (r < ' ' || r > '~') && !unicode.IsPrint(r) }
 
-// CleanTerminal is the second line of defence behind Clean: whatever a command
-// wrote, only line breaks, tabs and, with colour, the sequences that set colours
-// reach the terminal as control characters.
+// CleanTerminal is the second line of defence behind Clean. It escapes all control characters except
+// line breaks, tabs and, if color is set, color sequences.
 func CleanTerminal(text string, color bool) string {
 	text = Sanitize(text)
-	if utf8.ValidString(text) && !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && r != '\t' && hidden(r) }) {
+	if utf8.ValidString(text) && !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && r != '\t' && isUnprintable(r) }) {
 		return text
 	}
 	var b strings.Builder
 	for len(text) > 0 {
-		if n := sgrLen(text); color && n > 0 {
+		if n := colorSequenceLen(text); color && n > 0 {
 			b.WriteString(text[:n])
 			text = text[n:]
 			continue
@@ -61,15 +59,15 @@ func CleanTerminal(text string, color bool) string {
 		if r == '\n' || r == '\t' {
 			b.WriteRune(r)
 		} else {
-			b.WriteString(escapeHidden(text[:n]))
+			b.WriteString(escapeUnprintable(text[:n]))
 		}
 		text = text[n:]
 	}
 	return b.String()
 }
 
-// sgrLen is the length of the colour sequence that text begins with, else 0.
-func sgrLen(text string) int {
+// colorSequenceLen returns the length of the ANSI color sequence at the start of text, or 0.
+func colorSequenceLen(text string) int {
 	rest, ok := strings.CutPrefix(text, "\x1b[")
 	if !ok {
 		return 0
@@ -81,7 +79,7 @@ func sgrLen(text string) int {
 	return len("\x1b[") + i + 1
 }
 
-// MermaidLabel is text for a node: mermaid reads quotes, angles and some marks itself.
+// MermaidLabel quotes text for a Mermaid node, and escapes the characters that Mermaid interprets.
 func MermaidLabel(text string) string {
 	return `"` + strings.NewReplacer(`"`, "#quot;", "<", "#lt;", ">", "#gt;", "#", "#35;", "`", "#96;", "\n", " ").Replace(Clean(text)) + `"`
 }

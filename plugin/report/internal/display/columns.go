@@ -8,21 +8,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Cell is text with the way to paint it.
+// Cell is the text of a table cell, with an optional function that colors it.
 type Cell struct {
 	Text  string
 	Paint func(string) string
 }
 
-// Column is a column of a table. Columns of a higher rank leave first when the
-// terminal is too narrow; rank 0 stays.
+// Column is a column of a table. If the terminal is too narrow, the columns of the highest rank are
+// dropped first. Rank 0 is never dropped.
 type Column struct {
 	title string
 	rank  int
 	Cells []Cell
 }
 
-// ColumnOf has a cell for each element of a list.
+// ColumnOf returns a column with a cell for each element of a list.
 func ColumnOf[T any](title string, rank int, list []T, text func(T) Cell) *Column {
 	return &Column{title, rank, lists.Map(list, func(x T) Cell {
 		c := text(x)
@@ -30,8 +30,8 @@ func ColumnOf[T any](title string, rank int, list []T, text func(T) Cell) *Colum
 	})}
 }
 
-// Plainly makes cells without paint.
-func Plainly[T any](text func(T) string) func(T) Cell {
+// Uncolored turns a function that returns text into one that returns a Cell.
+func Uncolored[T any](text func(T) string) func(T) Cell {
 	return func(x T) Cell { return Cell{text(x), nil} }
 }
 
@@ -73,9 +73,9 @@ func TableWidth(columns []*Column) int {
 	return total
 }
 
-// Aligned is a table. Colours are added after padding, so that they do not disturb the
-// alignment.
-func Aligned(columns []*Column, style Style, headers bool) string {
+// FormatTable returns the columns as aligned text. Colors are added after padding, so that they do not
+// disturb the alignment.
+func FormatTable(columns []*Column, style Style, headers bool) string {
 	columns = Fit(columns, style.Width)
 	widths := lists.Map(columns, (*Column).Width)
 	var b strings.Builder

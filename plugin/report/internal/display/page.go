@@ -21,12 +21,12 @@ func (p *Page) Bullets(title string, lines []string) {
 
 // Heading begins a section.
 func (p *Page) Heading(text string) {
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Cyan(text))
 }
 
-// Gap separates paragraphs.
-func (p *Page) Gap() {
+// BlankLine separates paragraphs. It writes nothing at the start of the page.
+func (p *Page) BlankLine() {
 	if p.Len() > 0 {
 		p.WriteByte('\n')
 	}

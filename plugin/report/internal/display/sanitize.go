@@ -20,29 +20,29 @@ var (
 // Sanitize makes text safe for a CI log: it redacts secrets and puts a backslash into
 // anything that a runner would execute.
 func Sanitize(text string) string {
-	text = escapeInline(mask.Text(text), `##$1\[`)
+	text = escapeInlineCommands(mask.Text(text), `##$1\[`)
 	if strings.Contains(text, "::") {
 		text = lineCommand.ReplaceAllString(text, `$1\$2`)
 	}
 	return text
 }
 
-func escapeInline(text, template string) string {
+func escapeInlineCommands(text, template string) string {
 	if !strings.Contains(text, "##") {
 		return text
 	}
 	return inlineCommand.ReplaceAllString(text, template)
 }
 
-// quotedCommand spells an inline command so that a JSON or YAML parser still reads the
-// original string.
+// quotedCommand is the replacement for an inline command in a JSON or YAML string. A parser still reads
+// the original string.
 const quotedCommand = `##$1\u005b`
 
 // SanitizeJSON is Sanitize for JSON, whose strings keep their values.
-func SanitizeJSON(text string) string { return escapeInline(mask.Text(text), quotedCommand) }
+func SanitizeJSON(text string) string { return escapeInlineCommands(mask.Text(text), quotedCommand) }
 
-// SanitizeYAML double-quotes the strings of a document that need it: no other style
-// of YAML has escapes.
+// SanitizeYAML is Sanitize for YAML. It double-quotes the affected strings, since no other YAML style
+// has escapes.
 func SanitizeYAML(document []byte) ([]byte, error) {
 	if text := string(document); Sanitize(text) == text {
 		return document, nil
@@ -56,12 +56,13 @@ func SanitizeYAML(document []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode report: %w", err)
 	}
-	return []byte(escapeInline(string(quoted), quotedCommand)), nil
+	return []byte(escapeInlineCommands(string(quoted), quotedCommand)), nil
 }
 
 func quoteUnsafe(n *yaml.Node) {
 	if Sanitize(n.Value) != n.Value {
-		n.Value, n.Style = mask.Text(n.Value), yaml.DoubleQuotedStyle
+		n.Value = mask.Text(n.Value)
+		n.Style = yaml.DoubleQuotedStyle
 	}
 	for _, child := range n.Content {
 		quoteUnsafe(child)

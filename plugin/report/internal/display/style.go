@@ -1,4 +1,4 @@
-// Package display has what all text shares: colours, wrapping, tables, words and escapes.
+// Package display has the helpers for text output: colors, wrapping, tables, wording and escapes.
 package display
 
 import (
@@ -10,16 +10,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Style says how text may look.
+// Style holds the options of text output.
 type Style struct {
 	Wide  bool
 	Color bool
-	// Width of the terminal in columns, 0 when it is none.
+	// Width is the terminal's width in columns, or 0 if the output is not a terminal.
 	Width int
-	// Limit is how many objects are named where one text is true of many, 0 for all.
+	// Limit is how many objects are named if one text applies to many. 0 names all.
 	Limit int
-	// Complete is set where everything has to be evaluated: what is missing is told
-	// one by one.
+	// Complete is set by --require-complete. Each check that was not evaluated is then listed
+	// separately.
 	Complete bool
 }
 
@@ -38,7 +38,7 @@ func (s Style) Red(text string) string { return s.paint(text, color.FgRed) }
 // Yellow paints warnings.
 func (s Style) Yellow(text string) string { return s.paint(text, color.FgYellow) }
 
-// Green paints what is well.
+// Green paints what is healthy.
 func (s Style) Green(text string) string { return s.paint(text, color.FgGreen) }
 
 // Cyan paints hints.
@@ -71,11 +71,11 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 	width := min(s.Width, MaxWidth)
 	var b strings.Builder
 	b.WriteString(indent)
-	column, empty := utf8.RuneCountInString(indent), true
+	column, isFirstWord := utf8.RuneCountInString(indent), true
 	for _, word := range strings.Fields(text) {
 		n := visibleWidth(word)
 		switch {
-		case empty:
+		case isFirstWord:
 		case s.Width > 0 && column+1+n > width:
 			b.WriteString("\n" + hanging)
 			column = utf8.RuneCountInString(hanging)
@@ -85,20 +85,20 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 		}
 		b.WriteString(word)
 		column += n
-		empty = false
+		isFirstWord = false
 	}
 	return b.String()
 }
 
-// visibleWidth leaves out the sequences that set colours.
+// visibleWidth counts the characters of text without color sequences.
 func visibleWidth(text string) int {
 	width := utf8.RuneCountInString(text)
 	for i := range len(text) {
-		width -= sgrLen(text[i:])
+		width -= colorSequenceLen(text[i:])
 	}
 	return width
 }
 
-// Few is how many Clusters of one class are told one by one although the input does
-// not change them.
+// Few is the largest number of similar entries, such as unchanged Clusters, that a report lists one by
+// one.
 const Few = 5

@@ -16,7 +16,7 @@ func FirstFew(texts []string, limit int) []string {
 	return append(texts[:limit:limit], "and "+Thousands(len(texts)-limit)+" more")
 }
 
-// Thousands writes a number for people: 1,240.
+// Thousands formats a number with separators, as in 1,240.
 func Thousands(n int) string {
 	text := strconv.Itoa(n)
 	for i := len(text) - 3; i > 0; i -= 3 {
@@ -37,15 +37,16 @@ func Sentence(text string) string {
 	return text + "."
 }
 
-// WithoutMiddle shortens a text to so many characters. A wrapped error has its root at the end.
-func WithoutMiddle(text string, most int) string {
-	const gap = " ... "
+// WithoutMiddle shortens a text to maxLen characters by cutting out its middle, because a wrapped error
+// has its root cause at the end.
+func WithoutMiddle(text string, maxLen int) string {
+	const ellipsis = " ... "
 	runes := []rune(text)
-	if len(runes) <= most || most <= len(gap) {
+	if len(runes) <= maxLen || maxLen <= len(ellipsis) {
 		return text
 	}
-	tail := (most - len(gap)) / 2
-	start, end := string(runes[:most-len(gap)-tail]), string(runes[len(runes)-tail:])
+	tail := (maxLen - len(ellipsis)) / 2
+	start, end := string(runes[:maxLen-len(ellipsis)-tail]), string(runes[len(runes)-tail:])
 	// A part of a word is dropped, unless it is most of what is left.
 	if i := strings.LastIndexByte(start, ' '); i > len(start)/2 {
 		start = start[:i]
@@ -53,35 +54,35 @@ func WithoutMiddle(text string, most int) string {
 	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/2 {
 		end = end[i+1:]
 	}
-	return start + gap + end
+	return start + ellipsis + end
 }
 
-// WithoutEnd shortens a text to so many characters.
-func WithoutEnd(text string, most int) string {
-	const gap = "..."
+// WithoutEnd shortens a text to maxLen characters by cutting off its end.
+func WithoutEnd(text string, maxLen int) string {
+	const ellipsis = "..."
 	runes := []rune(text)
-	if len(runes) <= most {
+	if len(runes) <= maxLen {
 		return text
 	}
-	return string(runes[:most-len(gap)]) + gap
+	return string(runes[:maxLen-len(ellipsis)]) + ellipsis
 }
 
-// WithoutStart shortens a path to so many characters.
-func WithoutStart(path string, most int) string {
-	const gap = "..."
+// WithoutStart shortens a path to maxLen characters by cutting off its start.
+func WithoutStart(path string, maxLen int) string {
+	const ellipsis = "..."
 	runes := []rune(path)
-	if len(runes) <= most {
+	if len(runes) <= maxLen {
 		return path
 	}
-	return gap + string(runes[len(runes)-most+len(gap):])
+	return ellipsis + string(runes[len(runes)-maxLen+len(ellipsis):])
 }
 
-// Some names the first of a list and counts the others; limit 0 names all.
+// Some joins the first limit items of a list and counts the others. Limit 0 joins all.
 func Some(list []string, limit int) string {
 	return SomeOf(list, limit, func(s string) string { return s })
 }
 
-// SomeOf names the first of a list and counts the others; limit 0 names all.
+// SomeOf is like Some, with a function that returns the text of an item.
 func SomeOf[T any](list []T, limit int, text func(T) string) string {
 	var out []string
 	for i, x := range list {
@@ -94,12 +95,12 @@ func SomeOf[T any](list []T, limit int, text func(T) string) string {
 	return strings.Join(out, ", ")
 }
 
-// Joined puts what is not empty together.
-func Joined(separator string, parts ...string) string {
+// JoinNonEmpty is like strings.Join, but skips empty parts.
+func JoinNonEmpty(separator string, parts ...string) string {
 	return strings.Join(lists.Filter(parts, func(s string) bool { return s != "" }), separator)
 }
 
-// Count is "1 finding", "2 findings".
+// Count returns a number with its noun, such as "1 finding" or "2 findings".
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -107,7 +108,7 @@ func Count(n int, noun string) string {
 	return Thousands(n) + " " + noun + "s"
 }
 
-// DurationText is "25 min", "1 h 10 min" or "3 days".
+// DurationText returns a text such as "25 min", "1 h 10 min" or "3 days".
 func DurationText(d time.Duration) string {
 	minutes := int(d / time.Minute)
 	switch {

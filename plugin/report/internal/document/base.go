@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Summary counts what a report holds. Suppressed findings do not count.
+// Summary counts the findings and objects of a report. Suppressed findings are not counted by severity.
 type Summary struct {
 	Errors       int              `json:"errors"`
 	Warnings     int              `json:"warnings"`
@@ -21,13 +21,13 @@ type Summary struct {
 	Read         *model.ReadStats `json:"read,omitempty"`
 }
 
-// Base is the part that reports of kind Report share. Commands embed it, and write their
-// own fields between the head and the tail.
+// Base is the part that reports of kind Report share. Each command's report embeds it, and writes its
+// own JSON fields between Head and Tail.
 type Base struct {
 	Result  model.Result
 	Summary Summary
 	Name    string
-	// groups are the findings that say the same, made when they are first asked for.
+	// groups caches findingGroups.
 	groups [][]*model.Finding
 
 	covered //nolint:unused // coverage.Of calls its method
@@ -50,10 +50,10 @@ type Tail struct {
 	Summary      Summary              `json:"summary"`
 }
 
-// HeadOf names the kind and the command.
+// HeadOf returns the Head of a report.
 func HeadOf(b *Base) Head { return Head{APIVersion, "Report", b.Name} }
 
-// TailOf has the findings and their counts.
+// TailOf returns the Tail of a report.
 func TailOf(b *Base) Tail {
 	return Tail{NonNil(b.Result.Findings), NonNil(b.Result.NotEvaluated), b.Summary}
 }
@@ -61,16 +61,16 @@ func TailOf(b *Base) Tail {
 // Command returns the command's name.
 func (b *Base) Command() string { return b.Name }
 
-// Findings points at the findings.
+// Findings returns pointers to the findings.
 func (b *Base) Findings() []*model.Finding { return Pointers(b.Result.Findings) }
 
 // Add appends a finding; Seal sorts it in.
 func (b *Base) Add(f model.Finding) { b.Result.Findings = append(b.Result.Findings, f) }
 
-// NotEvaluated lists the missing evidence.
+// NotEvaluated lists the checks that lacked input.
 func (b *Base) NotEvaluated() []model.NotEvaluated { return b.Result.NotEvaluated }
 
-// Seal sorts the findings and counts.
+// Seal sorts and counts the findings.
 func (b *Base) Seal() {
 	b.Result.Sort()
 	Recount(b)
@@ -86,21 +86,22 @@ func Recount(b *Base) {
 }
 
 // SummaryLine says in one line what was looked at and found.
-func (b *Base) SummaryLine() string { return SummaryLine(b, b.said()) }
+func (b *Base) SummaryLine() string { return SummaryLine(b, b.findingGroups()) }
 
-// SummaryLine counts each group of findings as one kind.
+// SummaryLine returns a line such as "9 errors of 2 kinds, 0 warnings, 0 infos in 30 objects". Each of
+// the groups is one kind.
 func SummaryLine(b *Base, groups [][]*model.Finding) string {
 	s := b.Summary
-	kinds := b.kinds(groups)
+	groupCounts := b.countGroups(groups)
 	parts := []string{
-		display.Count(s.Errors, "error") + kinds.of(model.Error, s.Errors), display.Count(s.Warnings, "warning") + kinds.of(model.Warning, s.Warnings),
-		display.Count(s.Infos, "info") + kinds.of(model.Info, s.Infos),
+		display.Count(s.Errors, "error") + groupCounts.kindsSuffix(model.Error, s.Errors), display.Count(s.Warnings, "warning") + groupCounts.kindsSuffix(model.Warning, s.Warnings),
+		display.Count(s.Infos, "info") + groupCounts.kindsSuffix(model.Info, s.Infos),
 	}
 	if s.Suppressed > 0 {
 		parts = append(parts, strconv.Itoa(s.Suppressed)+" suppressed")
 	}
 	if s.NotEvaluated > 0 {
-		parts = append(parts, strconv.Itoa(s.NotEvaluated)+" not evaluated"+kinds.of("", s.NotEvaluated))
+		parts = append(parts, strconv.Itoa(s.NotEvaluated)+" not evaluated"+groupCounts.kindsSuffix("", s.NotEvaluated))
 	}
 	line := strings.Join(parts, ", ")
 
@@ -117,12 +118,12 @@ func SummaryLine(b *Base, groups [][]*model.Finding) string {
 	return line
 }
 
-// kinds counts entries that differ in more than their object, by severity; those of
-// missing evidence have none.
-type kinds map[model.Severity]int
+// groupCounts counts, by severity, the groups of entries that differ only in their object. The empty
+// severity counts "not evaluated" notes.
+type groupCounts map[model.Severity]int
 
-func (b *Base) kinds(groups [][]*model.Finding) kinds {
-	out := kinds{"": len(Alike(b.Result.NotEvaluated, noteGist))}
+func (b *Base) countGroups(groups [][]*model.Finding) groupCounts {
+	out := groupCounts{"": len(GroupByKey(b.Result.NotEvaluated, noteKey))}
 	for _, same := range groups {
 		if same[0].Suppressed == nil {
 			out[same[0].Severity]++
@@ -131,23 +132,24 @@ func (b *Base) kinds(groups [][]*model.Finding) kinds {
 	return out
 }
 
-func (b *Base) said() [][]*model.Finding {
+// findingGroups groups the findings that differ only in their object.
+func (b *Base) findingGroups() [][]*model.Finding {
 	if b.groups == nil {
-		b.groups = Alike(b.Findings(), FindingGist)
+		b.groups = GroupByKey(b.Findings(), FindingKey)
 	}
 	return b.groups
 }
 
-// BaseText is the end of the page for people.
+// BaseText returns the findings and notes as text, which ends a text report.
 func BaseText(b *Base, style display.Style) string {
 	if style.Wide {
 		return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
 	}
-	return GroupsText(b.said(), b.Result.NotEvaluated, style)
+	return GroupsText(b.findingGroups(), b.Result.NotEvaluated, style)
 }
 
-// of is " of 3 kinds" where that says much more than the number of entries.
-func (k kinds) of(s model.Severity, n int) string {
+// kindsSuffix returns a text such as " of 3 kinds" if there are many entries and some repeat.
+func (k groupCounts) kindsSuffix(s model.Severity, n int) string {
 	if n <= display.Few || k[s] == n {
 		return ""
 	}
@@ -163,7 +165,7 @@ func Pointers(list []model.Finding) []*model.Finding {
 	return out
 }
 
-// Values are the findings that Pointers points at.
+// Values is the inverse of Pointers.
 func Values(list []*model.Finding) []model.Finding {
 	return lists.Map(list, func(f *model.Finding) model.Finding { return *f })
 }

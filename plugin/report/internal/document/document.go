@@ -1,4 +1,5 @@
-// Package document has what all reports share: findings, missing evidence and their text.
+// Package document has what all reports share: findings, notes about checks that were not evaluated,
+// and their text.
 package document
 
 import (
@@ -7,12 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Owner is the Job that a report is made by. Kubernetes deletes the results of a Job
-// with it, so that they are never taken for those of the next one.
+// Owner identifies the Job that created a report. Kubernetes deletes the report with the Job, so that
+// it is never taken for the result of the next one.
 type Owner struct{ Name, UID string }
 
-// MissingShard is the id of missing evidence about shards without a report, and
-// UnreachableContext of that about clusters that could not be read.
+// The ids of the "not evaluated" notes about shards without a report, and about clusters that could not
+// be read.
 const (
 	MissingShard       = "missing-shard"
 	UnreachableContext = "unreachable-context"
@@ -24,8 +25,8 @@ const NodePoolKind = "NodePool"
 // APIVersion of every report.
 const APIVersion = "rollout-pin.dev/v1alpha1"
 
-// Document is the result of one command. Its JSON encoding is the contract of
-// spec'd reports; the other methods serve the formats for people and CI.
+// Document is the result of one command. Its JSON encoding is a documented contract. The methods serve
+// the other formats.
 type Document interface {
 	// Command is what ran, for example "check".
 	Command() string
@@ -34,11 +35,11 @@ type Document interface {
 	Findings() []*model.Finding
 	// Add appends a finding about the run as a whole.
 	Add(model.Finding)
-	// NotEvaluated lists missing evidence of the report and its items.
+	// NotEvaluated lists the checks that lacked input, for the report and all its items.
 	NotEvaluated() []model.NotEvaluated
 	// Seal computes the summary. It is called once, after the last Add.
 	Seal()
-	// Text is the page or table for people.
+	// Text returns the default text output.
 	Text(style display.Style) string
 	// Names lists what -o name prints.
 	Names() []string
@@ -58,7 +59,7 @@ type Context struct {
 	Dir string
 	// Owner of what is written into a cluster, empty for none.
 	Owner Owner
-	// Compact joins, in JSON and YAML, what differs in its object only.
+	// Compact makes JSON and YAML merge the entries that differ only in their object.
 	Compact bool
 }
 

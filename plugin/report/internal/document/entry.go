@@ -10,20 +10,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Entry is a finding. With Places it is the common text of several that differ in
-// their object only.
+// Entry is a finding as a report shows it. If it has Places, it stands for several findings that differ
+// only in their object.
 type Entry struct {
 	model.Finding
 	Places Places `json:"places,omitempty"`
 }
 
-// Note is missing evidence. With Places it is missing for each of them.
+// Note is a check that was not evaluated. If it has Places, it applies to each of them.
 type Note struct {
 	model.NotEvaluated
 	Places Places `json:"places,omitempty"`
 }
 
-// place is one of the objects, or their parts, that a text is true of.
+// place is an object, or a part of one, to which a text applies.
 type place struct {
 	Object  *model.ObjectRef `json:"object,omitempty"`
 	Subject string           `json:"subject,omitempty"`
@@ -33,10 +33,9 @@ type place struct {
 // Places are the objects that share a text.
 type Places []place
 
-// Entries joins findings that differ in their object only, in the order of the first
-// of each.
+// Entries merges the findings that differ only in their object, in order of first appearance.
 func Entries(list []*model.Finding, style display.Style) []Entry {
-	return lists.Map(Alike(list, Apart(style, FindingGist)), joinedEntry)
+	return lists.Map(GroupByKey(list, UnlessWide(style, FindingKey)), joinedEntry)
 }
 
 func joinedEntry(same []*model.Finding) Entry {
@@ -51,56 +50,58 @@ func joinedEntry(same []*model.Finding) Entry {
 	return e
 }
 
-// Gist is equal for entries that differ in their object only; the zero gist is equal
-// to none. What shows where a finding comes from belongs to the object.
-type Gist struct {
+// GroupKey is equal for entries that differ only in their object and position. Entries with the zero
+// key are never grouped.
+type GroupKey struct {
 	id, text, path, fix, suppressed string
 	severity                        model.Severity
-	fixed                           bool
+	hasFix                          bool
 }
 
-// FindingGist is what a finding says apart from its object.
-func FindingGist(f *model.Finding) Gist {
+// FindingKey returns the finding's texts, with placeholders for the names of its object.
+func FindingKey(f *model.Finding) GroupKey {
 	if f.Object == nil {
-		return Gist{}
+		return GroupKey{}
 	}
 	at := place{Object: f.Object, Subject: f.Subject}
-	g := Gist{id: f.Rule, severity: f.Severity, text: at.general(f.Message), path: strings.Join(f.Path, "\n"), fixed: f.Fix != nil}
-	if g.fixed {
-		g.fix = at.general(f.Fix.Description)
+	key := GroupKey{id: f.Rule, severity: f.Severity, text: at.withPlaceholders(f.Message), path: strings.Join(f.Path, "\n"), hasFix: f.Fix != nil}
+	if key.hasFix {
+		key.fix = at.withPlaceholders(f.Fix.Description)
 	}
 	if f.Suppressed != nil {
-		g.suppressed = SuppressedText(f.Suppressed)
+		key.suppressed = SuppressedText(f.Suppressed)
 	}
-	return g
+	return key
 }
 
-func noteGist(n model.NotEvaluated) Gist {
+func noteKey(n model.NotEvaluated) GroupKey {
 	if n.Object == nil {
-		return Gist{}
+		return GroupKey{}
 	}
 	at := place{Object: n.Object}
-	return Gist{id: n.ID, text: at.general(n.Because), fix: at.general(n.How)}
+	return GroupKey{id: n.ID, text: at.withPlaceholders(n.Because), fix: at.withPlaceholders(n.How)}
 }
 
-// Apart tells every entry apart where the style is wide.
-func Apart[T any](style display.Style, of func(T) Gist) func(T) Gist {
+// UnlessWide returns keyOf, or for a wide style a function that groups nothing.
+func UnlessWide[T any](style display.Style, keyOf func(T) GroupKey) func(T) GroupKey {
 	if style.Wide {
-		return func(T) Gist { return Gist{} }
+		return func(T) GroupKey { return GroupKey{} }
 	}
-	return of
+	return keyOf
 }
 
 const likewise = " (likewise for the others)"
 
-// others follows a text that names only the first place.
-func (p Places) others() string { return " (and " + display.Thousands(len(p)-1) + " more like it)" }
+// othersSuffix is appended to a text that names only the first place.
+func (p Places) othersSuffix() string {
+	return " (and " + display.Thousands(len(p)-1) + " more like it)"
+}
 
-// generalize lets the first finding stand for all.
+// generalize turns the entry for the first finding into one that stands for all.
 func (e *Entry) generalize(same []*model.Finding) {
 	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", model.Position{}, nil
 	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != e.Message }) {
-		e.Message += e.Places.others()
+		e.Message += e.Places.othersSuffix()
 	}
 	if e.Fix == nil {
 		return
@@ -112,13 +113,13 @@ func (e *Entry) generalize(same []*model.Finding) {
 	e.Fix = &model.Fix{Description: text}
 }
 
-// Notes joins missing evidence that differs in its object only.
+// Notes merges the notes that differ only in their object.
 func Notes(list []model.NotEvaluated, style display.Style) []Note {
 	if !style.Wide && !style.Complete {
-		list = briefly(list)
+		list = mergeClusterStateNotes(list)
 	}
 	var out []Note
-	for _, same := range Alike(list, Apart(style, noteGist)) {
+	for _, same := range GroupByKey(list, UnlessWide(style, noteKey)) {
 		n := Note{NotEvaluated: same[0]}
 		if len(same) > 1 {
 			n.generalize(same)
@@ -132,30 +133,31 @@ func (n *Note) generalize(same []model.NotEvaluated) {
 	n.Places = lists.Map(same, func(s model.NotEvaluated) place { return place{Object: s.Object} })
 	n.Object = nil
 	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.Because != n.Because }) {
-		n.Because += n.Places.others()
+		n.Because += n.Places.othersSuffix()
 	}
 	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.How != n.How }) {
 		n.How += likewise
 	}
 }
 
-// Alike groups a list by what its elements say, in the order of the first of each
-// group.
-func Alike[T any](list []T, of func(T) Gist) [][]T {
-	at, out := map[Gist]int{}, [][]T(nil)
+// GroupByKey groups the elements with equal non-zero keys, in order of first appearance.
+func GroupByKey[T any](list []T, keyOf func(T) GroupKey) [][]T {
+	var out [][]T
+	index := map[GroupKey]int{}
 	for _, x := range list {
-		k := of(x)
-		if i, seen := at[k]; seen && k != (Gist{}) {
+		k := keyOf(x)
+		if i, seen := index[k]; seen && k != (GroupKey{}) {
 			out[i] = append(out[i], x)
 			continue
 		}
-		at[k], out = len(out), append(out, []T{x})
+		index[k] = len(out)
+		out = append(out, []T{x})
 	}
 	return out
 }
 
-// Each are the findings that an entry stands for.
-func (e Entry) Each() []model.Finding {
+// Expand returns the findings that an entry stands for.
+func (e Entry) Expand() []model.Finding {
 	if len(e.Places) == 0 {
 		return []model.Finding{e.Finding}
 	}
@@ -165,8 +167,8 @@ func (e Entry) Each() []model.Finding {
 	})
 }
 
-// Each is the missing evidence that a note stands for.
-func (n Note) Each() []model.NotEvaluated {
+// Expand returns one NotEvaluated for each place of the note.
+func (n Note) Expand() []model.NotEvaluated {
 	if len(n.Places) == 0 {
 		return []model.NotEvaluated{n.NotEvaluated}
 	}
@@ -176,8 +178,7 @@ func (n Note) Each() []model.NotEvaluated {
 	})
 }
 
-// Label is the id for people. That of a change which no rule evaluated would be a second
-// word for "not evaluated".
+// Label returns the note's name for text output: its id, unless that id has a clearer label.
 func (n Note) Label() string {
 	if kind, _ := evidence.Named(n.ID); kind.Label != "" {
 		return kind.Label

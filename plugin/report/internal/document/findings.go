@@ -10,11 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// FindingsText tells findings and missing evidence to people; the Text methods of
-// commands end with it. Both lists are taken in their order. Suppressed findings are only
-// counted, unless the style is wide. It is empty when there is nothing to say.
+// FindingsText returns the findings and the "not evaluated" notes as text, in the given order.
+// Suppressed findings are only counted, unless the style is wide.
 func FindingsText(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
-	return GroupsText(Alike(findings, Apart(style, FindingGist)), missing, style)
+	return GroupsText(GroupByKey(findings, UnlessWide(style, FindingKey)), missing, style)
 }
 
 // GroupsText is FindingsText for findings that are grouped already.
@@ -29,7 +28,7 @@ func GroupsText(groups [][]*model.Finding, missing []model.NotEvaluated, style d
 		WriteFinding(p, joinedEntry(same))
 	}
 	if suppressed > 0 {
-		p.Gap()
+		p.BlankLine()
 		p.Line(style.Faint(fmt.Sprintf("%s suppressed; -o wide shows them", display.Count(suppressed, "finding"))))
 	}
 	writeMissing(p, missing)
@@ -39,7 +38,7 @@ func GroupsText(groups [][]*model.Finding, missing []model.NotEvaluated, style d
 // WriteFinding writes the paragraph of a finding.
 func WriteFinding(p *display.Page, e Entry) {
 	f := &e.Finding
-	p.Gap()
+	p.BlankLine()
 	head := p.Severity(f.Severity) + "  " + p.Bold(display.Clean(f.Rule))
 	if len(e.Places) > 0 {
 		head += "  " + e.Places.String()
@@ -83,8 +82,8 @@ func writeStep(p *display.Page, i int, text string) {
 	p.Line(p.Wrap(display.Clean(text), "     -> ", "        "))
 }
 
-// stepPlace says where a step of the flow stands, as far as the finding's own
-// place does not say it.
+// stepPlace returns the position of step i of the data flow, without what the finding's own position
+// already says.
 func stepPlace(f *model.Finding, i int) string {
 	if i >= len(f.Related) || f.Related[i].File == "" || f.Related[i].Position == f.Position {
 		return ""
@@ -99,12 +98,12 @@ func stepPlace(f *model.Finding, i int) string {
 
 func writeMissing(p *display.Page, list []model.NotEvaluated) { WriteNotes(p, Notes(list, p.Style)) }
 
-// WriteNotes writes the missing evidence.
+// WriteNotes writes the "not evaluated" section.
 func WriteNotes(p *display.Page, list []Note) {
 	if len(list) == 0 {
 		return
 	}
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Yellow("not evaluated"))
 	for _, n := range list {
 		head := "  " + p.Bold(n.Label())
@@ -125,8 +124,8 @@ func WriteNotes(p *display.Page, list []Note) {
 	}
 }
 
-// Place is "file:line:column", cleaned, without the parts that are unknown, and with
-// the template that the text came from.
+// Place returns "file:line:column" for printing, without the unknown parts, and with the template that
+// the text came from.
 func Place(at model.Position) string {
 	if at.File == "" {
 		return ""
@@ -150,10 +149,10 @@ func About(o *model.ObjectRef, subject string) string {
 	if o == nil {
 		return display.Clean(subject)
 	}
-	return display.Joined(", ", display.Clean(o.Kind+" "+Qualified(o)), display.Clean(subject))
+	return display.JoinNonEmpty(", ", display.Clean(o.Kind+" "+Qualified(o)), display.Clean(subject))
 }
 
-// unnamedSubject is what a finding is about, or "" if its message begins with that.
+// unnamedSubject returns the name of the finding's object, or "" if the message already begins with it.
 func unnamedSubject(f *model.Finding) string {
 	if f.Rule == drain.BlockedRule || f.Rule == drain.AtRiskRule {
 		return "" // the message names both the pool and the obstacle
@@ -182,7 +181,7 @@ func ObjectName(o *model.ObjectRef) string {
 	return kind + "/" + o.Name
 }
 
-// Qualified is "namespace/name".
+// Qualified returns "namespace/name", or the name if there is no namespace.
 func Qualified(o *model.ObjectRef) string {
 	if o.Namespace == "" {
 		return o.Name
@@ -190,13 +189,13 @@ func Qualified(o *model.ObjectRef) string {
 	return o.Namespace + "/" + o.Name
 }
 
-// RelatedText is "place: subject (rule): message" with what is known of it.
+// RelatedText returns "place: subject (rule): message", without the unknown parts.
 func RelatedText(r model.Related) string {
 	who := r.Subject
 	if r.Rule != "" {
 		who = strings.TrimSpace(who + " (" + r.Rule + ")")
 	}
-	return display.Joined(": ", Place(r.Position), who, r.Message)
+	return display.JoinNonEmpty(": ", Place(r.Position), who, r.Message)
 }
 
 // SuppressedText says who accepted a finding, until when and why.
@@ -211,13 +210,14 @@ func SuppressedText(s *model.Suppression) string {
 	return out
 }
 
-// WithSubject puts what a finding is about before its message, unless that begins with it.
+// WithSubject returns the finding's message, preceded by the name of its object unless it begins with
+// that.
 func WithSubject(f *model.Finding) string {
-	return display.Joined(": ", unnamedSubject(f), display.Clean(f.Message))
+	return display.JoinNonEmpty(": ", unnamedSubject(f), display.Clean(f.Message))
 }
 
-// Placed is the place of something in brackets.
-func Placed(at model.Position) string {
+// PlaceSuffix returns " (file:line:column)", or "" if the position is unknown.
+func PlaceSuffix(at model.Position) string {
 	if text := Place(at); text != "" {
 		return " (" + text + ")"
 	}

@@ -38,10 +38,12 @@ func (w *jsonIndenter) Write(document []byte) (int, error) {
 		switch c := data[i]; c {
 		case '"':
 			end := closingQuote(data, i)
-			buf, i = append(buf, data[i:end+1]...), end
+			buf = append(buf, data[i:end+1]...)
+			i = end
 		case '{', '[':
 			if i+1 < len(data) && (data[i+1] == '}' || data[i+1] == ']') {
-				buf, i = append(buf, c, data[i+1]), i+1
+				buf = append(buf, c, data[i+1])
+				i++
 				break
 			}
 			newline = append(newline, w.indent...)
@@ -81,8 +83,7 @@ func closingQuote(data []byte, start int) int {
 	}
 }
 
-// NewPath reads a JSONPath as the options of kubectl take it: with or without its
-// braces and the first dot.
+// NewPath parses a JSONPath as kubectl's options do: the braces and the first dot are optional.
 func NewPath(text string) (*jsonpath.JSONPath, error) {
 	p := jsonpath.New(text).AllowMissingKeys(true)
 	inner := strings.TrimPrefix(strings.TrimSuffix(strings.TrimPrefix(text, "{"), "}"), ".")

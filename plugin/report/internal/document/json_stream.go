@@ -12,9 +12,9 @@ import (
 // batchSize is how many items of a list are encoded at once.
 const batchSize = 200
 
-// EncodeEscapedJSON writes a struct as json.MarshalIndent does, with a final newline. Its lists
-// are encoded piece by piece: the buffer for the report of a large fleet would cost more than the encoding.
-// The fields of the struct need a name in their tag, and no option but omitempty.
+// EncodeEscapedJSON writes a struct as json.MarshalIndent does, with a final newline. It encodes long
+// lists in batches, because buffering a large report would cost more than encoding it. Each field needs
+// a name in its tag, and may have no option but omitempty.
 func EncodeEscapedJSON(w io.Writer, v any, indent string) error {
 	s := &jsonStream{out: newIndenter(w, indent)}
 	s.encoder = json.NewEncoder(&s.encoded)
@@ -45,7 +45,7 @@ func EncodeEscapedJSON(w io.Writer, v any, indent string) error {
 	return nil
 }
 
-// isEmpty is the test of omitempty.
+// isEmpty reports whether omitempty omits the value.
 func isEmpty(v reflect.Value) bool {
 	if v.Kind() == reflect.Slice || v.Kind() == reflect.Map {
 		return v.Len() == 0
@@ -53,7 +53,7 @@ func isEmpty(v reflect.Value) bool {
 	return v.Kind() != reflect.Struct && v.IsZero()
 }
 
-// jsonStream does nothing after its first error.
+// jsonStream writes JSON in pieces. It does nothing after its first error.
 type jsonStream struct {
 	out     io.Writer
 	encoder *json.Encoder
@@ -82,7 +82,8 @@ func (s *jsonStream) writeValue(v reflect.Value) {
 	s.write("]")
 }
 
-// writeEncoded leaves out some bytes at both ends of the encoded value.
+// writeEncoded writes the encoded value without margin bytes at each end, such as the brackets of a
+// batch.
 func (s *jsonStream) writeEncoded(v reflect.Value, margin int) {
 	if s.err != nil {
 		return

@@ -10,12 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// paths are the rules that a system has for names of files. Package filepath has only
-// those of the system that it is built for, so that no test could reach the others.
-type paths struct{ windows bool }
+// pathStyle handles Windows or Unix file names. Unlike package filepath, it lets tests cover both on
+// any system.
+type pathStyle struct{ windows bool }
 
 // slashed writes a name with slashes between its parts.
-func (p paths) slashed(name string) string {
+func (p pathStyle) slashed(name string) string {
 	if p.windows {
 		return strings.ReplaceAll(name, `\`, "/")
 	}
@@ -23,20 +23,20 @@ func (p paths) slashed(name string) string {
 }
 
 // absolute reports whether a name with slashes begins at a root or drive.
-func (p paths) absolute(name string) bool {
+func (p pathStyle) absolute(name string) bool {
 	return strings.HasPrefix(name, "/") || p.windows && len(name) > 2 && name[1:3] == ":/"
 }
 
 // relative names a file below a directory relative to it, with slashes; others keep
 // their names.
-func (p paths) relative(dir, file string) string {
+func (p pathStyle) relative(dir, file string) string {
 	file = p.slashed(file)
 	if dir == "" || !p.absolute(file) {
 		return file
 	}
-	above, name := strings.TrimSuffix(path.Clean(p.slashed(dir)), "/")+"/", path.Clean(file)
-	if len(name) > len(above) && (name[:len(above)] == above || p.windows && strings.EqualFold(name[:len(above)], above)) {
-		return name[len(above):]
+	dirPrefix, name := strings.TrimSuffix(path.Clean(p.slashed(dir)), "/")+"/", path.Clean(file)
+	if len(name) > len(dirPrefix) && (name[:len(dirPrefix)] == dirPrefix || p.windows && strings.EqualFold(name[:len(dirPrefix)], dirPrefix)) {
+		return name[len(dirPrefix):]
 	}
 	return file
 }
@@ -50,17 +50,17 @@ func RuleOf(c Context, id string) (model.Meta, bool) {
 	return c.Rules[i], true
 }
 
-func here() paths { return paths{windows: runtime.GOOS == "windows"} }
+func nativePathStyle() pathStyle { return pathStyle{windows: runtime.GOOS == "windows"} }
 
 // Relative names a file below the working directory relative to it, with
 // slashes; other files stay as they are.
-func Relative(c Context, file string) string { return here().relative(c.Dir, file) }
+func Relative(c Context, file string) string { return nativePathStyle().relative(c.Dir, file) }
 
-// URI is the relative reference of a file, or a file URI where that is
-// impossible.
+// URI returns a relative reference for a file below the working directory, and a file URI for other
+// absolute paths.
 func URI(c Context, file string) string {
 	name := Relative(c, file)
-	if here().absolute(name) {
+	if nativePathStyle().absolute(name) {
 		return (&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(name, "/")}).String()
 	}
 	return (&url.URL{Path: name}).String()

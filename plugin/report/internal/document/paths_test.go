@@ -7,9 +7,9 @@ import (
 )
 
 func TestPathsOfEachSystem(t *testing.T) {
-	unix, windows := paths{}, paths{windows: true}
+	unix, windows := pathStyle{}, pathStyle{windows: true}
 	for _, c := range []struct {
-		paths
+		pathStyle
 		dir, file, want string
 	}{
 		{unix, "/repo", "clusters/a.yaml", "clusters/a.yaml"},

@@ -10,69 +10,69 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// general puts placeholders where a text names the object itself, so that texts about
-// different objects compare.
-func (p place) general(text string) string {
+// withPlaceholders replaces the names of the place's object in a text by NAME, NAMESPACE and PART, so
+// that texts about different objects can be compared.
+func (p place) withPlaceholders(text string) string {
 	var object model.ObjectRef
 	if p.Object != nil {
 		object = *p.Object
 	}
-	if p.hosted() {
-		text = replaceHosted(text, p.Object.Namespace)
+	if p.isNodePool() {
+		text = replaceControlPlaneNamespace(text, p.Object.Namespace)
 	}
 	if name := cmp.Or(object.Name, object.Namespace); name != "" {
-		// Where an object is named like its namespace, only the place tells which is meant.
+		// If an object has the same name as its namespace, only the position in "a/a" shows which is
+		// meant.
 		if qualified := name + "/" + name; strings.Contains(text, qualified) && cmp.Or(object.Namespace, name) == name {
 			parts := strings.Split(replaceName(text, qualified, "\x00"), "\x00")
-			return strings.Join(lists.Map(parts, p.generalWords), standIn(object.Namespace, "NAMESPACE", name)+"/"+standIn(object.Name, "NAME", name))
+			return strings.Join(lists.Map(parts, p.replaceNames), placeholderOrLiteral(object.Namespace, "NAMESPACE", name)+"/"+placeholderOrLiteral(object.Name, "NAME", name))
 		}
 	}
-	return p.generalWords(text)
+	return p.replaceNames(text)
 }
 
-// standIn returns the placeholder for one half of NAMESPACE/NAME. If the object lacks that field,
+// placeholderOrLiteral returns the placeholder for one half of NAMESPACE/NAME. If the object lacks that field,
 // the half does not refer to it, and stays as written.
-func standIn(field, placeholder, written string) string {
+func placeholderOrLiteral(field, placeholder, written string) string {
 	if field == "" {
 		return written
 	}
 	return placeholder
 }
 
-func (p place) generalWords(text string) string {
-	type name struct{ name, stand string }
+func (p place) replaceNames(text string) string {
+	type name struct{ name, placeholder string }
 	object := cmp.Or(p.Object, new(model.ObjectRef))
 	_, part, _ := strings.Cut(p.Subject, "/")
 	names := slices.DeleteFunc([]name{{cmp.Or(part, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
 		return !strings.Contains(text, n.name)
 	})
-	if len(names) > 1 { // a longer name may hold a shorter one
+	if len(names) > 1 { // longest first, since a longer name may contain a shorter one
 		slices.SortStableFunc(names, func(a, b name) int { return cmp.Compare(len(b.name), len(a.name)) })
 	}
 	for _, n := range names {
-		text = replaceName(text, n.name, n.stand)
+		text = replaceName(text, n.name, n.placeholder)
 	}
 	return text
 }
 
-// hosted reports whether the control plane has a namespace of its own, called after
-// that of the object and the cluster.
-func (p place) hosted() bool { return p.Object != nil && p.Object.Kind == "NodePool" }
+func (p place) isNodePool() bool { return p.Object != nil && p.Object.Kind == "NodePool" }
 
-// replaceHosted replaces the namespace of a hosted control plane.
-func replaceHosted(text, namespace string) string {
+// replaceControlPlaneNamespace replaces the namespace of a hosted control plane, which HyperShift calls
+// NAMESPACE-CLUSTER.
+func replaceControlPlaneNamespace(text, namespace string) string {
 	before, after, found := strings.Cut(text, " "+namespace+"-")
 	if !found || namespace == "" {
 		return text
 	}
-	end := strings.IndexFunc(after, func(r rune) bool { return r != '-' && !(r < 0x80 && inWord(byte(r))) })
+	end := strings.IndexFunc(after, func(r rune) bool { return r != '-' && !(r < 0x80 && isWordByte(byte(r))) })
 	if end < 0 {
 		end = len(after)
 	}
-	return before + " NAMESPACE-CLUSTER" + replaceHosted(after[end:], namespace)
+	return before + " NAMESPACE-CLUSTER" + replaceControlPlaneNamespace(after[end:], namespace)
 }
 
-// replaceName replaces a name where it stands as a word of its own.
+// replaceName replaces each occurrence of name as a whole word.
 func replaceName(text, name, with string) string {
 	if name == "" || !strings.Contains(text, name) {
 		return text
@@ -85,7 +85,7 @@ func replaceName(text, name, with string) string {
 			return b.String() + text[done:]
 		}
 		start, end := at+i, at+i+len(name)
-		if (start == 0 || !inWord(text[start-1])) && (end == len(text) || !inWord(text[end])) {
+		if (start == 0 || !isWordByte(text[start-1])) && (end == len(text) || !isWordByte(text[end])) {
 			b.WriteString(text[done:start] + with)
 			done = end
 		}
@@ -93,11 +93,11 @@ func replaceName(text, name, with string) string {
 	}
 }
 
-func inWord(c byte) bool {
+func isWordByte(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c >= 0x80
 }
 
-// String is "1,000 Clusters", or what the places have in common.
+// String counts the places by their common kind, as in "1,000 Clusters".
 func (p Places) String() string {
 	if len(p) == 0 {
 		return ""
@@ -112,7 +112,7 @@ func (p Places) String() string {
 	return display.Count(len(p), display.Clean(kind))
 }
 
-// kind is that of the part, where the text is about one.
+// kind returns the kind of the subject (KIND/NAME) if there is one, or else of the object.
 func (p place) kind() string {
 	if kind, _, ok := strings.Cut(p.Subject, "/"); ok {
 		return kind
@@ -123,13 +123,13 @@ func (p place) kind() string {
 	return "object"
 }
 
-// Named are the first places in words, then how many others there are; limit 0 names all.
+// Named returns the names of the first limit places, and a count of the others. Limit 0 names all.
 func (p Places) Named(limit int) []string {
 	shown := p
 	if limit > 0 {
 		shown = p[:min(limit, len(p))]
 	}
-	out := lists.Map(shown, func(q place) string { return About(q.Object, q.Subject) + Placed(q.Position) })
+	out := lists.Map(shown, func(q place) string { return About(q.Object, q.Subject) + PlaceSuffix(q.Position) })
 	if more := len(p) - len(out); more > 0 {
 		out = append(out, "and "+display.Thousands(more)+" more (--limit 0 names all)")
 	}

@@ -11,26 +11,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// causeCell has the parts of a cause in a table.
+// causeCell holds the parts of the CAUSE cell of a pool in the table.
 type causeCell struct {
-	// kind is that of the object, unless it goes without saying.
+	// kind is the kind of the blocking object. It is empty for the pool itself and for a Machine.
 	kind string
-	// links are a controller's reason and the errors that its message wraps, the root last. Our own words are one link.
-	links []string
+	// segments are a controller's reason and its message split at ": ", with the root cause last. A
+	// cause in our own words is one segment.
+	segments []string
+	// issue names the worst finding.
 	issue string
 }
 
 func (c causeCell) String() string {
-	cause := display.Joined(": ", c.kind, strings.Join(c.links, ": "))
-	return display.Joined("; ", cause, c.issue)
+	cause := display.JoinNonEmpty(": ", c.kind, strings.Join(c.segments, ": "))
+	return display.JoinNonEmpty("; ", cause, c.issue)
 }
 
-// quotedCause is the cause as it was reported, or what the pool waits for.
+// quotedCause returns the cause in the controller's words, or else what the pool waits for.
 func (l *Line) quotedCause() causeCell {
 	c := l.Cause
 	switch {
 	case c == nil && l.WaitingFor != "":
-		return causeCell{links: []string{"waiting for " + l.WaitingFor}}
+		return causeCell{segments: []string{"waiting for " + l.WaitingFor}}
 	case c == nil:
 		return causeCell{}
 	}
@@ -40,18 +42,19 @@ func (l *Line) quotedCause() causeCell {
 		kind = ""
 	}
 
-	links := strings.Split(c.Message, ": ")
+	segments := strings.Split(c.Message, ": ")
 	switch {
 	case c.Condition == "":
 	case lacksMessage(c):
-		links = []string{cmp.Or(c.Reason, c.Message)}
+		segments = []string{cmp.Or(c.Reason, c.Message)}
 	case !strings.Contains(c.Message, c.Reason):
-		links = append([]string{c.Reason}, links...)
+		segments = append([]string{c.Reason}, segments...)
 	}
-	return causeCell{kind: kind, links: links}
+	return causeCell{kind: kind, segments: segments}
 }
 
-// lacksMessage reports whether the condition's own text stands in for its message. A stored shard does not record that.
+// lacksMessage reports whether the cause is a condition without a message. Message then holds only the
+// condition's type, status and reason. It compares texts, because a stored report has no flag for this.
 func lacksMessage(c *pool.Cause) bool {
 	for _, status := range []string{"True", "False", "Unknown"} {
 		bare := health.Link{Type: c.Condition, Status: status, Reason: c.Reason}
@@ -62,17 +65,18 @@ func lacksMessage(c *pool.Cause) bool {
 	return false
 }
 
-// briefCause is the cause for a table: the kind of the object, the reason and the message.
+// briefCause returns quotedCause as text, or "-".
 func (l *Line) briefCause() string { return cmp.Or(l.quotedCause().String(), "-") }
 
-// plainCause is the cause in our words if there are any, and the worst finding unless the cause says the same.
+// plainCause returns the cause in our own words if there are any, or else quotedCause. It adds the
+// worst finding if there is no cause, or if the pool has errors.
 func (l *Line) plainCause() causeCell {
 	cell := l.quotedCause()
 	if l.Cause != nil && l.Cause.Brief != "" {
-		cell = causeCell{links: []string{l.Cause.Brief}}
+		cell = causeCell{segments: []string{l.Cause.Brief}}
 	}
 
-	if errors, _, _ := model.Count(l.findings); len(cell.links) == 0 || errors > 0 {
+	if errors, _, _ := model.Count(l.findings); len(cell.segments) == 0 || errors > 0 {
 		cell.issue = issueText(l)
 	}
 	return cell
@@ -80,25 +84,25 @@ func (l *Line) plainCause() causeCell {
 
 func causeText(l *Line) string { return l.plainCause().String() }
 
-// cutCause fits the cause into so many characters.
-func cutCause(l *Line, room int) string {
+// shortenedCause shortens the cause to width characters.
+func shortenedCause(l *Line, width int) string {
 	cell := l.plainCause()
-	if !cell.fits(room) {
-		cell.kind = "" // it says least
+	if !cell.fits(width) {
+		cell.kind = "" // the least informative part
 	}
 
-	// The root is at the end, so the links after the first one go next.
-	links := cell.links
-	for from := 2; from < len(links) && !cell.fits(room); from++ {
-		cell.links = []string{links[0], "... " + strings.Join(links[from:], ": ")}
+	// Keep the reason and the root cause, and drop the segments between them one by one.
+	segments := cell.segments
+	for from := 2; from < len(segments) && !cell.fits(width); from++ {
+		cell.segments = []string{segments[0], "... " + strings.Join(segments[from:], ": ")}
 
-		// Without room for any of the root, one ellipsis says it all.
-		if utf8.RuneCountInString(links[0]+": ... ...") >= room {
-			cell = causeCell{links: []string{links[0], "..."}}
+		// If nothing of the root cause fits, end with a single ellipsis.
+		if utf8.RuneCountInString(segments[0]+": ... ...") >= width {
+			cell = causeCell{segments: []string{segments[0], "..."}}
 			break
 		}
 	}
-	return display.WithoutEnd(display.Clean(cell.String()), room)
+	return display.WithoutEnd(display.Clean(cell.String()), width)
 }
 
 func (c causeCell) fits(room int) bool {

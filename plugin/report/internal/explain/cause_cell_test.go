@@ -18,6 +18,6 @@ func TestCutCause(t *testing.T) {
 		cause.Object = "AWSMachine/m"
 		cause.Condition = "Ready"
 		cause.Reason = "Failed"
-		assert.Equal(t, want, cutCause(&Line{Status: pool.Status{Cause: &cause}}, 30))
+		assert.Equal(t, want, shortenedCause(&Line{Status: pool.Status{Cause: &cause}}, 30))
 	}
 }

@@ -9,13 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// clusterLine stands for the pools of a cluster that has none.
+// clusterLine returns the table row for a cluster that has no pools.
 func clusterLine(r *health.Report) *Line {
 	return &Line{
-		Status: clusterStatus(r), now: r.Now, object: r.Pool, cluster: r, ref: document.ObjectName(r.Pool.Ref()),
-		Payload: "-", Rollout: "-", Release: "-", generation: "-", platform: "-", upgrade: "-", candidates: []nodepool.State{},
-		story:  func(style display.Style) string { return clusterPage(r).text(style) },
-		values: func() []string { return nil },
+		Status: clusterStatus(r), now: r.Now, object: r.Pool, cluster: r, resourceName: document.ObjectName(r.Pool.Ref()),
+		Payload: "-", Rollout: "-", Release: "-", operatorGeneration: "-", platform: "-", upgradeType: "-", candidates: []nodepool.State{},
+		pageText:   func(style display.Style) string { return clusterPage(r).text(style) },
+		pageValues: func() []string { return nil },
 	}
 }
 
@@ -26,6 +26,6 @@ func clusterStatus(r *health.Report) pool.Status {
 func clusterPage(r *health.Report) poolPage {
 	return poolPage{
 		Status: clusterStatus(r), now: r.Now, wait: health.WaitOf(r.Assessment),
-		own: func(display.Style) []pageSection { return nil },
+		kindSections: func(display.Style) []pageSection { return nil },
 	}
 }

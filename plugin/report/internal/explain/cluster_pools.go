@@ -16,8 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// clusterPool is the JSON form of a pool of Cluster API; past is nil when not asked
-// for.
+// clusterPool is the JSON form of a Cluster API pool. past holds its earlier rollouts, if they were
+// requested.
 type clusterPool struct {
 	*pools.Pool
 	past *pools.Past
@@ -37,11 +37,11 @@ func clusterPoolLine(p *pools.Pool) *Line {
 	candidates := document.NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
 	return &Line{
 		Status: clusterPoolStatus(p), now: p.Now(),
-		Payload: "-", Rollout: clusterRollout(p), Release: ClusterVersion(p),
-		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
-		missing: p.NotEvaluated, ref: document.ObjectName(p.Object.Ref()),
-		story:  func(style display.Style) string { return clusterPoolPage(p).text(style) },
-		values: func() []string { return nil },
+		Payload: "-", Rollout: clusterPoolRolloutText(p), Release: ClusterVersion(p),
+		operatorGeneration: "-", platform: "-", upgradeType: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, clusterPool: p,
+		notEvaluated: p.NotEvaluated, resourceName: document.ObjectName(p.Object.Ref()),
+		pageText:   func(style display.Style) string { return clusterPoolPage(p).text(style) },
+		pageValues: func() []string { return nil },
 	}
 }
 
@@ -49,8 +49,8 @@ func clusterPoolStatus(p *pools.Pool) pool.Status {
 	return pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 }
 
-// clusterRollout is the progress in a word.
-func clusterRollout(p *pools.Pool) string {
+// clusterPoolRolloutText returns the ROLLOUT cell, such as "rolling 2/5".
+func clusterPoolRolloutText(p *pools.Pool) string {
 	if isManifest(p.Health()) {
 		return "-"
 	}
@@ -79,34 +79,35 @@ func clusterRollout(p *pools.Pool) string {
 	return "?"
 }
 
-// ClusterVersion is what machines run and what they get.
+// ClusterVersion returns the desired Kubernetes version of a pool, or "v1.30.0 to v1.31.0" if machines
+// still run another.
 func ClusterVersion(p *pools.Pool) string {
-	var have []string
+	var otherVersions []string
 	for _, v := range p.Versions.Running {
 		if v.Version != p.Versions.Wanted {
-			have = append(have, v.Version)
+			otherVersions = append(otherVersions, v.Version)
 		}
 	}
-	if len(have) == 0 {
+	if len(otherVersions) == 0 {
 		return cmp.Or(p.Versions.Wanted, "?")
 	}
-	return strings.Join(have, ", ") + " to " + p.Versions.Wanted
+	return strings.Join(otherVersions, ", ") + " to " + p.Versions.Wanted
 }
 
 // clusterPoolDetails is what -o wide adds to the page of a Cluster API pool.
-func clusterPoolDetails(p *pools.Pool, told quotes, style display.Style) string {
+func clusterPoolDetails(p *pools.Pool, shown shownMessages, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")
-	s.Line(s.Wrap(display.Clean(clusterAbout(p))+".", "  ", "    "))
+	s.Line(s.Wrap(display.Clean(clusterPoolIntro(p))+".", "  ", "    "))
 	s.Line(s.Wrap(display.Clean("State "+StateText(string(p.State))+". "+p.Headline()), "  ", "    "))
-	bulleted(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return told.omit(blockText(b)) })
+	writeBullets(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return shown.omit(blockText(b)) })
 	if p.State == pools.Undetermined {
-		bulleted(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
+		writeBullets(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}
-	bulleted(s, "Machines", p.Versions.Running, func(r pools.Running) string {
+	writeBullets(s, "Machines", p.Versions.Running, func(r pools.Running) string {
 		return display.Count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
 	})
-	bulleted(s, "History", p.History, func(r pools.Revision) string {
+	writeBullets(s, "History", p.History, func(r pools.Revision) string {
 		return strings.Join(slices.DeleteFunc([]string{r.At, r.Object, r.Version, display.Count(r.Replicas, "machine")}, func(t string) bool { return t == "" }), "  ")
 	})
 	return s.String()
@@ -114,17 +115,17 @@ func clusterPoolDetails(p *pools.Pool, told quotes, style display.Style) string 
 
 func blockText(b pools.Block) string { return b.Object + " (" + b.Reason + "): " + b.Message }
 
-func clusterAbout(p *pools.Pool) string {
+func clusterPoolIntro(p *pools.Pool) string {
 	parts := []string{"Cluster " + cmp.Or(p.Cluster, "unknown")}
 	if p.Entry != "" {
 		parts = append(parts, "pool "+p.Entry+" of its topology")
 	}
-	return strings.Join(append(parts, "strategy "+p.Rollout.How, "evaluated with "+p.Engine), ", ") + clusterControllers(p.Controllers)
+	return strings.Join(append(parts, "strategy "+p.Rollout.How, "evaluated with "+p.Engine), ", ") + controllerVersionText(p.Controllers)
 }
 
-// clusterControllers says what an upgrade to the code that judges would do, where
-// another release runs.
-func clusterControllers(c *pools.Controllers) string {
+// controllerVersionText is empty if the cluster runs the Cluster API release that this program
+// evaluates with. Otherwise it says what the difference means for the machines.
+func controllerVersionText(c *pools.Controllers) string {
 	if c == nil || c.Age == pools.Same {
 		return ""
 	}
@@ -138,7 +139,6 @@ func clusterControllers(c *pools.Controllers) string {
 	return "; the running controllers are " + cmp.Or(c.Version, c.Age) + ": " + upgrade
 }
 
-// bulleted lists what has a text each.
-func bulleted[T any](p *display.Page, title string, list []T, text func(T) string) {
+func writeBullets[T any](p *display.Page, title string, list []T, text func(T) string) {
 	p.Bullets(title, lists.Map(list, text))
 }

@@ -15,57 +15,59 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
 )
 
-// story is what -o wide adds to the page of a NodePool.
-type story struct {
+// nodePoolDetailsWriter writes what -o wide adds to the page of a NodePool.
+type nodePoolDetailsWriter struct {
 	display.Page
-	pool *nodepool.Pool
-	told quotes
+	pool  *nodepool.Pool
+	shown shownMessages
 }
 
-// Plain cleans text for the page and shortens the names of annotations.
-func Plain(text string) string {
+// ShortenAndClean removes HyperShift's prefix from annotation names, and makes the text safe to print.
+func ShortenAndClean(text string) string {
 	return display.Clean(strings.ReplaceAll(text, "hypershift.openshift.io/", ""))
 }
 
-// nodePoolDetails says how the secret state was decided.
-func nodePoolDetails(p *nodepool.Pool, told quotes, style display.Style) string {
-	s := &story{display.Page{Style: style}, p, told}
-	s.about()
-	s.decision()
-	s.Bullets("What the operator does next", lists.Map(p.Next, told.omit))
-	s.rollout()
-	s.values()
+// nodePoolDetails explains how the NodePool's state was decided. That state determines which ignition
+// Secrets the operator keeps.
+func nodePoolDetails(p *nodepool.Pool, shown shownMessages, style display.Style) string {
+	s := &nodePoolDetailsWriter{display.Page{Style: style}, p, shown}
+	s.writeIntro()
+	s.writeDecision()
+	s.Bullets("What the operator does next", lists.Map(p.Next, shown.omit))
+	s.writeRollout()
+	s.writeEvidence()
 	return s.String()
 }
 
-func (s *story) about() {
+func (s *nodePoolDetailsWriter) writeIntro() {
 	p := s.pool
 	s.Heading("Details")
 	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
 	for _, text := range []string{about, p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + ".", p.Headline()} {
-		s.Line(s.Wrap(Plain(s.told.omit(text)), "  ", "    "))
+		s.Line(s.Wrap(ShortenAndClean(s.shown.omit(text)), "  ", "    "))
 	}
 }
 
 // faintLines paints line by line: terminals end colours at line breaks.
-func (s *story) faintLines(text string) string {
+func (s *nodePoolDetailsWriter) faintLines(text string) string {
 	return strings.Join(lists.Map(strings.Split(text, "\n"), s.Faint), "\n")
 }
 
-func byOperator(c pools.Cause) bool {
+func isCausedByOperator(c pools.Cause) bool {
 	return c.Path == wording.OperatorFormula || c.Path == wording.OperatorUpgrade
 }
 
-// NodePoolCauses are the edits behind a rollout, with who made them.
+// NodePoolCauses describes the edits that caused a rollout, with their authors. If no author is known,
+// it adds a hint.
 func NodePoolCauses(p *nodepool.Pool) []string {
 	causes := pools.WhyOfNodePool(p)
 	out := CauseTexts(causes)
 	_, formulaChanged := p.AppendedEndpoint()
 	switch {
-	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }):
+	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }): // no hint is needed
 	case formulaChanged:
 		out = append(out, "nobody edited the configuration: a new operator appends the API endpoint to the same input")
-	case slices.ContainsFunc(causes, byOperator):
+	case slices.ContainsFunc(causes, isCausedByOperator): // the cause already names the operator
 	case p.Object.Get("metadata", "managedFields").Exists():
 		out = append(out, "no edit in the input matches that time: check the ConfigMaps that the pool names, and whether the operator was upgraded")
 	default:
@@ -74,7 +76,7 @@ func NodePoolCauses(p *nodepool.Pool) []string {
 	return out
 }
 
-func (s *story) decision() {
+func (s *nodePoolDetailsWriter) writeDecision() {
 	if len(s.pool.Decision) == 0 {
 		return
 	}
@@ -84,20 +86,20 @@ func (s *story) decision() {
 	}
 	for _, step := range s.pool.Decision {
 		question := flowchart.QuestionText[nodepool.Question(step.Question)]
-		s.Line("  " + question + " " + s.Bold(s.answer(step.Answer)))
-		s.Line(s.Wrap(Plain(step.Because), "    ", "    "))
+		s.Line("  " + question + " " + s.Bold(s.answerText(step.Answer)))
+		s.Line(s.Wrap(ShortenAndClean(step.Because), "    ", "    "))
 	}
 	s.Line("  " + s.Bold("=> "+DecisionOutcome(s.pool)))
 }
 
-func (s *story) answer(a nodepool.Answer) string {
+func (s *nodePoolDetailsWriter) answerText(a nodepool.Answer) string {
 	if a == nodepool.Unknown {
 		return s.Yellow("unknown")
 	}
 	return string(a)
 }
 
-// DecisionOutcome is where the decision ends.
+// DecisionOutcome names the possible states, and the payload hash whose Secrets the operator maintains.
 func DecisionOutcome(p *nodepool.Pool) string {
 	text := strings.Join(stateNames(p.Candidates), " or ")
 	if p.EffectiveHash != "" {
@@ -106,11 +108,11 @@ func DecisionOutcome(p *nodepool.Pool) string {
 	return text + ", effective hash unknown"
 }
 
-// values lists the evidence with its basis.
-func (s *story) values() {
+// writeEvidence lists the compared hashes and versions, and where each was read.
+func (s *nodePoolDetailsWriter) writeEvidence() {
 	s.Heading("Evidence")
 	for _, f := range NamedFacts(s.pool) {
-		s.fact(f.Name, f.Fact)
+		s.writeFact(f.Name, f.Fact)
 	}
 }
 
@@ -119,7 +121,7 @@ type namedFact struct {
 	Fact nodepool.Fact
 }
 
-// NamedFacts are the values that a decision compares.
+// NamedFacts returns the hashes and versions that decide a NodePool's state.
 func NamedFacts(p *nodepool.Pool) []namedFact {
 	h, v := p.Hashes, p.Versions
 	return []namedFact{
@@ -139,7 +141,7 @@ func NamedFacts(p *nodepool.Pool) []namedFact {
 
 const factNameWidth = 26
 
-func (s *story) fact(name string, f nodepool.Fact) {
+func (s *nodePoolDetailsWriter) writeFact(name string, f nodepool.Fact) {
 	value := cmp.Or(f.Value, "(none)")
 	if !f.Known {
 		value = "(unknown)"
@@ -147,7 +149,7 @@ func (s *story) fact(name string, f nodepool.Fact) {
 	value = display.Clean(value)
 	head := fmt.Sprintf("  %-*s %-12s", factNameWidth, name, value)
 	hanging := strings.Repeat(" ", utf8.RuneCountInString("  ")+factNameWidth+14)
-	text := s.Wrap(Plain(f.Basis), hanging, hanging)
+	text := s.Wrap(ShortenAndClean(f.Basis), hanging, hanging)
 	text = strings.TrimPrefix(text, hanging)
 	if !f.Known {
 		head = strings.Replace(head, value, s.Yellow(value), 1)

@@ -1,4 +1,5 @@
-// Package explain has the document of `explain`, with its table and the page of a pool.
+// Package explain holds the report of `explain`, and writes it as a table of pools or as the page of
+// one pool.
 package explain
 
 import (
@@ -21,38 +22,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Explain is the document of kind ExplainReport: explained pools.
+// Explain is the report of `explain`, of kind ExplainReport: the health of each pool of machines, and
+// its cause.
 type Explain struct {
 	// Pools are NodePools, sorted by namespace and name.
 	Pools []*nodepool.Pool
-	// ClusterPools are those of Cluster API that belong to no NodePool.
+	// ClusterPools are the Cluster API pools that belong to no NodePool.
 	ClusterPools []*pools.Pool
-	// Clusters are those that were named, and have no pool.
+	// Clusters are the clusters that the user named and that have no pool.
 	Clusters []*health.Report
-	// Secrets are those that were named. A report with any has no pools.
+	// Secrets are the Secrets that the user named. A report that has any has no pools.
 	Secrets []secretstate.Judgement
-	// Others is what is abnormal in the objects that belong to no pool.
+	// Others are the abnormal conditions and Events of objects that belong to no pool.
 	Others []health.Observation
 	// Result is about the run as a whole, for example files that could not be
 	// read.
 	Result model.Result
-	// At is the time that the pools are judged at.
+	// At is the time at which the pools were evaluated.
 	At time.Time
 	// Read says how much was read.
 	Read *model.ReadStats
 	Table
-	// Contexts tells that the pools are of several clusters.
+	// Contexts is true if the pools come from several kubeconfig contexts.
 	Contexts bool
-	// Past tells to report the rollouts of the pools.
+	// Past is true if the report shows the earlier rollouts of the pools.
 	Past bool
 	// Since is what changed since an earlier input, nil when there is none.
 	Since *since.Comparison
-	// Shard is the part of a fleet that the report is about, nil for the whole.
+	// Shard is set if the report covers only one part of a split run.
 	Shard *Shard
 	// Unreadable are the kinds of pools, and of their Clusters, that could not be listed.
 	Unreadable []string
 
-	// Rows are pools of which only what a table or a page shows is known.
+	// Rows are pools whose details were dropped, or were read from the report of a shard.
 	Rows    Rows
 	summary Summary
 }
@@ -73,34 +75,34 @@ type Summary struct {
 // Command is "explain".
 func (d *Explain) Command() string { return "explain" }
 
-// Findings points at the findings of the run and of every pool.
+// Findings returns pointers to the findings of the run and of every pool.
 func (d *Explain) Findings() []*model.Finding {
-	return append(document.Pointers(d.Result.Findings), lists.Concat(d.inOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
+	return append(document.Pointers(d.Result.Findings), lists.Concat(d.linesInReportOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
 }
 
 // Add appends a finding about the run as a whole.
 func (d *Explain) Add(f model.Finding) { d.Result.Findings = append(d.Result.Findings, f) }
 
-// NotEvaluated lists the missing evidence of the run and of every pool.
+// NotEvaluated lists the checks that lacked input, for the run and for every pool.
 func (d *Explain) NotEvaluated() []model.NotEvaluated {
-	return slices.Concat(d.lacks()...)
+	return slices.Concat(d.notEvaluatedLists()...)
 }
 
-// lacks is NotEvaluated without a copy, which is large for many pools.
-func (d *Explain) lacks() [][]model.NotEvaluated {
-	ofPools := lists.Map(d.inOrder(), func(l *Line) []model.NotEvaluated { return l.missing })
+// notEvaluatedLists is like NotEvaluated, but avoids copying the notes into one list.
+func (d *Explain) notEvaluatedLists() [][]model.NotEvaluated {
+	ofPools := lists.Map(d.linesInReportOrder(), func(l *Line) []model.NotEvaluated { return l.notEvaluated })
 	return slices.Concat([][]model.NotEvaluated{d.Result.NotEvaluated}, ofPools)
 }
 
-// OnlyIssues leaves out the pools without errors or warnings that count.
+// OnlyIssues removes the pools that have no unsuppressed errors or warnings.
 func (d *Explain) OnlyIssues() {
-	quiet := func(findings []model.Finding) bool {
+	hasNoIssues := func(findings []model.Finding) bool {
 		errors, warnings, _ := model.Count(findings)
 		return errors+warnings == 0
 	}
-	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return quiet(p.Findings) })
-	d.ClusterPools = slices.DeleteFunc(slices.Clone(d.ClusterPools), func(p *pools.Pool) bool { return quiet(p.Findings) })
-	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(r *Row) bool { return quiet(r.line.findings) })
+	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return hasNoIssues(p.Findings) })
+	d.ClusterPools = slices.DeleteFunc(slices.Clone(d.ClusterPools), func(p *pools.Pool) bool { return hasNoIssues(p.Findings) })
+	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(r *Row) bool { return hasNoIssues(r.line.findings) })
 }
 
 // Count is the number of pools of all kinds.
@@ -108,21 +110,21 @@ func (d *Explain) Count() int {
 	return len(d.Pools) + len(d.ClusterPools) + len(d.Clusters) + len(d.Rows)
 }
 
-// kinds tells whether there are NodePools, and pools of Cluster API.
-func (d *Explain) kinds() (nodePools, clusterPools bool) {
-	hosted := func(r *Row) bool { return r.line.IsNodePool() }
-	return len(d.Pools) > 0 || slices.ContainsFunc(d.Rows, hosted),
-		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(r *Row) bool { return !hosted(r) })
+// hasPoolKinds reports whether there are NodePools, and whether there are Cluster API pools.
+func (d *Explain) hasPoolKinds() (nodePools, clusterPools bool) {
+	isNodePool := func(r *Row) bool { return r.line.IsNodePool() }
+	return len(d.Pools) > 0 || slices.ContainsFunc(d.Rows, isNodePool),
+		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(r *Row) bool { return !isNodePool(r) })
 }
 
-// Seal counts.
+// Seal sorts the findings of the run and computes the summary.
 func (d *Explain) Seal() {
 	d.Result.Sort()
 	s := Summary{Pools: d.Count(), ByHealth: map[health.Health]int{}, ByState: map[string]int{}, Read: d.Read, NotEvaluated: len(d.Result.NotEvaluated)}
 	s.count(d.Result.Findings)
-	for _, l := range d.inOrder() {
+	for _, l := range d.linesInReportOrder() {
 		s.count(l.findings)
-		s.NotEvaluated += len(l.missing)
+		s.NotEvaluated += len(l.notEvaluated)
 		s.ByState[l.State]++
 		s.ByHealth[l.Health]++
 	}
@@ -152,7 +154,7 @@ func (d *Explain) SummaryLine() string {
 		parts = append(parts, fmt.Sprintf("%d not evaluated", s.NotEvaluated))
 	}
 	noun := "pool"
-	if nodePools, clusterPools := d.kinds(); nodePools && !clusterPools {
+	if nodePools, clusterPools := d.hasPoolKinds(); nodePools && !clusterPools {
 		noun = "NodePool"
 	}
 	if len(d.Clusters) > 0 && len(d.Clusters) == d.Count() {
@@ -161,20 +163,20 @@ func (d *Explain) SummaryLine() string {
 	return display.Count(s.Pools, noun) + ": " + strings.Join(parts, ", ")
 }
 
-// Statuses are the records of the pools.
+// Statuses returns the status of each pool.
 func Statuses(d *Explain) []pool.Status {
-	return lists.Map(d.inOrder(), func(l *Line) pool.Status { return l.Status })
+	return lists.Map(d.linesInReportOrder(), func(l *Line) pool.Status { return l.Status })
 }
 
 // Names lists the pools as `kubectl -o name` does.
 func (d *Explain) Names() []string {
-	return lists.Map(d.inOrder(), func(l *Line) string { return l.ref })
+	return lists.Map(d.linesInReportOrder(), func(l *Line) string { return l.resourceName })
 }
 
-// Namespaces are those of the pools: a policy report without results tells that nothing
-// is wrong in one.
+// Namespaces returns the namespace of each pool, so that a namespace without findings gets an empty
+// policy report.
 func (d *Explain) Namespaces() []string {
-	return lists.Map(d.inOrder(), func(l *Line) string { return l.Namespace })
+	return lists.Map(d.linesInReportOrder(), func(l *Line) string { return l.Namespace })
 }
 
 type poolName struct {
@@ -182,7 +184,7 @@ type poolName struct {
 	Name      string `json:"name"`
 }
 
-// explainItem is the JSON form of a pool.
+// explainItem is the JSON form of a NodePool.
 type explainItem struct {
 	NodePool              poolName             `json:"nodePool"`
 	Context               string               `json:"context,omitempty"`
@@ -235,17 +237,17 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 			items[i].Past = &past
 		}
 	}
-	own := make([]clusterPool, len(d.ClusterPools))
+	clusterPools := make([]clusterPool, len(d.ClusterPools))
 	for i, p := range d.ClusterPools {
-		own[i] = clusterPool{Pool: p}
+		clusterPools[i] = clusterPool{Pool: p}
 		if d.Past {
 			past := p.Past()
-			own[i].past = &past
+			clusterPools[i].past = &past
 		}
 	}
 	var rows []*Line
 	if d.Shard != nil {
-		rows = document.NonNil(d.inOrder())
+		rows = document.NonNil(d.linesInReportOrder())
 	}
 	return json.Marshal(struct {
 		APIVersion   string                  `json:"apiVersion"`
@@ -259,11 +261,11 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		Findings     []model.Finding         `json:"findings,omitempty"`
 		NotEvaluated []model.NotEvaluated    `json:"notEvaluated"`
 		Summary      Summary                 `json:"summary"`
-		// What shards tell those who merge them.
+		// Only a shard writes these, for `report merge`.
 		Contexts bool    `json:"contexts,omitempty"`
 		Rows     []*Line `json:"rows,omitempty"`
-	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, own, d.Secrets, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
+	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, clusterPools, d.Secrets, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
 }
 
-// SummaryOf is what Seal has counted.
+// SummaryOf returns the summary that Seal computed.
 func SummaryOf(d *Explain) Summary { return d.summary }

@@ -19,45 +19,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Line is what a table shows of a pool of any kind.
+// Line is one pool of any kind (a NodePool or a Cluster API pool) as a row of the table. A line may
+// lack the pool's details, if they were dropped to save memory or if it was read from a shard's report.
 type Line struct {
 	pool.Status
 
-	Payload, Rollout, Release     string
-	generation, platform, upgrade string
-	candidates                    []nodepool.State
-	findings                      []model.Finding
-	missing                       []model.NotEvaluated
-	// secrets is the state of a NodePool for people.
-	secrets string
+	// These are the table cells for the payload hash, the rollout's progress and the version.
+	Payload, Rollout, Release                 string
+	operatorGeneration, platform, upgradeType string
+	// candidates are the states that the pool may be in.
+	candidates   []nodepool.State
+	findings     []model.Finding
+	notEvaluated []model.NotEvaluated
+	// secretState is the text for the state of a NodePool's ignition Secrets.
+	secretState string
 	// now is the time at which the pool was explained.
 	now time.Time
-	// object is nil for a pool of which only this is known.
+	// object is nil in a line that was read from a shard's report.
 	object *model.Object
-	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
-	pool *nodepool.Pool
-	own  *pools.Pool
-	// cluster is set instead for a cluster without pools.
+	// At most one of nodePool, clusterPool and cluster is set, and none in a line without details.
+	nodePool    *nodepool.Pool
+	clusterPool *pools.Pool
+	// cluster is set for a cluster that has no pools.
 	cluster *health.Report
-	// key is what a field to sort by holds.
-	key any
-	// ref is the name that -o name prints.
-	ref string
-	// story is the page of the pool without its findings, values are what it repeats.
-	story  func(display.Style) string
-	values func() []string
-	// why and next are the tale of the pool where only this is known.
-	why, next []string
+	// sortValue is the value of the --sort-by field.
+	sortValue any
+	// resourceName is the name that -o name prints.
+	resourceName string
+	// pageText returns the pool's page without its findings. pageValues returns the names and hashes
+	// that occur in it.
+	pageText   func(display.Style) string
+	pageValues func() []string
+	// storedWhy and storedNext are the results of whyAndNext, in a line from a shard's report.
+	storedWhy, storedNext []string
 }
 
-func poolLine(p *nodepool.Pool) *Line {
+func nodePoolLine(p *nodepool.Pool) *Line {
 	return &Line{
-		Status: nodePoolStatus(p), now: p.Now(), secrets: secretstate.Of(p).Brief(),
+		Status: nodePoolStatus(p), now: p.Now(), secretState: secretstate.Of(p).Brief(),
 		Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: ReleaseText(p),
-		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
-		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
-		story: func(style display.Style) string { return nodePoolPage(p).text(style) },
-		values: func() []string {
+		operatorGeneration: string(p.Operator.Value), platform: p.Platform, upgradeType: p.UpgradeType,
+		candidates: p.Candidates, findings: p.Findings, notEvaluated: p.NotEvaluated, object: p.Object, nodePool: p, resourceName: "nodepool.hypershift.openshift.io/" + p.Name,
+		pageText: func(style display.Style) string { return nodePoolPage(p).text(style) },
+		pageValues: func() []string {
 			return append([]string{p.ControlPlaneNamespace}, lists.Map(NamedFacts(p), func(f namedFact) string { return display.Clean(f.Fact.Value) })...)
 		},
 	}
@@ -67,32 +71,31 @@ func nodePoolStatus(p *nodepool.Pool) pool.Status {
 	return pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
 }
 
-// page is false where only the row of the pool is known.
+// page returns the content of the pool's page, or false for a line without details.
 func (l *Line) page() (poolPage, bool) {
 	switch {
-	case l.pool != nil:
-		return nodePoolPage(l.pool), true
-	case l.own != nil:
-		return clusterPoolPage(l.own), true
+	case l.nodePool != nil:
+		return nodePoolPage(l.nodePool), true
+	case l.clusterPool != nil:
+		return clusterPoolPage(l.clusterPool), true
 	case l.cluster != nil:
 		return clusterPage(l.cluster), true
 	}
 	return poolPage{}, false
 }
 
-// inOrder are the pools of all kinds in the order of the report.
-func (d *Explain) inOrder() []*Line {
-	return slices.Concat(lists.Map(d.Pools, poolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), RowLines(d))
+func (d *Explain) linesInReportOrder() []*Line {
+	return slices.Concat(lists.Map(d.Pools, nodePoolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), RowLines(d))
 }
 
-// lines are the pools of all kinds in the order of the table.
-func (d *Explain) lines() []*Line {
-	out := d.inOrder()
+// sortedLines returns the lines in the order of --sort-by.
+func (d *Explain) sortedLines() []*Line {
+	out := d.linesInReportOrder()
 	d.Table.sort(out)
 	return out
 }
 
-// stateOrder lists the states of all kinds, those that ask for attention first.
+// stateOrder lists the states of all kinds of pools, those that need attention first.
 var stateOrder = []nodepool.State{
 	nodepool.Unsupported, nodepool.Undetermined, nodepool.State(pools.Blocked), nodepool.SupersededRollout, nodepool.AdoptedRollout,
 	nodepool.ContinuedRollout, nodepool.CompletedDrift, nodepool.NewRollout, nodepool.WillRoll, nodepool.Rolling,
@@ -100,7 +103,7 @@ var stateOrder = []nodepool.State{
 	nodepool.Deleting, nodepool.ManagementDrift, nodepool.Steady, nodepool.Settled,
 }
 
-// States lists the names of all states, those that ask for attention first.
+// States returns the names of all states, those that need attention first.
 func States() []string {
 	return stateNames(stateOrder)
 }
@@ -111,7 +114,7 @@ func stateNames(list []nodepool.State) []string {
 
 func stateRank(state string) int { return slices.Index(stateOrder, nodepool.State(state)) }
 
-// paintState: green is at rest, yellow moves, red is not known or held.
+// paintState returns green for a stable state, red for an unknown or blocked one, and otherwise yellow.
 func paintState(s display.Style, state nodepool.State) func(string) string {
 	switch state {
 	case nodepool.Steady, nodepool.Settled, nodepool.ManagementDrift:
@@ -134,7 +137,7 @@ func issuesCell(s display.Style, l *Line) display.Cell {
 	return display.Cell{Text: issuesText(errors, warnings, infos), Paint: paint}
 }
 
-// rolloutText is the progress in a word.
+// rolloutText returns the ROLLOUT cell of a NodePool, such as "rolling 2/5".
 func rolloutText(p *nodepool.Pool) string {
 	r := p.Rollout
 	progress := ""
@@ -162,7 +165,8 @@ func rolloutText(p *nodepool.Pool) string {
 	return "?"
 }
 
-// operatorText says what an operator does with a management-side change.
+// operatorText says whether a generation of the HyperShift operator rolls nodes when the management
+// cluster changes their ignition payload.
 func operatorText(generation string) string {
 	switch nodepool.Generation(generation) {
 	case nodepool.GenerationA:
@@ -199,7 +203,8 @@ func issuesText(errors, warnings, infos int) string {
 	return "-"
 }
 
-// worstRule is the name of the first rule, which is the worst, without group.
+// worstRule returns the rule of the first unsuppressed finding, without its prefix. Findings are sorted
+// worst first.
 func worstRule(findings []model.Finding) string {
 	for _, f := range findings {
 		if f.Suppressed == nil {
@@ -209,7 +214,7 @@ func worstRule(findings []model.Finding) string {
 	return "-"
 }
 
-// ReleaseText is the release that a NodePool has, and the one that it gets.
+// ReleaseText returns a NodePool's release, or "4.17.0 to 4.18.0" during an upgrade.
 func ReleaseText(p *nodepool.Pool) string {
 	have, want := p.Versions.Completed, p.Versions.Requested
 	switch {

@@ -8,25 +8,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// machineSections answer for the machines that were named. They leave out what the pool's cause says below.
+// machineSections returns a section for each machine that the user named. They leave out what the
+// pool's cause says below.
 func (p poolPage) machineSections(s display.Style) []pageSection {
 	var sections []pageSection
 	for _, m := range p.machines {
 		texts := []string{display.Sentence(m.Summary)}
-		if p.leadsPage(m) {
+		if p.isPoolBlockedBy(m) {
 			texts[0] += " The pool waits for it."
 		} else {
-			texts = append(texts, p.ownAnswer(m)...)
+			texts = append(texts, p.machineDetails(m)...)
 		}
 
 		title := s.Cyan("Machine " + display.Clean(m.Name))
-		sections = append(sections, pageSection{title: title, entries: plainParagraphs(3, texts...), keep: keepHead})
+		sections = append(sections, pageSection{title: title, entries: plainParagraphs(3, texts...), priority: priorityHead})
 	}
 	return sections
 }
 
-// leadsPage reports whether the pool's cause or wait quotes what holds the machine.
-func (p poolPage) leadsPage(m health.Machine) bool {
+// isPoolBlockedBy reports whether the pool's own cause or wait is what blocks the machine.
+func (p poolPage) isPoolBlockedBy(m health.Machine) bool {
 	if m.Step == "" {
 		return false
 	}
@@ -38,7 +39,7 @@ func (p poolPage) leadsPage(m health.Machine) bool {
 	return p.wait.Sentence == m.Step
 }
 
-func (p poolPage) ownAnswer(m health.Machine) []string {
+func (p poolPage) machineDetails(m health.Machine) []string {
 	if m.Step == "" {
 		return nil
 	}

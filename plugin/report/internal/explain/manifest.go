@@ -16,13 +16,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// manifestFacts are what a manifest says about a pool.
+// manifestFacts describe a pool that is known only from a manifest, without a status. Its page shows
+// the spec, and what would roll it.
 type manifestFacts struct {
 	size, version, strategy string
 	// triggers are the fields and objects whose change rolls the pool.
 	triggers []string
-	// lacking are the objects that the pool refers to, and the input does not have.
-	lacking []string
+	// missingObjects are the objects that the pool refers to, and the input does not have.
+	missingObjects []string
 	// secrets is the line about the Secrets of a NodePool.
 	secrets string
 
@@ -40,9 +41,9 @@ func (m *manifestFacts) spec() []string {
 
 func (m *manifestFacts) sections(s display.Style) []pageSection {
 	out := []pageSection{
-		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), keep: keepCause},
-		{title: s.Cyan("A change of these rolls the pool"), entries: plainParagraphs(9, m.triggers...), keep: keepAdvice},
-		{title: s.Cyan("Not in the input"), entries: plainParagraphs(1, m.lacking...), keep: keepEdits},
+		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), priority: priorityCause},
+		{title: s.Cyan("A change of these rolls the pool"), entries: plainParagraphs(9, m.triggers...), priority: priorityAdvice},
+		{title: s.Cyan("Not in the input"), entries: plainParagraphs(1, m.missingObjects...), priority: priorityEdits},
 	}
 	if m.secrets != "" {
 		out = append(out, pageSection{title: s.Cyan("Secrets") + "  unknown", entries: plainParagraphs(2, m.secrets)})
@@ -50,29 +51,29 @@ func (m *manifestFacts) sections(s display.Style) []pageSection {
 	return out
 }
 
-// refers notes a reference, and returns the object if the input has it.
-func (m *manifestFacts) refers(gk model.GroupKind, namespace, name string) *model.Object {
+// resolve returns a referenced object. If the input lacks it, it records that and returns nil.
+func (m *manifestFacts) resolve(gk model.GroupKind, namespace, name string) *model.Object {
 	o, found := m.input.Get(gk, namespace, name)
-	if text := gk.Kind + " " + name; !found && name != "" && !slices.Contains(m.lacking, text) {
-		m.lacking = append(m.lacking, text)
+	if text := gk.Kind + " " + name; !found && name != "" && !slices.Contains(m.missingObjects, text) {
+		m.missingObjects = append(m.missingObjects, text)
 	}
 	return o
 }
 
 // size is what a manifest asks for: replicas, or the bounds of an autoscaler.
-type size struct{ replicas, least, most string }
+type size struct{ replicas, minReplicas, maxReplicas string }
 
 func sizeOf(o *model.Object) size {
-	written := poolspec.SizeOf(o)
-	return size{written.Replicas.Text(), written.Min.Text(), written.Max.Text()}
+	spec := poolspec.SizeOf(o)
+	return size{spec.Replicas.Text(), spec.Min.Text(), spec.Max.Text()}
 }
 
-func (s size) autoscaled() bool { return s.least != "" || s.most != "" }
+func (s size) autoscaled() bool { return s.minReplicas != "" || s.maxReplicas != "" }
 
 func (s size) String() string {
 	switch {
 	case s.autoscaled():
-		return "autoscaled from " + cmp.Or(s.least, "?") + " to " + cmp.Or(s.most, "?") + " machines"
+		return "autoscaled from " + cmp.Or(s.minReplicas, "?") + " to " + cmp.Or(s.maxReplicas, "?") + " machines"
 	case s.replicas == "":
 		return "not set"
 	case s.replicas == "1":
@@ -81,10 +82,10 @@ func (s size) String() string {
 	return s.replicas + " machines"
 }
 
-// brief is the size for a table.
+// brief returns the size for a table, such as "3" or "2-10".
 func (s size) brief() string {
 	if s.autoscaled() {
-		return cmp.Or(s.least, "?") + "-" + cmp.Or(s.most, "?")
+		return cmp.Or(s.minReplicas, "?") + "-" + cmp.Or(s.maxReplicas, "?")
 	}
 	return cmp.Or(s.replicas, "-")
 }
@@ -114,20 +115,21 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		m.strategy = "Replace, " + m.strategy
 	}
 	var objects []model.Reference
-	m.triggers, objects = predict.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
+	m.triggers, objects = predict.Triggers(p.Object, m.resolve(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
 	for _, ref := range objects {
-		m.refers(ref.GroupKind, ref.Namespace, ref.Name)
+		m.resolve(ref.GroupKind, ref.Namespace, ref.Name)
 	}
 	return m
 }
 
-// byName notes an object whose name is compared, but not its content.
-func (m *manifestFacts) byName(gk model.GroupKind, namespace, name string) *model.Object {
+// addNameTrigger records that a new name in a reference rolls the pool, while an edit of the referenced
+// object does not. It returns that object, or nil.
+func (m *manifestFacts) addNameTrigger(gk model.GroupKind, namespace, name string) *model.Object {
 	if name == "" {
 		return nil
 	}
 	m.triggers = append(m.triggers, "the name of "+gk.Kind+" "+name+", not its content")
-	return m.refers(gk, namespace, name)
+	return m.resolve(gk, namespace, name)
 }
 
 func clusterPoolManifest(p *pools.Pool) *manifestFacts {
@@ -137,27 +139,27 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	if p.Kind == "MachinePool" {
 		m.strategy = "the provider's"
 	}
-	cluster := m.refers(pools.ClusterKind, p.Namespace, p.Cluster)
+	cluster := m.resolve(pools.ClusterKind, p.Namespace, p.Cluster)
 	_, inTopology := o.Label("topology.cluster.x-k8s.io/owned")
 	switch {
 	case inTopology && cluster != nil:
-		m.topologyTriggers(p, cluster)
+		m.addTopologyTriggers(p, cluster)
 	case p.Kind == "MachineDeployment", p.Kind == "MachinePool":
-		m.workerTriggers(o)
+		m.addWorkerTriggers(o)
 	default:
-		m.planeTriggers(o)
+		m.addControlPlaneTriggers(o)
 	}
 	return m
 }
 
-func rolloutAfter(o *model.Object) string {
+func rolloutAfterPath(o *model.Object) string {
 	if o.Version() == "v1beta2" {
 		return "spec.rollout.after"
 	}
 	return "spec.rolloutAfter"
 }
 
-func (m *manifestFacts) workerTriggers(o *model.Object) {
+func (m *manifestFacts) addWorkerTriggers(o *model.Object) {
 	template := o.Find("spec", "template", "spec")
 	infra := template.Find("infrastructureRef")
 	if o.Kind == "MachinePool" {
@@ -166,44 +168,46 @@ func (m *manifestFacts) workerTriggers(o *model.Object) {
 		if fields := rollingFields(provider.MachinePool(gk.Group, gk.Kind)); len(fields) > 0 {
 			m.triggers = append(m.triggers, gk.Kind+" "+infra.Find("name").Text()+": "+strings.Join(fields, ", "))
 		}
-		m.refers(gk, o.Namespace, infra.Find("name").Text())
+		m.resolve(gk, o.Namespace, infra.Find("name").Text())
 	} else {
-		m.triggers = []string{"spec.template.spec.version, spec.template.spec.failureDomain, " + rolloutAfter(o)}
-		m.byName(model.RefKind(infra), o.Namespace, infra.Find("name").Text())
+		m.triggers = []string{"spec.template.spec.version, spec.template.spec.failureDomain, " + rolloutAfterPath(o)}
+		m.addNameTrigger(model.RefKind(infra), o.Namespace, infra.Find("name").Text())
 	}
-	m.byName(nodepool.SecretKind, o.Namespace, template.Find("bootstrap", "dataSecretName").Text())
+	m.addNameTrigger(nodepool.SecretKind, o.Namespace, template.Find("bootstrap", "dataSecretName").Text())
 	ref := template.Find("bootstrap", "configRef")
-	if config := m.byName(model.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
-		m.fileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
+	if config := m.addNameTrigger(model.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
+		m.resolveFileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
 	}
 }
 
-func (m *manifestFacts) planeTriggers(o *model.Object) {
+func (m *manifestFacts) addControlPlaneTriggers(o *model.Object) {
 	kind := provider.ControlPlane(o.Group(), o.Kind)
 	switch {
 	case o.GroupKind() == pools.KubeadmPlaneKind:
-		m.triggers = []string{"spec.version, spec.kubeadmConfigSpec, " + rolloutAfter(o)}
-		m.fileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
+		m.triggers = []string{"spec.version, spec.kubeadmConfigSpec, " + rolloutAfterPath(o)}
+		m.resolveFileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
 	case kind.HasMachines():
 		m.triggers = []string{strings.Join(lists.Distinct(append([]string{"spec.version"}, rollingFields(kind)...)), ", ")}
 	default:
-		m.size, m.strategy = "no machines", "the provider's"
+		m.size = "no machines"
+		m.strategy = "the provider's"
 		m.triggers = []string{"nothing: the provider runs this control plane without machines"}
 	}
 	for _, path := range provider.TemplateRefs() {
 		ref := o.Find(path...)
-		m.byName(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
+		m.addNameTrigger(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
 	}
 }
 
-// fileSecrets notes the Secrets from which files are filled. Their content rolls nothing.
-func (m *manifestFacts) fileSecrets(namespace string, files model.Value) {
+// resolveFileSecrets resolves the Secrets that supply the content of files. A change of their content
+// rolls nothing.
+func (m *manifestFacts) resolveFileSecrets(namespace string, files model.Value) {
 	for _, file := range files.Items() {
-		m.refers(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
+		m.resolve(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
 	}
 }
 
-// rollingFields are the fields of a provider's own kind that replace or update machines.
+// rollingFields returns the fields of a provider's object whose change replaces or updates machines.
 func rollingFields(kind *provider.Kind) []string {
 	var out []string
 	for _, rule := range kind.Effects {
@@ -211,8 +215,8 @@ func rollingFields(kind *provider.Kind) []string {
 			continue
 		}
 		for _, field := range rule.Fields {
-			own := !strings.HasPrefix(field, "MachinePool") && !strings.HasPrefix(field, "BootstrapConfig") && !strings.HasPrefix(field, "Cluster.")
-			if own && !strings.HasSuffix(field, "infrastructureRef") {
+			isProviderField := !strings.HasPrefix(field, "MachinePool") && !strings.HasPrefix(field, "BootstrapConfig") && !strings.HasPrefix(field, "Cluster.")
+			if isProviderField && !strings.HasSuffix(field, "infrastructureRef") {
 				out = append(out, "spec."+field)
 			}
 		}
@@ -220,12 +224,12 @@ func rollingFields(kind *provider.Kind) []string {
 	return lists.Distinct(out)
 }
 
-func (m *manifestFacts) topologyTriggers(p *pools.Pool, cluster *model.Object) {
+func (m *manifestFacts) addTopologyTriggers(p *pools.Pool, cluster *model.Object) {
 	class := model.ClassOf(cluster)
 	m.triggers = []string{"Cluster " + cluster.Name + ": spec.topology.version, and the variables that patch this pool's templates"}
 	if p.Entry != "" {
 		m.triggers = append(m.triggers, "its entry "+p.Entry+" in spec.topology.workers: class, failure domain and variable overrides")
 	}
 	m.triggers = append(m.triggers, "ClusterClass "+class.Name+": this pool's templates, their content, and the patches of them")
-	m.refers(class.GroupKind, class.Namespace, class.Name)
+	m.resolve(class.GroupKind, class.Namespace, class.Name)
 }

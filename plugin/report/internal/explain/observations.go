@@ -14,19 +14,21 @@ import (
 
 const observationsTitle = "Other abnormal conditions and Events"
 
-// shownLinks are the controllers' reports that the page quotes above its observations.
-func (p poolPage) shownLinks() []string {
+// quotedLines returns the conditions and Events that the page quotes before its list of observations
+// (all other abnormal conditions and Events).
+func (p poolPage) quotedLines() []string {
 	shown := p.quotedCauses()
 	if p.wait.Sentence != "" {
 		shown = append(shown, p.wait.Report.String())
 	}
 	for _, m := range p.machines {
-		shown = append(shown, p.ownAnswer(m)...)
+		shown = append(shown, p.machineDetails(m)...)
 	}
 	return shown
 }
 
-// quotedCauses are the lines of the cause, of its chain, and of the failures beside it.
+// quotedCauses returns the lines of the cause, of its consequences (Chain), and of other failures
+// (Also).
 func (p poolPage) quotedCauses() []string {
 	if p.Cause == nil {
 		return nil
@@ -39,8 +41,8 @@ func (p poolPage) quotedCauses() []string {
 	return lines
 }
 
-// untold leaves out the observations that a shown line has, with their object.
-func untold(all []health.Observation, shown []string) []health.Observation {
+// withoutShown removes the observations that one of the shown lines quotes.
+func withoutShown(all []health.Observation, shown []string) []health.Observation {
 	return lists.Filter(all, func(o health.Observation) bool {
 		return !slices.ContainsFunc(shown, func(line string) bool {
 			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, o.Text())
@@ -48,14 +50,14 @@ func untold(all []health.Observation, shown []string) []health.Observation {
 	})
 }
 
-// otherObservations are those that do not lead the page.
+// otherObservations returns the observations that the top of the page does not quote.
 func (l *Line) otherObservations() []health.Observation {
 	page, _ := l.page()
-	return untold(l.Observations, page.shownLinks())
+	return withoutShown(l.Observations, page.quotedLines())
 }
 
-// observationsText lists observations under a title, each behind its age. It is "" without any.
-func observationsText(title string, all []health.Observation, told quotes, now time.Time, style display.Style) string {
+// observationsText lists observations with their ages under a title. It returns "" if there are none.
+func observationsText(title string, all []health.Observation, shown shownMessages, now time.Time, style display.Style) string {
 	if len(all) == 0 {
 		return ""
 	}
@@ -64,21 +66,21 @@ func observationsText(title string, all []health.Observation, told quotes, now t
 	page.Heading(display.Clean(title))
 	for _, o := range all {
 		first := fmt.Sprintf("  %-6s  ", cmp.Or(age(o.At, now), "-"))
-		page.Line(page.Wrap(display.Clean(told.omit(o.String())), first, strings.Repeat(" ", len(first))))
+		page.Line(page.Wrap(display.Clean(shown.omit(o.String())), first, strings.Repeat(" ", len(first))))
 	}
 	return "\n" + page.String()
 }
 
-// fleetObservations follows a wide table. Its cause column has one line of each pool.
-func (d *Explain) fleetObservations(style display.Style) string {
+// allPoolObservations lists the observations of each pool, for the text below a wide table.
+func (d *Explain) allPoolObservations(style display.Style) string {
 	var text strings.Builder
-	for _, l := range d.lines() {
-		title := "Abnormal conditions and Events of " + display.Joined(" in ", l.ID.String(), l.Context)
+	for _, l := range d.sortedLines() {
+		title := "Abnormal conditions and Events of " + display.JoinNonEmpty(" in ", l.ID.String(), l.Context)
 		text.WriteString(observationsText(title, l.Observations, nil, l.now, style))
 	}
 	return text.String()
 }
 
-func (d *Explain) strayObservations(style display.Style) string {
+func (d *Explain) observationsOutsidePools(style display.Style) string {
 	return observationsText("Abnormal conditions and Events outside the pools", d.Others, nil, d.At, style)
 }

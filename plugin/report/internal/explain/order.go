@@ -14,19 +14,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Table says how pools are listed, as `kubectl get` does.
+// Table holds the options for listing pools, as `kubectl get` has them.
 type Table struct {
 	// SortBy is one of SortKeys, or the path of a field such as .metadata.name.
 	SortBy string
-	// NoHeaders leaves only the rows, ShowLabels adds a column; both give a table
-	// for one pool, too.
+	// NoHeaders prints only the rows, and ShowLabels adds a column. With either, a single pool is also
+	// shown as a table.
 	NoHeaders, ShowLabels bool
 }
 
-// SortKeys are the orders that have a name.
+// SortKeys returns the named sort orders.
 func SortKeys() []string { return []string{"worst", "name", "state", "cluster"} }
 
-// Validate checks the order.
+// Validate checks SortBy.
 func (t Table) Validate() error {
 	if slices.Contains(SortKeys(), t.SortBy) {
 		return nil
@@ -38,12 +38,11 @@ func (t Table) Validate() error {
 	return err
 }
 
-// sort puts lines into the order of SortBy; what is equal stays in the order of the
-// report.
+// sort orders the lines by SortBy. Equal lines keep their order.
 func (t Table) sort(lines []*Line) {
 	if path, err := document.NewPath(t.SortBy); err == nil && strings.ContainsAny(t.SortBy, ".{") {
 		for i, l := range lines {
-			lines[i].key = fieldOf(l.object, path)
+			lines[i].sortValue = fieldOf(l.object, path)
 		}
 	}
 	slices.SortStableFunc(lines, t.order())
@@ -77,10 +76,11 @@ func (t Table) order() func(a, b *Line) int {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 		}
 	}
-	return func(a, b *Line) int { return compareFields(a.key, b.key) }
+	return func(a, b *Line) int { return compareFields(a.sortValue, b.sortValue) }
 }
 
-// compareFields puts what lacks the field first; numbers compare as such.
+// compareFields compares two integers as numbers, and other values as text. A missing value sorts
+// first.
 func compareFields(a, b any) int {
 	if x, ok := a.(int64); ok {
 		if y, ok := b.(int64); ok {
@@ -99,19 +99,18 @@ func compareFields(a, b any) int {
 // compareWorst puts the pool with the worst health first, then the one with the worst
 // findings, then the one whose state asks for attention.
 func compareWorst(a, b *Line) int {
-	ae, aw, ai := model.Count(a.findings)
-	be, bw, bi := model.Count(b.findings)
+	aErrors, aWarnings, aInfos := model.Count(a.findings)
+	bErrors, bWarnings, bInfos := model.Count(b.findings)
 	return cmp.Or(
 		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
-		cmp.Compare(be, ae), cmp.Compare(bw, aw),
-		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bi, ai),
+		cmp.Compare(bErrors, aErrors), cmp.Compare(bWarnings, aWarnings),
+		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bInfos, aInfos),
 	)
 }
 
-// sorted returns the NodePools in the order of the table.
-func (d *Explain) sorted() []*nodepool.Pool {
-	hosted := lists.Filter(d.lines(), func(l *Line) bool { return l.pool != nil })
-	return lists.Map(hosted, func(l *Line) *nodepool.Pool { return l.pool })
+func (d *Explain) sortedNodePools() []*nodepool.Pool {
+	nodePoolLines := lists.Filter(d.sortedLines(), func(l *Line) bool { return l.nodePool != nil })
+	return lists.Map(nodePoolLines, func(l *Line) *nodepool.Pool { return l.nodePool })
 }
 
 // labelsText lists labels as kubectl does.

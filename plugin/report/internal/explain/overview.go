@@ -9,12 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// reports are the answers of the pools and clusters, without those of which only a row is known.
+// reports returns the health report of each pool and cluster, except those in Rows.
 func (d *Explain) reports() []*health.Report {
 	return slices.Concat(lists.Map(d.Pools, (*nodepool.Pool).Health), lists.Map(d.ClusterPools, (*pools.Pool).Health), d.Clusters)
 }
 
-// Assessments point at the answers of the pools, which no exported field leads to.
+// Assessments returns pointers to the texts of the health reports, so that secrets in them can be
+// masked. No exported field leads to them.
 func Assessments(d *Explain) []health.Texts {
 	return lists.Map(d.reports(), func(r *health.Report) health.Texts { return health.TextsOf(&r.Assessment) })
 }

@@ -19,46 +19,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// pageLines is the length of a pool's page, of which the findings may take findingLines.
+// A pool's page has at most pageLines lines, of which the findings may take findingLines.
 const (
 	pageLines    = 40
 	findingLines = 8
 )
 
-// How much the sections of a page matter.
+// The priorities of the sections of a page, lowest first. The lowest is shortened first.
 const (
-	keepPayload = iota
-	keepNext
-	keepEdits
-	keepSecrets
-	keepAdvice
-	keepCause
-	keepHead
+	priorityPayload = iota
+	priorityNext
+	priorityEdits
+	prioritySecrets
+	priorityAdvice
+	priorityCause
+	priorityHead
 )
 
-// poolPage is what the page of a pool of any kind is made of.
+// poolPage is the content of the page that explains one pool of any kind.
 type poolPage struct {
 	pool.Status
 	now      time.Time
 	findings []model.Finding
 	// edits are the changes for which the pool rolls, and next is what the controllers do next.
 	edits, next []string
-	// wait is the oldest unmet step of a pool that has time left.
+	// wait is the oldest unfinished step, such as a drain, if it is still within its time limit.
 	wait health.Wait
 	// machines are those that the user named.
 	machines []health.Machine
-	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
+	// manifest is set for a pool without a status. The page then shows its spec instead of its health.
 	manifest *manifestFacts
-	// own are the sections that only this kind of pool has.
-	own func(display.Style) []pageSection
+	// kindSections are the sections that only this kind of pool has.
+	kindSections func(display.Style) []pageSection
 }
 
 func nodePoolPage(p *nodepool.Pool) poolPage {
 	page := poolPage{
 		Status: nodePoolStatus(p), now: p.Now(), findings: p.Findings,
 		edits: CauseTexts(pools.WhyOfNodePool(p)), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
-		machines: health.MachinesOf(p.Health().Assessment),
-		own:      func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
+		machines:     health.MachinesOf(p.Health().Assessment),
+		kindSections: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
 	}
 	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
 		page.manifest = nodePoolManifest(p)
@@ -70,8 +70,8 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	page := poolPage{
 		Status: clusterPoolStatus(p), now: p.Now(), findings: p.Findings,
 		edits: CauseTexts(p.Why), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
-		machines: health.MachinesOf(p.Health().Assessment),
-		own:      func(display.Style) []pageSection { return nil },
+		machines:     health.MachinesOf(p.Health().Assessment),
+		kindSections: func(display.Style) []pageSection { return nil },
 	}
 	if isManifest(p.Health()) {
 		page.manifest = clusterPoolManifest(p)
@@ -82,30 +82,31 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	return page
 }
 
-// text is the page without the findings.
+// text returns the page without the findings.
 func (p poolPage) text(s display.Style) string {
 	if p.manifest != nil {
-		return sheet(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
+		return layOutPage(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
 	}
 
-	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), keep: keepCause}}
+	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), priority: priorityCause}}
 	head := append([]pageSection{p.head(s)}, p.machineSections(s)...)
 	why := []pageSection{
-		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.plainCause(), entries: p.shortened(s).cause(), keep: keepCause},
-		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), keep: keepAdvice},
-		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), keep: keepEdits},
+		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.causeSummary(), entries: p.withShortChain(s).causeParagraphs(), priority: priorityCause},
+		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), priority: priorityAdvice},
+		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), priority: priorityEdits},
 	}
-	rest := []pageSection{
-		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), keep: keepNext},
-		{title: s.Cyan("Notes"), entries: plainParagraphs(3, p.notes()...), keep: keepAdvice},
+	closing := []pageSection{
+		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), priority: priorityNext},
+		{title: s.Cyan("Notes"), entries: plainParagraphs(3, p.notes()...), priority: priorityAdvice},
 	}
 
-	// The wait goes before the edits, which their author knows, and after any other cause.
+	// In a normal rollout, the user knows the edits, so the wait comes first. Any other cause comes
+	// before the wait.
 	answer := slices.Concat(why, wait)
 	if p.editsAreCause() {
 		answer = slices.Concat(wait, why)
 	}
-	return sheet(s, slices.Concat(head, answer, rest, p.own(s)), pageLines-findingLines)
+	return layOutPage(s, slices.Concat(head, answer, closing, p.kindSections(s)), pageLines-findingLines)
 }
 
 func (p poolPage) head(s display.Style) pageSection {
@@ -114,10 +115,10 @@ func (p poolPage) head(s display.Style) pageSection {
 	if text := age(p.Since, p.now); text != "" {
 		title += " for " + text
 	}
-	return pageSection{entries: []paragraph{{label: title, lines: 1}, {text: p.summary(), lines: 2}}, keep: keepHead}
+	return pageSection{entries: []paragraph{{label: title, maxLines: 1}, {text: p.summary(), maxLines: 2}}, priority: priorityHead}
 }
 
-// age is for how long a pool has had its health, "" if that is not known.
+// age returns the time from since to now, such as "5m", or "" if that is not known.
 func age(since, now time.Time) string {
 	if since.IsZero() || since.After(now) {
 		return ""
@@ -129,11 +130,12 @@ func (p poolPage) summary() string {
 	if p.manifest != nil {
 		return "The input is a manifest, which does not show the pool's health."
 	}
-	return display.Joined(" ", p.Summary, p.caveat())
+	return display.JoinNonEmpty(" ", p.Summary, p.errorHint())
 }
 
-// caveat keeps the top of a page from being calm while an error stands at its bottom.
-func (p poolPage) caveat() string {
+// errorHint points to the errors among the findings, if the pool's health does not already signal a
+// failure.
+func (p poolPage) errorHint() string {
 	if p.Failing() {
 		return ""
 	}
@@ -150,29 +152,31 @@ func (p poolPage) caveat() string {
 	return "It needs attention: see error " + strings.Join(lists.Distinct(rules), " and ") + " below."
 }
 
-// editsAreCause is true for a rollout that runs as it should.
+// editsAreCause reports whether the pool is in a normal rollout, whose only cause is a change of its
+// spec.
 func (p poolPage) editsAreCause() bool { return p.Reason() == health.SpecChanged }
 
-// plainCause is the sentence before the controllers' words, "" without one.
-func (p poolPage) plainCause() string {
+// causeSummary returns the cause in our own words, or "".
+func (p poolPage) causeSummary() string {
 	if p.Cause == nil {
 		return ""
 	}
 	return display.Sentence(p.Cause.Summary)
 }
 
-// causeEntries is how many entries leave room for the advice in the first ten lines.
-const causeEntries = 3
+// maxCauseEntries leaves room for the advice in the first ten lines.
+const maxCauseEntries = 3
 
-// shortened drops links without a message from a long chain, the outermost first.
-func (p poolPage) shortened(s display.Style) poolPage {
+// withShortChain shortens a long Chain (the conditions that result from the cause). It drops conditions
+// without a message, the outermost first.
+func (p poolPage) withShortChain(s display.Style) poolPage {
 	if s.Wide {
 		return p
 	}
 
 	p.Chain = slices.Clone(p.Chain)
 	for i := len(p.Chain) - 1; i > 0; i-- {
-		if 1+len(p.Chain)+len(p.Also) > causeEntries && lacksMessage(&p.Chain[i]) {
+		if 1+len(p.Chain)+len(p.Also) > maxCauseEntries && lacksMessage(&p.Chain[i]) {
 			p.Chain = slices.Delete(p.Chain, i, i+1)
 		}
 	}
@@ -191,21 +195,22 @@ func (p poolPage) waitDetails() []string {
 	return details
 }
 
-// notes leaves out the one that repeats the wait for other formats.
+// notes returns the pool's notes, except one that repeats the wait.
 func (p poolPage) notes() []string {
 	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence })
 }
 
-// cause is the chain and the failures beside it. The cause itself fits the first screen.
-func (p poolPage) cause() []paragraph {
+// causeParagraphs returns the root cause, its consequences ("so ...") and unrelated failures ("also
+// ..."). A message is quoted only once.
+func (p poolPage) causeParagraphs() []paragraph {
 	if p.editsAreCause() {
 		return plainParagraphs(2, p.edits...)
 	}
 	var out []paragraph
-	var told quotes
-	add := func(word string, c pool.Cause, lines int) {
-		out = append(out, paragraph{text: word + told.omit(p.linkText(c)), lines: lines})
-		told = told.with(c)
+	var shown shownMessages
+	add := func(prefix string, c pool.Cause, lines int) {
+		out = append(out, paragraph{text: prefix + shown.omit(p.causeLine(c)), maxLines: lines})
+		shown = shown.with(c)
 	}
 	if p.Cause != nil {
 		add("", *p.Cause, 4)
@@ -221,7 +226,7 @@ func (p poolPage) cause() []paragraph {
 	return out
 }
 
-func (p poolPage) linkText(c pool.Cause) string {
+func (p poolPage) causeLine(c pool.Cause) string {
 	if c.Object == p.Kind+"/"+p.Name {
 		return "the " + p.Kind + ": " + c.Text
 	}
@@ -241,7 +246,8 @@ func (p poolPage) whatToDo() []string {
 		return advice
 	}
 
-	// Only the user's own command reads the same input, which may be a pipe or need credentials.
+	// Suggest a flag rather than a whole command, since the user's input may be a pipe or need
+	// credentials.
 	flag := "--workload " + cmp.Or(p.Cluster, "CLUSTER") + "=context:NAME"
 	return append(advice, "The workload cluster can tell more: add "+flag+" to your command.")
 }
@@ -250,7 +256,7 @@ func (p poolPage) whatNext() []string {
 	return lists.Map(p.next, display.Sentence)
 }
 
-// paintHealth: green is well, red needs somebody, and yellow is neither.
+// paintHealth returns green for Healthy, red if someone must act, and otherwise yellow.
 func paintHealth(s display.Style, h health.Health) func(string) string {
 	switch h {
 	case health.Healthy:
@@ -261,14 +267,14 @@ func paintHealth(s display.Style, h health.Health) func(string) string {
 	return s.Yellow
 }
 
-// toldByCause are the rules whose message the cause of a Stuck or Degraded pool gives already.
-var toldByCause = []string{
+// rulesRestatingCause are the rules whose message repeats the cause of a Stuck or Degraded pool.
+var rulesRestatingCause = []string{
 	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy", "rollout/will-block",
 	"nodepool/blocked", "nodepool/deletion-blocked", "nodepool/deleting", "nodepool/drain-blocked", "nodepool/machines-stuck",
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }
 
-// briefFindings ends a page: a line or two for each finding, and what -o wide adds.
+// briefFindings returns the end of a page: a line or two for each finding, and what -o wide would add.
 func (l *Line) briefFindings(s display.Style) string {
 	list := pageSection{title: s.Cyan("Findings")}
 	failing := l.Failing()
@@ -278,12 +284,12 @@ func (l *Line) briefFindings(s display.Style) string {
 		case f.Suppressed != nil:
 			suppressed++
 		case f.Rule == hazards.UndeterminedRule: // the Secrets section says it
-		case failing && slices.Contains(toldByCause, f.Rule):
+		case failing && slices.Contains(rulesRestatingCause, f.Rule):
 			list.entries = append(list.entries, findingParagraph(f, "", s))
 		case strings.HasPrefix(f.Rule, "config/"):
-			list.entries = append(list.entries, findingParagraph(f, display.Joined(": ", document.Place(f.Position), f.Message), s))
+			list.entries = append(list.entries, findingParagraph(f, display.JoinNonEmpty(": ", document.Place(f.Position), f.Message), s))
 		default:
-			list.entries = append(list.entries, findingParagraph(f, quotesOf(l.Status).omit(f.Message), s))
+			list.entries = append(list.entries, findingParagraph(f, causeMessages(l.Status).omit(f.Message), s))
 		}
 	}
 	more := "-o wide shows the evidence"
@@ -297,28 +303,29 @@ func (l *Line) briefFindings(s display.Style) string {
 	if suppressed > 0 {
 		more += ", " + display.Count(suppressed, "suppressed finding")
 	}
-	if len(l.missing) > 0 {
+	if len(l.notEvaluated) > 0 {
 		more += ", and what was not evaluated"
 	}
-	footer := pageSection{entries: plainFaint(s, more+".")}
-	return "\n" + sheet(s, []pageSection{list, footer}, findingLines-1)
+	footer := pageSection{entries: faintParagraph(s, more+".")}
+	return "\n" + layOutPage(s, []pageSection{list, footer}, findingLines-1)
 }
 
-// plainFaint paints a text line by line, because terminals end colours at line breaks.
-func plainFaint(s display.Style, text string) []paragraph {
+// faintParagraph paints a text line by line, because terminals end colours at line breaks.
+func faintParagraph(s display.Style, text string) []paragraph {
 	lines := strings.Split(s.Wrap(text, "", ""), "\n")
-	return []paragraph{{label: strings.Join(lists.Map(lines, s.Faint), "\n"), lines: len(lines)}}
+	return []paragraph{{label: strings.Join(lists.Map(lines, s.Faint), "\n"), maxLines: len(lines)}}
 }
 
 func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	rule := display.Clean(f.Rule)
 	return paragraph{
 		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,
-		text: text, lines: 3,
+		text: text, maxLines: 3,
 	}
 }
 
-// payloadSection says what a rollout changes on the nodes. Without -o wide it is there only for --payloads.
+// payloadSection says what a rollout changes in the ignition payload of the nodes. The check of its
+// hash is shown only with -o wide or --payloads.
 func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 	p := pool.Payload
 	var texts []string
@@ -334,26 +341,26 @@ func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 		}
 		texts = append(texts, p.Notes...)
 	}
-	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(2, texts...), keep: keepPayload}
+	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(2, texts...), priority: priorityPayload}
 }
 
-// tale is why a pool has its health, and what comes next.
-func (l *Line) tale() (why, next []string) {
+// whyAndNext returns the sentences that say why a pool has its health, and what comes next.
+func (l *Line) whyAndNext() (why, next []string) {
 	p, known := l.page()
 	switch {
 	case !known:
-		return l.why, l.next
+		return l.storedWhy, l.storedNext
 	case p.manifest != nil:
 		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
-	summary := display.Joined(" ", p.summary(), display.Sentence(p.wait.Sentence))
+	summary := display.JoinNonEmpty(" ", p.summary(), display.Sentence(p.wait.Sentence))
 	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.otherEdits(), p.notes())
 	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
 }
 
 func (p poolPage) causeLines() []string {
-	lines := lists.Map(p.cause(), func(e paragraph) string { return e.text })
-	if plain := p.plainCause(); plain != "" {
+	lines := lists.Map(p.causeParagraphs(), func(e paragraph) string { return e.text })
+	if plain := p.causeSummary(); plain != "" {
 		return slices.Insert(lines, 0, plain)
 	}
 	return lines

@@ -10,44 +10,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// past tells the rollouts of each pool, one a line, and what is not recorded.
-func (d *Explain) past(style display.Style) string {
+// pastRolloutsText lists the earlier rollouts of each pool, and says what the cluster does not record.
+func (d *Explain) pastRolloutsText(style display.Style) string {
 	p := &display.Page{Style: style}
-	tell := func(title string, past pools.Past) {
-		p.Gap()
+	writePool := func(title string, past pools.Past) {
+		p.BlankLine()
 		p.Line(p.Bold(display.Clean(title)))
-		p.WriteString(events(past.Rollouts, style))
+		p.WriteString(rolloutTable(past.Rollouts, style))
 		for _, gap := range past.Gaps {
 			p.Line(p.Wrap(display.Clean(gap), "Not recorded: ", "  "))
 		}
 	}
 	for _, pool := range d.Pools {
-		tell("NodePool "+pool.ID(), pools.PastOfNodePool(pool))
+		writePool("NodePool "+pool.ID(), pools.PastOfNodePool(pool))
 	}
 	for _, pool := range d.ClusterPools {
-		tell(pool.Kind+" "+pool.Namespace+"/"+pool.Name, pool.Past())
+		writePool(pool.Kind+" "+pool.Namespace+"/"+pool.Name, pool.Past())
 	}
 	return p.String()
 }
 
-// events is the table of a pool's rollouts. If a terminal has no room for their causes, each stands below its row.
-func events(list []pools.Event, style display.Style) string {
+// rolloutTable returns the table of a pool's rollouts. If the terminal is too narrow for their causes,
+// each is written below its row.
+func rolloutTable(list []pools.Event, style display.Style) string {
 	if len(list) == 0 {
 		return ""
 	}
 
 	columns := []*display.Column{
-		display.ColumnOf("TIME", 0, list, display.Plainly(func(e pools.Event) string { return cmp.Or(e.At, notRecorded) })),
-		display.ColumnOf("CREATED", 0, list, display.Plainly(func(e pools.Event) string { return e.Object })),
-		display.ColumnOf("MACHINES", 1, list, display.Plainly(func(e pools.Event) string { return display.Thousands(e.Machines) })),
-		display.ColumnOf("DURATION", 1, list, display.Plainly(duration)),
+		display.ColumnOf("TIME", 0, list, display.Uncolored(func(e pools.Event) string { return cmp.Or(e.At, notRecorded) })),
+		display.ColumnOf("CREATED", 0, list, display.Uncolored(func(e pools.Event) string { return e.Object })),
+		display.ColumnOf("MACHINES", 1, list, display.Uncolored(func(e pools.Event) string { return display.Thousands(e.Machines) })),
+		display.ColumnOf("DURATION", 1, list, display.Uncolored(rolloutDurationText)),
 	}
-	withCauses := append(slices.Clone(columns), display.ColumnOf("WHY", 0, list, display.Plainly(causesOf)))
+	withCauses := append(slices.Clone(columns), display.ColumnOf("WHY", 0, list, display.Uncolored(causesOf)))
 	if style.Width == 0 || display.TableWidth(withCauses) <= style.Width {
-		return display.Aligned(withCauses, style, true)
+		return display.FormatTable(withCauses, style, true)
 	}
 
-	rows := slices.Collect(strings.Lines(display.Aligned(columns, style, true)))
+	rows := slices.Collect(strings.Lines(display.FormatTable(columns, style, true)))
 	var out strings.Builder
 	out.WriteString(rows[0])
 	for i, e := range list {
@@ -65,8 +66,8 @@ func causesOf(e pools.Event) string {
 	return cmp.Or(strings.Join(CauseTexts(e.Why), "; "), notRecorded)
 }
 
-// duration is how long a rollout took, or what is known of it.
-func duration(e pools.Event) string {
+// rolloutDurationText is how long a rollout took, or what is known of it.
+func rolloutDurationText(e pools.Event) string {
 	if e.Running {
 		return "in progress"
 	}
@@ -82,7 +83,8 @@ func duration(e pools.Event) string {
 		return display.DurationText(end.Sub(began))
 	}
 
-	// Machines that were all created at once do not tell how long they took.
+	// Without an end time, use the creation of the newest machine. That says nothing if all were
+	// created at once.
 	last, err := time.Parse(time.RFC3339, e.LastMachine)
 	if err != nil || last.Sub(began) < time.Minute {
 		return notRecorded

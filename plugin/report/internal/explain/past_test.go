@@ -19,7 +19,7 @@ func TestHistoryFitsTheTerminal(t *testing.T) {
 	}
 
 	for _, width := range []int{60, 80, 100, 160} {
-		text := events(list, display.Style{Width: width})
+		text := rolloutTable(list, display.Style{Width: width})
 
 		assert.Contains(t, text, "v1.33.1", width)
 		assert.NotContains(t, text, "after 0 min", width)

@@ -13,11 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Rows are what a table shows of some pools. They keep nothing else of them.
+// Rows are pools reduced to what a table shows, to save memory.
 type Rows []*Row
 
-// Row is a line as programs see it. Its fields keep their released names and types, and are
-// copies: the report is printed from the line.
+// Row is the public form of a Line. Its exported fields are copies that exist for compatibility; the
+// report is printed from the line.
 type Row struct {
 	Kind, Namespace, Name, Cluster string
 	State                          nodepool.State
@@ -61,12 +61,12 @@ func RowOf(l *Line) *Row {
 	return r
 }
 
-// RowLines are the lines behind the Rows of a report, to which no exported field leads.
+// RowLines returns the lines behind the Rows of a report.
 func RowLines(d *Explain) []*Line {
 	return lists.Map(d.Rows, func(r *Row) *Line { return r.line })
 }
 
-// MarshalJSON writes the row as a shard hands it on.
+// MarshalJSON writes the row as a shard's report stores it.
 func (r *Row) MarshalJSON() ([]byte, error) { return r.line.MarshalJSON() }
 
 // UnmarshalJSON reads what MarshalJSON writes.
@@ -79,31 +79,35 @@ func (r *Row) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// RowMaker sets rows, several at the same time.
+// RowMaker fills in Rows. Different rows can be set concurrently.
 type RowMaker struct {
 	Rows
-	// Reasons tells to keep why something is not evaluated.
+	// Reasons keeps the texts of the "not evaluated" notes. Otherwise they can only be counted.
 	Reasons bool
-	// lists of missing evidence, which most pools of a fleet have in common.
-	lists sync.Map
+	// sharedNotes caches lists of notes without texts, which most pools have in common.
+	sharedNotes sync.Map
 }
 
-// NodePool sets a row.
-func (m *RowMaker) NodePool(i int, p *nodepool.Pool) { m.Rows[i] = m.alone(poolLine(p)) }
+// NodePool sets row i to a NodePool.
+func (m *RowMaker) NodePool(i int, p *nodepool.Pool) {
+	m.Rows[i] = m.rowWithoutDetails(nodePoolLine(p))
+}
 
-// ClusterPool sets a row to a pool of Cluster API.
-func (m *RowMaker) ClusterPool(i int, p *pools.Pool) { m.Rows[i] = m.alone(clusterPoolLine(p)) }
+// ClusterPool sets row i to a Cluster API pool.
+func (m *RowMaker) ClusterPool(i int, p *pools.Pool) {
+	m.Rows[i] = m.rowWithoutDetails(clusterPoolLine(p))
+}
 
-func (m *RowMaker) alone(l *Line) *Row {
-	l.pool, l.own, l.story, l.values = nil, nil, nil, nil
+func (m *RowMaker) rowWithoutDetails(l *Line) *Row {
+	l.nodePool, l.clusterPool, l.pageText, l.pageValues = nil, nil, nil, nil
 	if !m.Reasons {
-		l.missing = m.counted(l.missing)
+		l.notEvaluated = m.withoutTexts(l.notEvaluated)
 	}
 	return RowOf(l)
 }
 
-// counted is missing evidence as far as it is only counted.
-func (m *RowMaker) counted(list []model.NotEvaluated) []model.NotEvaluated {
+// withoutTexts reduces notes to their ids and rules. Equal lists share their memory.
+func (m *RowMaker) withoutTexts(list []model.NotEvaluated) []model.NotEvaluated {
 	var key strings.Builder
 	for _, n := range list {
 		key.WriteString(n.ID)
@@ -113,9 +117,9 @@ func (m *RowMaker) counted(list []model.NotEvaluated) []model.NotEvaluated {
 		}
 		key.WriteByte('\n')
 	}
-	same, seen := m.lists.Load(key.String())
+	same, seen := m.sharedNotes.Load(key.String())
 	if !seen {
-		same, _ = m.lists.LoadOrStore(key.String(), lists.Map(list, func(n model.NotEvaluated) model.NotEvaluated {
+		same, _ = m.sharedNotes.LoadOrStore(key.String(), lists.Map(list, func(n model.NotEvaluated) model.NotEvaluated {
 			return model.NotEvaluated{ID: n.ID, Rules: n.Rules}
 		}))
 	}

@@ -17,7 +17,8 @@ func secretPages(all []secretstate.Judgement, s display.Style) string {
 	return strings.Join(lists.Map(all, func(j secretstate.Judgement) string { return secretPage(j, s) }), "\n")
 }
 
-// secretPage says whether a Secret may be deleted, and then whose it is, what boots from it and when it goes.
+// secretPage says whether an ignition Secret may be deleted, which NodePool owns it, what uses it, and
+// what the operator will do with it.
 func secretPage(j secretstate.Judgement, s display.Style) string {
 	page := &display.Page{Style: s}
 	page.Line(s.Bold(display.Clean("Secret "+j.Namespace+"/"+j.Name)) + "  " + deletableText(j, s))
@@ -25,7 +26,7 @@ func secretPage(j secretstate.Judgement, s display.Style) string {
 
 	var facts [][2]string
 	if j.NodePool != "" {
-		facts = [][2]string{{"Belongs to", ownerText(j)}, {"Used by", usersText(j, s)}, {"Its fate", fateText(j, s)}}
+		facts = [][2]string{{"Belongs to", ownerText(j)}, {"Used by", usersText(j, s)}, {"Its fate", operatorActionText(j, s)}}
 	}
 	if j.Next != "" {
 		facts = append(facts, [2]string{"To be sure", j.Next})
@@ -33,7 +34,7 @@ func secretPage(j secretstate.Judgement, s display.Style) string {
 
 	for i, fact := range facts {
 		if i == 0 {
-			page.Gap()
+			page.BlankLine()
 		}
 		label := fmt.Sprintf("%-12s", fact[0])
 		indent := strings.Repeat(" ", len(label))
@@ -75,15 +76,16 @@ func usersText(j secretstate.Judgement, s display.Style) string {
 	return "nothing in the input"
 }
 
-func fateText(j secretstate.Judgement, s display.Style) string {
+func operatorActionText(j secretstate.Judgement, s display.Style) string {
 	if j.Fate != nodepool.UnknownFate || s.Wide {
-		return display.Joined(": ", display.Joined(" at ", string(j.Fate), j.At), Plain(strings.Join(j.Why, "; ")))
+		return display.JoinNonEmpty(": ", display.JoinNonEmpty(" at ", string(j.Fate), j.At), ShortenAndClean(strings.Join(j.Why, "; ")))
 	}
-	return unknownFate(j.At)
+	return unknownActionText(j.At)
 }
 
-// unknownFate keeps the time of a token that a return to its payload would save.
-func unknownFate(expiry string) string {
+// unknownActionText says that it is unknown what the operator does with a Secret. It still shows a
+// token's expiry, which is cancelled only if the pool returns to that payload.
+func unknownActionText(expiry string) string {
 	if expiry == "" {
 		return string(nodepool.UnknownFate)
 	}

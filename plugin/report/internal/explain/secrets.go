@@ -11,13 +11,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
+// fateColor has a color for each thing that the operator may do with an ignition Secret (its Fate).
 var fateColor = map[nodepool.Fate]func(display.Style, string) string{
 	nodepool.Kept: display.Style.Green, nodepool.Created: display.Style.Green, nodepool.Missing: display.Style.Red,
 	nodepool.Expiring: display.Style.Yellow, nodepool.ExpiredFate: display.Style.Yellow, nodepool.Deleted: display.Style.Yellow,
 	nodepool.UnknownFate: display.Style.Yellow, nodepool.Leftover: display.Style.Faint,
 }
 
-// secretsSection has what all possible states agree on, and what happens to each Secret.
+// secretsSection describes the state of a NodePool's ignition Secrets, and what happens to each. If
+// several states are possible, it says what they agree on.
 func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	summary := secretstate.Of(p)
 	out := pageSection{
@@ -25,7 +27,7 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		titleWidth: len("Secrets"),
 		lead:       summary.String(),
 		entries:    plainParagraphs(4, stateSentences(p, summary, s.Wide)...),
-		keep:       keepSecrets,
+		priority:   prioritySecrets,
 	}
 
 	verdicts := SortedVerdicts(p)
@@ -34,32 +36,32 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		width = max(width, len(display.Clean(v.Name)))
 	}
 	for i, v := range verdicts {
-		fate := display.Joined(" at ", string(v.Fate), v.At)
+		fate := display.JoinNonEmpty(" at ", string(v.Fate), v.At)
 		if v.Fate == nodepool.UnknownFate {
-			fate = unknownFate(secretstate.Expiry(p, v.Name))
+			fate = unknownActionText(secretstate.Expiry(p, v.Name))
 		}
 		name := display.Clean(v.Name)
 		label := name + strings.Repeat(" ", width-len(name)+2) + fateColor[v.Fate](s, fate)
 		if !v.Observed {
 			label += s.Faint("  (not observed)")
 		}
-		out.entries = append(out.entries, paragraph{label: label, lines: 1})
-		saidBelow := i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because)
-		if s.Wide && !saidBelow {
+		out.entries = append(out.entries, paragraph{label: label, maxLines: 1})
+		nextHasSameReasons := i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because)
+		if s.Wide && !nextHasSameReasons {
 			for _, because := range v.Because {
-				out.entries = append(out.entries, paragraph{label: "  ", labelWidth: 2, text: Plain(because)})
+				out.entries = append(out.entries, paragraph{label: "  ", labelWidth: 2, text: ShortenAndClean(because)})
 			}
 		}
 	}
 	if len(verdicts) == 0 {
-		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool.", lines: 1})
+		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool.", maxLines: 1})
 	}
 	return out
 }
 
-// waitingChange says what is known of a change that the operator defers, "" without one. That is
-// at most its hash: the operator writes the payload to a Secret only when it rolls out.
-func waitingChange(p *nodepool.Pool, wide bool) string {
+// deferredChangeText describes a payload change that the operator defers, or returns "". At most the
+// hash is known, because the operator writes the payload to a Secret only when it rolls out.
+func deferredChangeText(p *nodepool.Pool, wide bool) string {
 	if p.State != nodepool.ManagementDrift && p.State != nodepool.ContinuedRollout {
 		return ""
 	}
@@ -75,16 +77,17 @@ func waitingChange(p *nodepool.Pool, wide bool) string {
 	return what + " Nodes get it with your next edit of the pool's configuration or release."
 }
 
-// stateSentences explain the state or, if that is unknown, say what settles it.
+// stateSentences explains the state. If the possible states treat the Secrets differently, it names the
+// input that would decide between them, and warns of the risk.
 func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []string {
-	sentences := []string{display.Sentence(summary.Meaning()), waitingChange(p, wide)}
+	sentences := []string{display.Sentence(summary.Meaning()), deferredChangeText(p, wide)}
 
 	if !summary.Alike && p.Decider != nil {
-		settle := secretstate.Settle(p)
+		remedy := secretstate.Settle(p)
 		if wide {
-			settle = "add " + p.Decider.Fact + ": " + p.Decider.How
+			remedy = "add " + p.Decider.Fact + ": " + p.Decider.How
 		}
-		sentences = append(sentences, display.Sentence("to be sure, "+settle))
+		sentences = append(sentences, display.Sentence("to be sure, "+remedy))
 	}
 	if hazard := secretstate.Hazard(summary.States); hazard != "" && !summary.Alike {
 		sentences = append(sentences, display.Sentence("warning: "+hazard))
@@ -92,7 +95,8 @@ func stateSentences(p *nodepool.Pool, summary secretstate.Summary, wide bool) []
 	return lists.Filter(sentences, func(text string) bool { return text != "" })
 }
 
-// SortedVerdicts has the Secrets of the effective hash first, then those of the deployed and the completed one.
+// SortedVerdicts returns the verdict for each Secret: first those of the effective payload hash, then
+// of the deployed and the completed hash.
 func SortedVerdicts(p *nodepool.Pool) []nodepool.Verdict {
 	order := []string{p.EffectiveHash, p.Hashes.Deployed.Value, p.Hashes.Completed.Value}
 	rank := func(v nodepool.Verdict) int {

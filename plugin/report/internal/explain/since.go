@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// comparison tells pool by pool what happened since an earlier moment.
-func comparison(c *since.Comparison, style display.Style) string {
+// comparisonText says for each pool what changed since an earlier input.
+func comparisonText(c *since.Comparison, style display.Style) string {
 	p := &display.Page{Style: style}
 	title := "Since the earlier input, which has no timestamps"
 	if c.At != "" {
@@ -19,17 +19,17 @@ func comparison(c *since.Comparison, style display.Style) string {
 	}
 	p.Line(p.Bold(title) + ": " + display.Count(len(c.Changes), "pool") + " changed, " + display.Thousands(c.Unchanged) + " did not")
 	for _, change := range c.Changes {
-		p.Gap()
-		p.Line(p.Bold(display.Clean(change.Kind+" "+change.Namespace+"/"+change.Name)) + "  " + became(p, change))
+		p.BlankLine()
+		p.Line(p.Bold(display.Clean(change.Kind+" "+change.Namespace+"/"+change.Name)) + "  " + stateChangeText(p, change))
 		lines := CauseTexts(change.Fields)
 		if change.Payload != nil {
-			lines = append(lines, "payload "+step(*change.Payload))
+			lines = append(lines, "payload "+transitionText(*change.Payload))
 		}
 		if change.Change == since.Changed {
-			lines = append(lines, turnover("machines", change.Machines)...)
+			lines = append(lines, turnoverLines("machines", change.Machines)...)
 		}
 		if change.Change == since.Changed && change.Kind == nodepool.NodePoolKind.Kind {
-			lines = append(lines, turnover("Secrets", change.Secrets)...)
+			lines = append(lines, turnoverLines("Secrets", change.Secrets)...)
 		}
 		for _, text := range lines {
 			p.Line(p.Wrap(display.Clean(text), "  ", "    "))
@@ -38,8 +38,7 @@ func comparison(c *since.Comparison, style display.Style) string {
 	return p.String()
 }
 
-// became says what became of the pool and its state.
-func became(p *display.Page, c since.Change) string {
+func stateChangeText(p *display.Page, c since.Change) string {
 	paint := func(state string) string { return paintState(p.Style, nodepool.State(state))(StateText(state)) }
 	switch {
 	case c.Change == since.New:
@@ -52,27 +51,28 @@ func became(p *display.Page, c since.Change) string {
 	return StateText(c.State.From) + " -> " + paint(c.State.To)
 }
 
-func step(s since.Step) string {
+func transitionText(s since.Step) string {
 	return cmp.Or(s.From, "unknown") + " -> " + cmp.Or(s.To, "unknown")
 }
 
-func turnover(what string, t *since.Turnover) []string {
+// turnoverLines names the objects that are gone and those that are new.
+func turnoverLines(noun string, t *since.Turnover) []string {
 	var out []string
 	if t == nil {
-		return []string{what + ": unknown, because one of the inputs is incomplete"}
+		return []string{noun + ": unknown, because one of the inputs is incomplete"}
 	}
 	for _, part := range []struct {
 		word  string
 		names []string
 	}{{"gone", t.Gone}, {"new", t.New}} {
 		if len(part.names) > 0 {
-			out = append(out, what+" "+part.word+": "+strings.Join(part.names, ", "))
+			out = append(out, noun+" "+part.word+": "+strings.Join(part.names, ", "))
 		}
 	}
 	return out
 }
 
-// CauseTexts are what differs, with who wrote it.
+// CauseTexts describes each changed field, with the field manager that wrote it.
 func CauseTexts(list []pools.Cause) []string {
 	out := make([]string, len(list))
 	for i, c := range list {

@@ -15,12 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// ManyPools is the number of pools from which the table is summed up by cluster and
-// release, too.
+// ManyPools is the number of pools above which the table gets summaries by cluster and release.
 const ManyPools = 40
 
-// Healths counts the pools by health, the worst first.
-func Healths(d *Explain) string {
+// HealthCountsText counts the pools by health, the worst first.
+func HealthCountsText(d *Explain) string {
 	var parts []string
 	for _, s := range health.All() {
 		if n := d.summary.ByHealth[s]; n > 0 {
@@ -30,18 +29,18 @@ func Healths(d *Explain) string {
 	return display.Count(d.Count(), "pool") + ": " + strings.Join(parts, ", ")
 }
 
-// footer sums the table up: healths, then clusters and releases of many pools, and what
-// was not decided.
+// footer returns the paragraphs below the table: counts by health, summaries of many pools, and what
+// was not evaluated.
 func (d *Explain) footer(lines []*Line, style display.Style) []string {
-	out := []string{Healths(d) + ". Specify a pool name for details."}
-	if !d.Contexts && allManifests(lines) && ambiguous(lines, func(l *Line) string { return l.Namespace }) {
+	out := []string{HealthCountsText(d) + ". Specify a pool name for details."}
+	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines, func(l *Line) string { return l.Namespace }) {
 		out[0] += " Where several have one name, give -f the folder of one."
 	}
 	out = slices.Concat(stateNotes(lines, style.Limit), out)
 	if len(lines) > ManyPools {
 		out = append(out,
-			"Clusters with issues: "+cmp.Or(troubled(lines, style.Limit), "none"),
-			"Releases: "+releases(lines, style.Limit))
+			"Clusters with issues: "+cmp.Or(clustersWithIssues(lines, style.Limit), "none"),
+			"Releases: "+releaseCountsText(lines, style.Limit))
 	}
 	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
 		out = append(out, "OPERATOR: whether it rolls nodes on a management-side change to the ignition payload, or defers it.")
@@ -49,20 +48,21 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	if notes := lists.Distinct(lists.Concat(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
 	}
-	if text := undecided(d.lacks()); text != "" && !style.Wide && !allManifests(lines) {
+	if text := noteCountsText(d.notEvaluatedLists()); text != "" && !style.Wide && !allManifests(lines) {
 		out = append(out, "Not evaluated: "+text+". Use -o wide to see why, and what to add.")
 	}
 	return out
 }
 
-// stateNotes name the other states behind each mark, and warn of those that an unknown state may be.
+// stateNotes returns the footnotes for pools with several possible states. They name the alternatives
+// to a marked state, and warn if a possible state is hazardous.
 func stateNotes(lines []*Line, limit int) []string {
 	others := map[nodepool.State][]nodepool.State{}
 	var endangered []string
 	var hazard string
 	for _, l := range lines {
 		switch text := secretstate.Hazard(l.candidates); {
-		case l.marked():
+		case l.showsOneOfSeveralStates():
 			others[l.candidates[0]] = append(others[l.candidates[0]], l.candidates[1:]...)
 		case text != "" && l.Reason() != health.Manifest:
 			hazard = text
@@ -81,8 +81,8 @@ func stateNotes(lines []*Line, limit int) []string {
 	return notes
 }
 
-// troubled are the clusters whose pools have errors or warnings, the worst first.
-func troubled(lines []*Line, limit int) string {
+// clustersWithIssues names the clusters whose pools have errors or warnings, the worst first.
+func clustersWithIssues(lines []*Line, limit int) string {
 	type trouble struct {
 		name             string
 		errors, warnings int
@@ -103,27 +103,27 @@ func troubled(lines []*Line, limit int) string {
 	})
 }
 
-// releases counts the pools of each, the most frequent first.
-func releases(lines []*Line, limit int) string {
+// releaseCountsText counts the pools of each release, the most frequent first.
+func releaseCountsText(lines []*Line, limit int) string {
 	counts := map[string]int{}
 	for _, l := range lines {
 		counts[l.Release]++
 	}
-	return display.SomeOf(frequent(counts), limit, func(v string) string { return v + " (" + display.Count(counts[v], "pool") + ")" })
+	return display.SomeOf(keysByFrequency(counts), limit, func(v string) string { return v + " (" + display.Count(counts[v], "pool") + ")" })
 }
 
-// undecided counts missing evidence by its id.
-func undecided(missing [][]model.NotEvaluated) string {
+// noteCountsText counts the "not evaluated" notes by id.
+func noteCountsText(missing [][]model.NotEvaluated) string {
 	counts := map[string]int{}
 	for _, list := range missing {
 		for _, n := range list {
 			counts[n.ID]++
 		}
 	}
-	return display.SomeOf(frequent(counts), 0, func(id string) string { return id + " (" + display.Thousands(counts[id]) + ")" })
+	return display.SomeOf(keysByFrequency(counts), 0, func(id string) string { return id + " (" + display.Thousands(counts[id]) + ")" })
 }
 
-func frequent(counts map[string]int) []string {
+func keysByFrequency(counts map[string]int) []string {
 	return slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
 		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
 	})

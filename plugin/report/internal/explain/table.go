@@ -14,9 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// table lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
-func (d *Explain) table(style display.Style) string {
-	t := table{d, d.lines(), style}
+// tableText lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
+func (d *Explain) tableText(style display.Style) string {
+	t := table{d, d.sortedLines(), style}
 	var text string
 	switch {
 	case d.NoHeaders:
@@ -34,13 +34,15 @@ func (d *Explain) table(style display.Style) string {
 	return text
 }
 
+// table formats the pools of a report. Its methods full, brief and manifests are the three layouts.
 type table struct {
 	*Explain
 	lines []*Line
 	style display.Style
 }
 
-// column is one that a table may have. That of the highest rank gives way first, and rank 0 stays.
+// column describes a column that is used if shown is true. If space is short, the highest rank is
+// dropped first. Rank 0 is never dropped.
 type column struct {
 	title string
 	rank  int
@@ -58,15 +60,16 @@ func (t table) columns(all ...column) []*display.Column {
 	return out
 }
 
-// causeWidth bounds the cause where no terminal does.
+// causeWidth limits the CAUSE column of the full table.
 const causeWidth = 100
 
-// full has all columns, whatever the width. Scripts count them, so each keeps its released position.
+// full returns the table with all columns, whatever the width. Scripts select columns by position, so
+// released positions must not change. That is why some titles appear twice, for different options.
 func (t table) full() string {
-	nodePools, clusterPools := t.kinds()
+	nodePools, clusterPools := t.hasPoolKinds()
 	wide, headers := t.style.Wide, !t.NoHeaders
 	onTerminal := headers && t.style.Width > 0
-	// Labels are last, as in kubectl, so no column can be added with them.
+	// LABELS must be the last column, as in kubectl, so SIZE and SOURCE cannot be combined with it.
 	ofManifests := headers && !t.ShowLabels && allManifests(t.lines)
 	cause := func(l *Line) string {
 		if wide {
@@ -77,111 +80,112 @@ func (t table) full() string {
 	columns := t.columns(
 		column{"CONTEXT", 0, t.Contexts, contextCell},
 		column{"NAMESPACE", 0, true, namespaceCell},
-		column{"KIND", 0, nodePools && clusterPools, display.Plainly(func(l *Line) string { return l.Kind })},
+		column{"KIND", 0, nodePools && clusterPools, display.Uncolored(func(l *Line) string { return l.Kind })},
 		column{"NAME", 0, true, t.nameCell},
 		column{"CLUSTER", 0, true, clusterCell},
 		column{"HEALTH", 0, headers, t.healthCell},
-		column{"STATE", 0, true, display.Plainly(t.stateText)},
-		column{"PAYLOAD", 0, nodePools, display.Plainly(func(l *Line) string { return l.Payload })},
+		column{"STATE", 0, true, display.Uncolored(t.stateText)},
+		column{"PAYLOAD", 0, nodePools, display.Uncolored(func(l *Line) string { return l.Payload })},
 		column{"VERSION", 0, !nodePools, versionCell},
-		column{"ROLLOUT", 0, true, display.Plainly(func(l *Line) string { return l.Rollout })},
-		column{"ON-UPGRADE", 0, headers && t.upgraded(), display.Plainly(upgradeText)},
+		column{"ROLLOUT", 0, true, display.Uncolored(func(l *Line) string { return l.Rollout })},
+		column{"ON-UPGRADE", 0, headers && t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
 		column{"ISSUES", 0, true, func(l *Line) display.Cell { return issuesCell(t.style, l) }},
 		column{"WORST", 0, true, func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: t.style.Faint} }},
 		column{"VERSION", 0, wide && nodePools, versionCell},
-		column{"OPERATOR", 0, wide && nodePools, display.Plainly(func(l *Line) string { return operatorText(l.generation) })},
-		column{"PLATFORM", 0, wide && nodePools, display.Plainly(func(l *Line) string { return l.platform })},
-		column{"UPGRADE", 0, wide, display.Plainly(func(l *Line) string { return l.upgrade })},
-		column{"CANDIDATES", 0, wide, display.Plainly(func(l *Line) string { return candidatesText(l.candidates) })},
-		column{"READY", 0, onTerminal, display.Plainly(readyText)},
+		column{"OPERATOR", 0, wide && nodePools, display.Uncolored(func(l *Line) string { return operatorText(l.operatorGeneration) })},
+		column{"PLATFORM", 0, wide && nodePools, display.Uncolored(func(l *Line) string { return l.platform })},
+		column{"UPGRADE", 0, wide, display.Uncolored(func(l *Line) string { return l.upgradeType })},
+		column{"CANDIDATES", 0, wide, display.Uncolored(func(l *Line) string { return candidatesText(l.candidates) })},
+		column{"READY", 0, onTerminal, display.Uncolored(readyText)},
 		column{"AGE", 0, onTerminal, ageCell},
 		column{"LABELS", 0, !headers && t.ShowLabels, labelsCell},
-		column{"ON-UPGRADE", 0, !headers && t.upgraded(), display.Plainly(upgradeText)},
+		column{"ON-UPGRADE", 0, !headers && t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
 		column{"HEALTH", 0, !headers, t.healthCell},
-		column{"CAUSE", 0, true, display.Plainly(cause)},
+		column{"CAUSE", 0, true, display.Uncolored(cause)},
 		column{"LABELS", 0, headers && t.ShowLabels, labelsCell},
-		column{"SIZE", 0, ofManifests, display.Plainly(sizeText)},
-		column{"SOURCE", 0, ofManifests, display.Plainly(sourceText)},
+		column{"SIZE", 0, ofManifests, display.Uncolored(sizeText)},
+		column{"SOURCE", 0, ofManifests, display.Uncolored(sourceText)},
 	)
-	return display.Aligned(columns, t.style, headers)
+	return display.FormatTable(columns, t.style, headers)
 }
 
-// manifests is for a terminal. It says what is asked for and where, since there is no state to show.
+// manifests returns the terminal table for pools without a status: their spec and source file.
 func (t table) manifests() string {
 	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
-	columns := t.columns(append(t.identity(),
-		column{"SIZE", 0, true, display.Plainly(sizeText)},
+	columns := t.columns(append(t.identityColumns(),
+		column{"SIZE", 0, true, display.Uncolored(sizeText)},
 		column{"VERSION", 1, true, versionCell},
-		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
-		column{"ISSUE", 0, hasIssues, display.Plainly(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
+		column{"ON-UPGRADE", 0, t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
+		column{"ISSUE", 0, hasIssues, display.Uncolored(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
 	)...)
-	return t.withLast(columns, "SOURCE", t.longest(sourceText), func(l *Line, room int) string {
+	return t.formatWithLastColumn(columns, "SOURCE", t.longest(sourceText), func(l *Line, room int) string {
 		return display.WithoutStart(display.Clean(sourceText(l)), room)
 	})
 }
 
-// widthWithSecrets is the width from which other columns give way to the secret state.
+// widthWithSecrets is the terminal width from which the SECRETS column is never dropped.
 const widthWithSecrets = 80
 
-// brief is for a terminal. Each pool has one line; its page and -o wide have the whole cause.
+// brief returns the terminal table, with a shortened cause for each pool.
 func (t table) brief() string {
-	nodePools, _ := t.kinds()
+	nodePools, _ := t.hasPoolKinds()
 	secretsRank := 0
 	if t.style.Width < widthWithSecrets {
 		secretsRank = 5
 	}
 
-	columns := t.columns(append(t.identity(),
+	columns := t.columns(append(t.identityColumns(),
 		column{"HEALTH", 0, true, t.healthCell},
-		column{"READY", 2, true, display.Plainly(readyText)},
+		column{"READY", 2, true, display.Uncolored(readyText)},
 		column{"AGE", 3, true, ageCell},
-		column{"SECRETS", secretsRank, nodePools, display.Plainly(secretsText)},
-		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
+		column{"SECRETS", secretsRank, nodePools, display.Uncolored(secretsText)},
+		column{"ON-UPGRADE", 0, t.anyRollsOnUpgrade(), display.Uncolored(upgradeText)},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
 	)...)
 
-	// The cause is why people look at the table, so other columns give way until it has a third of the line.
-	return t.withLast(columns, "CAUSE", min(t.longest(causeText), t.style.Width/3), cutCause)
+	// The cause matters most, so other columns are dropped until it has a third of the line.
+	return t.formatWithLastColumn(columns, "CAUSE", min(t.longest(causeText), t.style.Width/3), shortenedCause)
 }
 
 func (t table) longest(text func(*Line) string) int {
-	return display.ColumnOf("", 0, t.lines, display.Plainly(text)).Width()
+	return display.ColumnOf("", 0, t.lines, display.Uncolored(text)).Width()
 }
 
-// leastRoom is the width below which a text that is cut says nothing.
-const leastRoom = 10
+// minLastColumnWidth is the width below which a shortened text is useless.
+const minLastColumnWidth = 10
 
-// withLast drops columns until a last one has the room that it wants, and cuts its texts to
-// the room that it gets.
-func (t table) withLast(columns []*display.Column, title string, wanted int, text func(l *Line, room int) string) string {
-	if wanted == 0 {
-		return display.Aligned(columns, t.style, true)
+// formatWithLastColumn drops columns until a last column has wantedWidth, and shortens its texts to the
+// width that remains.
+func (t table) formatWithLastColumn(columns []*display.Column, title string, wantedWidth int, text func(l *Line, room int) string) string {
+	if wantedWidth == 0 {
+		return display.FormatTable(columns, t.style, true)
 	}
-	wanted = max(wanted, len(title))
+	wantedWidth = max(wantedWidth, len(title))
 
-	fitted := display.Fit(columns, max(t.style.Width-wanted-display.ColumnGap, 1))
+	fitted := display.Fit(columns, max(t.style.Width-wantedWidth-display.ColumnGap, 1))
 	room := t.style.Width - display.TableWidth(fitted) - display.ColumnGap
-	if room < min(wanted, leastRoom) {
-		return display.Aligned(columns, t.style, true)
+	if room < min(wantedWidth, minLastColumnWidth) {
+		return display.FormatTable(columns, t.style, true)
 	}
 
 	cell := func(l *Line) display.Cell { return display.Cell{Text: text(l, room)} }
-	return display.Aligned(append(fitted, t.columns(column{title, 0, true, cell})...), t.style, true)
+	return display.FormatTable(append(fitted, t.columns(column{title, 0, true, cell})...), t.style, true)
 }
 
-// identity are the columns that name a pool on a terminal. The kind is shown only where pools differ in it.
-func (t table) identity() []column {
+// identityColumns returns the columns that name a pool on a terminal. The kind is shown only if pools
+// differ in it.
+func (t table) identityColumns() []column {
 	name := t.nameCell
-	if t.differ(func(l *Line) string { return l.Kind }) {
+	if t.poolsDifferIn(func(l *Line) string { return l.Kind }) {
 		name = func(l *Line) display.Cell {
 			return display.Cell{Text: shortKind(l.Kind) + "/" + l.Name, Paint: t.style.Bold}
 		}
 	}
 
-	// One namespace for all is the last thing to give way to the secret state.
+	// If all pools are in one namespace, that column may be dropped, last, to make room for SECRETS.
 	namespaceRank := 0
-	if t.showsSecrets() && !t.differ(func(l *Line) string { return l.Namespace }) {
+	if t.showsSecrets() && !t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
 		namespaceRank = 1
 	}
 	return []column{
@@ -193,21 +197,21 @@ func (t table) identity() []column {
 }
 
 func (t table) showsSecrets() bool {
-	nodePools, _ := t.kinds()
+	nodePools, _ := t.hasPoolKinds()
 	return nodePools && !allManifests(t.lines) && t.style.Width >= widthWithSecrets
 }
 
-func (t table) differ(value func(*Line) string) bool {
+func (t table) poolsDifferIn(value func(*Line) string) bool {
 	return len(lists.Distinct(lists.Map(t.lines, value))) > 1
 }
 
-// ambiguous reports whether two pools have the same kind, name and value.
-func ambiguous(lines []*Line, value func(*Line) string) bool {
+// hasDuplicateNames reports whether two pools have the same kind, name and value.
+func hasDuplicateNames(lines []*Line, value func(*Line) string) bool {
 	keys := lists.Map(lines, func(l *Line) [3]string { return [3]string{l.Kind, l.Name, value(l)} })
 	return len(lists.Distinct(keys)) < len(keys)
 }
 
-func (t table) upgraded() bool {
+func (t table) anyRollsOnUpgrade() bool {
 	return slices.ContainsFunc(t.lines, func(l *Line) bool { return upgradeText(l) != "-" })
 }
 
@@ -215,7 +219,7 @@ func allManifests(lines []*Line) bool {
 	return !slices.ContainsFunc(lines, func(l *Line) bool { return l.Reason() != health.Manifest })
 }
 
-// shortKind names a kind as the command takes it.
+// shortKind returns the short name of a kind, as in md/NAME.
 func shortKind(kind string) string {
 	short := map[string]string{"NodePool": "np", "MachineDeployment": "md", "MachinePool": "mp", "KubeadmControlPlane": "kcp"}
 	return cmp.Or(short[kind], strings.ToLower(kind))
@@ -234,7 +238,8 @@ func (t table) healthCell(l *Line) display.Cell {
 	return display.Cell{Text: string(l.Health), Paint: paintHealth(t.style, l.Health)}
 }
 
-// sourceText is the file of a manifest. Its context says more where several define its name.
+// sourceText returns the file of a manifest, or its context, which is set if several folders define the
+// same name.
 func sourceText(l *Line) string {
 	file := ""
 	if l.object != nil {
@@ -250,7 +255,7 @@ func sizeText(l *Line) string {
 	return sizeOf(l.object).brief()
 }
 
-// readyText is the available machines of those that are wanted.
+// readyText returns "AVAILABLE/DESIRED".
 func readyText(l *Line) string {
 	if l.Available == nil && l.Desired == nil {
 		return "-"
@@ -265,7 +270,7 @@ func countText(n *int) string {
 	return fmt.Sprint(*n)
 }
 
-// stateText leaves scripts the released state.
+// stateText returns the STATE cell. Without headers it is the plain state, on which scripts rely.
 func (t table) stateText(l *Line) string {
 	if t.NoHeaders || !l.IsNodePool() {
 		return l.State
@@ -273,19 +278,20 @@ func (t table) stateText(l *Line) string {
 	return secretsText(l)
 }
 
-// marked reports whether the line names the ordinary one of several states.
-func (l *Line) marked() bool {
-	return len(l.candidates) > 1 && l.secrets == string(l.candidates[0])+secretstate.Mark
+// showsOneOfSeveralStates reports whether the line shows the most ordinary of several possible states,
+// with a footnote mark.
+func (l *Line) showsOneOfSeveralStates() bool {
+	return len(l.candidates) > 1 && l.secretState == string(l.candidates[0])+secretstate.Mark
 }
 
 func secretsText(l *Line) string {
 	if !l.IsNodePool() {
 		return "-"
 	}
-	return cmp.Or(l.secrets, StateText(l.State))
+	return cmp.Or(l.secretState, StateText(l.State))
 }
 
-// StateText is a state for people. Programs get Undetermined, as released.
+// StateText returns a state for text output, which says "unknown" for Undetermined.
 func StateText(state string) string {
 	if state == string(nodepool.Undetermined) {
 		return "unknown"
@@ -293,11 +299,11 @@ func StateText(state string) string {
 	return state
 }
 
-// issueText names the worst error or warning that the cause does not tell of.
+// issueText names the worst error or warning that does not repeat the cause.
 func issueText(l *Line) string {
 	for _, f := range l.findings {
-		told := l.Failing() && slices.Contains(toldByCause, f.Rule)
-		if f.Suppressed == nil && f.Severity != model.Info && !told {
+		restatesCause := l.Failing() && slices.Contains(rulesRestatingCause, f.Rule)
+		if f.Suppressed == nil && f.Severity != model.Info && !restatesCause {
 			return string(f.Severity) + " " + f.Rule
 		}
 	}

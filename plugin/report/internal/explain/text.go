@@ -11,77 +11,80 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
 )
 
-// Text is the page of one pool or the table of several.
+// Text returns the page of one pool, or the table of several.
 func (d *Explain) Text(style display.Style) string {
 	text := ""
 	switch {
 	case len(d.Secrets) > 0:
-		return secretPages(d.Secrets, style) + d.aboutRun(style)
+		return secretPages(d.Secrets, style) + d.runFindingsText(style)
 	case d.Since != nil:
-		return comparison(d.Since, style)
+		return comparisonText(d.Since, style)
 	case d.Past:
-		return d.past(style)
+		return d.pastRolloutsText(style)
 	case d.Count() == 1 && !d.NoHeaders && !d.ShowLabels:
-		return d.one(style)
+		return d.singlePoolText(style)
 	case d.Count() > 0:
-		if text = d.table(style); d.NoHeaders {
+		text = d.tableText(style)
+		if d.NoHeaders {
 			return text
 		}
 	}
 	if style.Wide {
-		return text + d.fleetObservations(style) + d.strayObservations(style) + underneath(d.Findings(), d.NotEvaluated(), style)
+		return text + d.allPoolObservations(style) + d.observationsOutsidePools(style) + findingsBelow(d.Findings(), d.NotEvaluated(), style)
 	}
-	return text + d.aboutRun(style)
+	return text + d.runFindingsText(style)
 }
 
-func (d *Explain) one(style display.Style) string {
-	l := d.inOrder()[0]
+func (d *Explain) singlePoolText(style display.Style) string {
+	l := d.linesInReportOrder()[0]
 	if !style.Wide {
-		return l.story(style) + l.briefFindings(style) + d.aboutRun(style)
+		return l.pageText(style) + l.briefFindings(style) + d.runFindingsText(style)
 	}
 	var findings []*model.Finding
 	for _, f := range d.Findings() {
 		if f.Rule != hazards.UndeterminedRule { // the page itself says what is undetermined
-			findings = append(findings, quotesOf(l.Status).omitFrom(*f))
+			findings = append(findings, causeMessages(l.Status).omitFrom(*f))
 		}
 	}
-	observations := observationsText(observationsTitle, l.otherObservations(), quotesOf(l.Status), l.now, style)
-	return l.story(style) + observations + d.strayObservations(style) + l.details(style) + underneath(findings, d.NotEvaluated(), style)
+	observations := observationsText(observationsTitle, l.otherObservations(), causeMessages(l.Status), l.now, style)
+	return l.pageText(style) + observations + d.observationsOutsidePools(style) + l.details(style) + findingsBelow(findings, d.NotEvaluated(), style)
 }
 
-// details are the evidence behind the page. A manifest has none.
+// details returns what -o wide adds to the page. A pool without a status has none.
 func (l *Line) details(style display.Style) string {
 	switch p, known := l.page(); {
 	case !known, p.manifest != nil, l.cluster != nil:
 		return ""
-	case l.pool != nil:
-		return "\n" + nodePoolDetails(l.pool, quotesOf(l.Status), style)
+	case l.nodePool != nil:
+		return "\n" + nodePoolDetails(l.nodePool, causeMessages(l.Status), style)
 	}
-	return "\n" + clusterPoolDetails(l.own, quotesOf(l.Status), style)
+	return "\n" + clusterPoolDetails(l.clusterPool, causeMessages(l.Status), style)
 }
 
-// fewUnread is how many unread parts of the input are worth a paragraph each.
+// fewUnread is how many unreadable parts of the input are listed. More are only counted.
 const fewUnread = 2
 
-// aboutRun has the findings and the missing evidence that belong to no pool.
-func (d *Explain) aboutRun(style display.Style) string {
+// runFindingsText returns the findings and "not evaluated" notes that belong to no pool.
+func (d *Explain) runFindingsText(style display.Style) string {
 	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
 	isUnread := func(n model.NotEvaluated) bool { return n.ID == "unreadable-file" }
 	unread := lists.Filter(missing, isUnread)
 	if len(unread) <= fewUnread || style.Complete {
-		return underneath(findings, missing, style)
+		return findingsBelow(findings, missing, style)
 	}
 	sum := display.Count(len(unread), "part") + " of the input were not read, so pools may be missing; -o wide lists them. The first: " + display.Clean(unread[0].Because)
-	return "\n" + style.Wrap(sum, "", "") + "\n" + underneath(findings, slices.DeleteFunc(slices.Clone(missing), isUnread), style)
+	return "\n" + style.Wrap(sum, "", "") + "\n" + findingsBelow(findings, slices.DeleteFunc(slices.Clone(missing), isUnread), style)
 }
 
-// underneath are findings that stand under other text.
-func underneath(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
+// findingsBelow returns a blank line and the findings, or "" if there are none.
+func findingsBelow(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
 	if len(findings) == 0 && len(missing) == 0 {
 		return ""
 	}
 	return "\n" + document.FindingsText(findings, missing, style)
 }
 
-// Mermaid draws the decision about each pool.
-func (d *Explain) Mermaid() string { return flowchart.Mermaid(d.sorted(), d.ClusterPools, stateOrder) }
+// Mermaid draws how the state of each pool was decided.
+func (d *Explain) Mermaid() string {
+	return flowchart.Mermaid(d.sortedNodePools(), d.ClusterPools, stateOrder)
+}

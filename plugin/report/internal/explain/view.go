@@ -13,27 +13,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// View is a pool for the formats of other packages.
+// View gives the HTML and Markdown formats access to one pool's line and page.
 type View struct{ *Line }
 
-// Views are the pools in the order of the table.
+// Views returns the pools in the order of the table.
 func Views(d *Explain) []View {
-	return lists.Map(d.lines(), func(l *Line) View { return View{l} })
+	return lists.Map(d.sortedLines(), func(l *Line) View { return View{l} })
 }
 
-// NodePool is nil for other kinds, and where only the row is known.
-func (v View) NodePool() *nodepool.Pool { return v.pool }
+// NodePool returns nil for other kinds, and if the pool's details were dropped.
+func (v View) NodePool() *nodepool.Pool { return v.nodePool }
 
-// ClusterPool is nil for a NodePool, and where only the row is known.
-func (v View) ClusterPool() *pools.Pool { return v.own }
+// ClusterPool returns nil for a NodePool, and if the pool's details were dropped.
+func (v View) ClusterPool() *pools.Pool { return v.clusterPool }
 
-// Findings are those about the pool.
+// Findings returns the findings about the pool.
 func (v View) Findings() []model.Finding { return v.findings }
 
 // Issues counts the findings of the worst severity.
 func (v View) Issues() string { return issuesText(model.Count(v.findings)) }
 
-// Worst is the rule of the worst finding, empty if that only repeats the state.
+// Worst returns the rule of the worst finding, or "" if that only repeats the state.
 func (v View) Worst() string {
 	i := slices.IndexFunc(v.findings, func(f model.Finding) bool { return f.Suppressed == nil })
 	if v.blocked() && i >= 0 && v.findings[i].Rule == "rollout/blocked" {
@@ -42,15 +42,15 @@ func (v View) Worst() string {
 	return worstRule(v.findings)
 }
 
-// BriefState is the state, or the possible ones if they treat the Secrets alike.
+// BriefState returns the state, or the possible states if they all treat the pool's Secrets alike.
 func (v View) BriefState() string {
-	if v.marked() {
+	if v.showsOneOfSeveralStates() {
 		return strings.Join(stateNames(v.candidates), " or ")
 	}
 	return StateText(v.State)
 }
 
-// Progress is what the rollout adds to the state.
+// Progress returns the progress of the rollout, without repeating the state "blocked".
 func (v View) Progress() string {
 	switch {
 	case !v.blocked():
@@ -66,27 +66,28 @@ func (v View) blocked() bool { return v.State == string(pools.Blocked) }
 // cellLength bounds a cause in a cell that wraps.
 const cellLength = 320
 
-// BriefCause is the cause for a table. A long one keeps its end, where a wrapped error has its root.
+// BriefCause returns the cause for a table. A long one keeps its end, where a wrapped error has its
+// root cause.
 func (v View) BriefCause() string {
-	// A summary without a brief form names only the step, which says less than the controller does.
+	// Without Brief, Summary names only the overdue step, so the controller's message says more.
 	if v.Cause != nil && v.Cause.Brief != "" {
 		return cmp.Or(v.Cause.Summary, v.Cause.Brief)
 	}
 	return display.WithoutMiddle(v.briefCause(), cellLength)
 }
 
-// Tale is why the pool has its health, and what comes next.
-func (v View) Tale() (why, next []string) { return v.tale() }
+// WhyAndNext returns the sentences that say why the pool has its health, and what comes next.
+func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
 
-// Story is the page of the pool with its findings, unwrapped.
-func (v View) Story() string {
-	return v.story(display.Style{}) + underneath(document.Pointers(v.findings), v.missing, display.Style{})
+// PageText returns the pool's page with its findings, without line wrapping.
+func (v View) PageText() string {
+	return v.pageText(display.Style{}) + findingsBelow(document.Pointers(v.findings), v.notEvaluated, display.Style{})
 }
 
-// Values are the names and hashes that Story repeats.
-func (v View) Values() []string { return v.values() }
+// PageValues returns the names and hashes that occur in PageText.
+func (v View) PageValues() []string { return v.pageValues() }
 
-// Summary gives the counts in a sentence.
+// Summary returns the sentence at the top of the pool's page.
 func (v View) Summary() string {
 	p, _ := v.page()
 	return p.summary()
@@ -98,7 +99,7 @@ type List struct {
 	Items []string
 }
 
-// Answer is the top of the pool's page.
+// Answer returns the main sections of the pool's page: cause, advice and notes.
 func (v View) Answer() []List {
 	if manifest := v.Manifest(); manifest != nil {
 		return manifest
@@ -107,12 +108,13 @@ func (v View) Answer() []List {
 	return []List{{"Cause", p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
 }
 
-// Manifest is what a manifest says about the pool, nil for a pool with a status.
+// Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a
+// status.
 func (v View) Manifest() []List {
 	p, _ := v.page()
 	m := p.manifest
 	if m == nil {
 		return nil
 	}
-	return []List{{"Spec", m.spec()}, {"A change of these rolls the pool", m.triggers}, {"Not in the input", m.lacking}}
+	return []List{{"Spec", m.spec()}, {"A change of these rolls the pool", m.triggers}, {"Not in the input", m.missingObjects}}
 }

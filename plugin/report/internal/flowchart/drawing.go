@@ -8,18 +8,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Measures of the drawn chart, in units of its view box.
+// Sizes in the chart, in units of its SVG view box.
 const (
 	boxWidth, boxHeight   = 192, 60
 	leafWidth, leafHeight = 198, 42
 	halfRow, chartMargin  = 31, 8
 	textLine, textColumns = 15, 25
-	// rootColumn stands between the columns 1 and 2.
+	// rootColumn is centered between the columns 1 and 2.
 	rootColumn = -1
 )
 
-// Drawing is a chart as SVG draws it. Pools refer to its parts by name and
-// repeat nothing but the marks.
+// Drawing is the SVG layout of a decision chart. The page defines it once, and each pool highlights its
+// parts by id.
 type Drawing struct {
 	Name          string
 	Width, Height int
@@ -40,22 +40,22 @@ type drawnLine struct {
 	Bold bool
 }
 
-// drawnArrow is a path from one box to another with its head and answer.
+// drawnArrow is an arrow between two boxes. Path and Head are SVG paths, and Text is "Yes" or "No".
 type drawnArrow struct {
 	ID, Path, Head string
 	X, Y           int
 	Text           string
 }
 
-// columnsOf gives the centre of each column of a chart.
-func columnsOf(f flow) map[int]int {
+// columnCenters returns the x coordinate of each column of a chart.
+func columnCenters(f flow) map[int]int {
 	if f.name == singleFlow.name {
 		return map[int]int{0: 107, 1: 350, 2: 600, 3: 843}
 	}
 	return map[int]int{0: 107, 1: 350, rootColumn: 492, 2: 634, 3: 878, 4: 1121}
 }
 
-// draw lays a chart out. It depends on the chart alone.
+// draw computes the layout of a chart.
 func draw(f flow) Drawing {
 	d := Drawing{Name: f.name}
 	top := 0
@@ -70,7 +70,7 @@ func draw(f flow) Drawing {
 	for i, n := range f.nodes {
 		for _, yes := range []bool{true, false} {
 			if to := f.next(n, yes); to != "" {
-				d.Arrows = append(d.Arrows, drawArrow(way{n.id, yes}, f.name, d.Boxes[i], d.Boxes[f.index(to)]))
+				d.Arrows = append(d.Arrows, drawArrow(edge{n.id, yes}, f.name, d.Boxes[i], d.Boxes[f.index(to)]))
 			}
 		}
 	}
@@ -82,11 +82,11 @@ func drawBox(f flow, n flowNode, top int) drawnBox {
 	var texts []string
 	if b.State {
 		b.Width, b.Height = leafWidth, leafHeight
-		texts = []string{string(n.state), maintained[n.state]}
+		texts = []string{string(n.state), payloadActionText[n.state]}
 	} else {
 		texts = strings.Split(display.Style{Width: textColumns}.Wrap(QuestionText[n.question], "", ""), "\n")
 	}
-	x, y := columnsOf(f)[n.column], chartMargin+boxHeight/2+n.level*halfRow-top
+	x, y := columnCenters(f)[n.column], chartMargin+boxHeight/2+n.level*halfRow-top
 	b.X, b.Y = x-b.Width/2, y-b.Height/2
 	first := y - (len(texts)-1)*textLine/2 + 4
 	for i, text := range texts {
@@ -97,79 +97,77 @@ func drawBox(f flow, n flowNode, top int) drawnBox {
 
 func (b drawnBox) centre() (x, y int) { return b.X + b.Width/2, b.Y + b.Height/2 }
 
-// drawArrow goes straight where boxes stand in one column or row, else around
-// one or two corners.
-func drawArrow(w way, chart string, from, to drawnBox) drawnArrow {
+// drawArrow returns a straight arrow between boxes in one column or row, and else one with corners.
+func drawArrow(w edge, chart string, from, to drawnBox) drawnArrow {
 	a := drawnArrow{ID: arrowID(chart, w), Text: yesNo(w.yes)}
 	fx, fy := from.centre()
 	tx, ty := to.centre()
-	side, entry, sign := from.X+from.Width, to.X, 1
+	startX, endX, direction := from.X+from.Width, to.X, 1
 	if tx < fx {
-		side, entry, sign = from.X, to.X+to.Width, -1
+		startX, endX, direction = from.X, to.X+to.Width, -1
 	}
 	switch {
 	case fx == tx: // down
 		a.Path = fmt.Sprintf("M%d %dV%d", fx, from.Y+from.Height, to.Y-6)
-		a.Head = down(tx, to.Y)
+		a.Head = downArrowhead(tx, to.Y)
 		a.X, a.Y = fx+20, from.Y+from.Height+18
 	case ty-fy >= boxHeight && !to.State: // sideways, then down
-		a.Path = fmt.Sprintf("M%d %dH%dV%d", side, fy, tx, to.Y-6)
-		a.Head = down(tx, to.Y)
-		a.X, a.Y = tx+sign*18, (from.Y+from.Height+to.Y)/2+4
+		a.Path = fmt.Sprintf("M%d %dH%dV%d", startX, fy, tx, to.Y-6)
+		a.Head = downArrowhead(tx, to.Y)
+		a.X, a.Y = tx+direction*18, (from.Y+from.Height+to.Y)/2+4
 	case fy == ty: // straight
-		a.Path = fmt.Sprintf("M%d %dH%d", side, fy, entry-sign*6)
-		a.Head = sideways(entry, ty, sign)
-		a.X, a.Y = side+sign*20, fy-6
+		a.Path = fmt.Sprintf("M%d %dH%d", startX, fy, endX-direction*6)
+		a.Head = sideArrowhead(endX, ty, direction)
+		a.X, a.Y = startX+direction*20, fy-6
 	default: // a step
-		a.Path = fmt.Sprintf("M%d %dH%dV%dH%d", side, fy, side+sign*14, ty, entry-sign*6)
-		a.Head = sideways(entry, ty, sign)
-		a.X, a.Y = side+sign*30, ty-6
+		a.Path = fmt.Sprintf("M%d %dH%dV%dH%d", startX, fy, startX+direction*14, ty, endX-direction*6)
+		a.Head = sideArrowhead(endX, ty, direction)
+		a.X, a.Y = startX+direction*30, ty-6
 	}
 	return a
 }
 
-func down(x, y int) string { return fmt.Sprintf("M%d %dl-5 -9h10z", x, y) }
+func downArrowhead(x, y int) string { return fmt.Sprintf("M%d %dl-5 -9h10z", x, y) }
 
-func sideways(x, y, sign int) string { return fmt.Sprintf("M%d %dl%d -5v10z", x, y, -9*sign) }
+func sideArrowhead(x, y, sign int) string { return fmt.Sprintf("M%d %dl%d -5v10z", x, y, -9*sign) }
 
-func arrowID(chart string, w way) string {
+func arrowID(chart string, w edge) string {
 	if w.yes {
 		return chart + "-" + w.from + "-yes"
 	}
 	return chart + "-" + w.from + "-no"
 }
 
-// Marks are the parts of a chart that a pool reaches.
+// Marks are the parts of a chart to highlight for one pool.
 type Marks struct {
 	Chart Drawing
 	// Parts are ids of arrows and boxes.
 	Parts []string
-	// Class tells a way that is certain from one that is possible.
+	// Class is the CSS class: "on" if the route is certain, "may" if several are possible.
 	Class string
-	// Right tells that every way ends on the right side, which narrow screens
-	// should show first.
+	// Right is true if all routes end on the right side, which narrow screens should show first.
 	Right bool
 }
 
-// Marked has the marks of a pool in each chart that it reaches.
+// Marked returns the marks of a pool for each chart in which it has a route.
 func Marked(p *nodepool.Pool, drawn map[string]Drawing) []Marks {
-	charts, trails := flows(p)
+	charts, visited := visitedFlows(p)
 	var out []Marks
 	for i, f := range charts {
 		m := Marks{Chart: drawn[f.name], Class: "on"}
 		if len(p.Routes) > 1 {
 			m.Class = "may"
 		}
-		m.Right = trails[i].ways[way{f.nodes[0].id, false}] == 0
+		m.Right = visited[i].edges[edge{f.nodes[0].id, false}] == 0
 		for _, n := range f.nodes {
 			for _, yes := range []bool{true, false} {
-				if trails[i].ways[way{n.id, yes}] > 0 {
-					m.Parts = append(m.Parts, arrowID(f.name, way{n.id, yes}))
+				if visited[i].edges[edge{n.id, yes}] > 0 {
+					m.Parts = append(m.Parts, arrowID(f.name, edge{n.id, yes}))
 				}
 			}
 		}
 		for _, n := range f.nodes {
-			if trails[i].nodes[n.id] > 0 {
+			if visited[i].nodes[n.id] > 0 {
 				m.Parts = append(m.Parts, f.name+"-"+n.id)
 			}
 		}
@@ -178,5 +176,5 @@ func Marked(p *nodepool.Pool, drawn map[string]Drawing) []Marks {
 	return out
 }
 
-// Drawings are all charts.
+// Drawings returns the layouts of all charts.
 func Drawings() []Drawing { return []Drawing{draw(dualFlow), draw(singleFlow)} }

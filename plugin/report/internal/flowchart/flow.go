@@ -1,4 +1,5 @@
-// Package flowchart draws the decision about a NodePool's secrets, for SVG and Mermaid.
+// Package flowchart draws, as SVG and Mermaid, how the HyperShift operator decides a NodePool's state,
+// and so which ignition payload it maintains.
 package flowchart
 
 import (
@@ -7,15 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// flow is the chart of the decision that some operator generations make. It is
-// a tree: a state that several ways lead to has several leaves.
+// flow is the decision tree of some generations of the HyperShift operator. A state that several routes
+// lead to has several leaves.
 type flow struct {
 	name string
 	// nodes are in the order of drawing, the first one is the root.
 	nodes []flowNode
 }
 
-// flowNode is a question with two ways on, or a state.
+// flowNode is a question, with the ids of the next nodes in yes and no, or a leaf with a state.
 type flowNode struct {
 	id       string
 	question nodepool.Question
@@ -45,7 +46,7 @@ func (f flow) node(id string) flowNode {
 	return flowNode{}
 }
 
-// dualFlow is the decision of the generations B and C.
+// dualFlow is the decision of the operator generations B and C, which can defer a payload change.
 var dualFlow = flow{"dual", []flowNode{
 	{id: "asked", question: nodepool.AskOutdated, yes: "differs", no: "drifts", column: rootColumn},
 	{id: "drifts", question: nodepool.AskDeployedDiffers, yes: "management", no: "completed", column: 1, level: 3},
@@ -70,7 +71,7 @@ var dualFlow = flow{"dual", []flowNode{
 	{id: "superseded2", state: nodepool.SupersededRollout, column: 4, level: 17},
 }}
 
-// singleFlow is the decision of generation A.
+// singleFlow is the decision of generation A, which rolls out every payload change.
 var singleFlow = flow{"single", []flowNode{
 	{id: "deployed", question: nodepool.AskTargetDeployed, yes: "running", no: "willRoll", column: 1},
 	{id: "willRoll", state: nodepool.WillRoll, column: 0},
@@ -79,22 +80,22 @@ var singleFlow = flow{"single", []flowNode{
 	{id: "settled", state: nodepool.Settled, column: 3, level: 1},
 }}
 
-// way is an edge of a chart.
-type way struct {
+// edge is the answer yes or no to the question of a node.
+type edge struct {
 	from string
 	yes  bool
 }
 
-// trail is what is reached in a chart: nodes by id, states also by name, and
-// edges, each with the number of pools that can pass there.
-type trail struct {
+// visits counts the pools that can reach each node and edge of a chart. Nodes are keyed by id, and
+// states also by name.
+type visits struct {
 	nodes map[string]int
-	ways  map[way]int
+	edges map[edge]int
 }
 
-// follow walks the routes of a pool; nil when none of them belongs to the chart.
-func (f flow) follow(routes []nodepool.Route) *trail {
-	t := &trail{map[string]int{}, map[way]int{}}
+// visitRoutes walks the possible routes of a pool. It returns nil if none belongs to this chart.
+func (f flow) visitRoutes(routes []nodepool.Route) *visits {
+	t := &visits{map[string]int{}, map[edge]int{}}
 	for _, r := range routes {
 		f.walk(r, t)
 	}
@@ -104,20 +105,19 @@ func (f flow) follow(routes []nodepool.Route) *trail {
 	return t
 }
 
-// walk marks one route and returns the node where it ends. Generation B does
-// not ask for the release of the workload: it goes on where generation C goes
-// when that does not differ.
-func (f flow) walk(r nodepool.Route, t *trail) flowNode {
+// walk marks one route and returns the node where it ends. Generation B never asks AskVersionDiffers,
+// so its routes pass that node with the answer no.
+func (f flow) walk(r nodepool.Route, t *visits) flowNode {
 	if !f.has(r.State) {
 		return flowNode{}
 	}
 	n := f.nodes[0]
 	for _, asked := range r.Path {
 		for n.question != asked.Question && n.question == nodepool.AskVersionDiffers {
-			t.nodes[n.id], t.ways[way{n.id, false}] = 1, 1
+			t.nodes[n.id], t.edges[edge{n.id, false}] = 1, 1
 			n = f.node(n.no)
 		}
-		t.nodes[n.id], t.ways[way{n.id, asked.Yes}] = 1, 1
+		t.nodes[n.id], t.edges[edge{n.id, asked.Yes}] = 1, 1
 		n = f.node(f.next(n, asked.Yes))
 	}
 	t.nodes[n.id], t.nodes[n.key()] = 1, 1
@@ -136,17 +136,17 @@ func (f flow) has(s nodepool.State) bool {
 }
 
 // merge adds the counts of another trail.
-func (t *trail) merge(other *trail) {
+func (t *visits) merge(other *visits) {
 	for id, n := range other.nodes {
 		t.nodes[id] += n
 	}
-	for w, n := range other.ways {
-		t.ways[w] += n
+	for w, n := range other.edges {
+		t.edges[w] += n
 	}
 }
 
-// maintained words which payload the operator maintains in a state.
-var maintained = map[nodepool.State]string{
+// payloadActionText says which payload the operator maintains in each state.
+var payloadActionText = map[nodepool.State]string{
 	nodepool.Steady: "keeps the current payload", nodepool.ManagementDrift: "keeps the deployed payload",
 	nodepool.CompletedDrift: "keeps the completed payload", nodepool.NewRollout: "creates the current payload",
 	nodepool.AdoptedRollout: "keeps the deployed payload", nodepool.ContinuedRollout: "keeps the deployed payload",
@@ -155,8 +155,8 @@ var maintained = map[nodepool.State]string{
 	nodepool.WillRoll: "creates the current payload",
 }
 
-// Outside is the question that takes a pool out of the state machine.
-func Outside(s nodepool.State) (question, answer string) {
+// ExitQuestion returns the question and answer for a state that is in no chart.
+func ExitQuestion(s nodepool.State) (question, answer string) {
 	switch s {
 	case nodepool.Deleting:
 		return "Is the pool or its HostedCluster being deleted?", "Yes"
@@ -166,17 +166,17 @@ func Outside(s nodepool.State) (question, answer string) {
 	return "Can the pool's objects be read?", "No"
 }
 
-// flows are the charts with what a pool reaches in them.
-func flows(p *nodepool.Pool) (charts []flow, trails []*trail) {
+// visitedFlows returns the charts in which a pool has a route, and what it reaches in each.
+func visitedFlows(p *nodepool.Pool) (charts []flow, visited []*visits) {
 	for _, f := range []flow{dualFlow, singleFlow} {
-		if t := f.follow(p.Routes); t != nil {
-			charts, trails = append(charts, f), append(trails, t)
+		if t := f.visitRoutes(p.Routes); t != nil {
+			charts, visited = append(charts, f), append(visited, t)
 		}
 	}
-	return charts, trails
+	return charts, visited
 }
 
-// QuestionText words the questions of the state machine.
+// QuestionText has the text of each question.
 var QuestionText = map[nodepool.Question]string{
 	nodepool.AskOutdated:          "Was a change requested?",
 	nodepool.AskDeployedDiffers:   "Does the deployed payload differ from the current one?",

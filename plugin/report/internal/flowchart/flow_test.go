@@ -34,7 +34,7 @@ func everyWorld(visit func(nodepool.World)) {
 // TestChartsAreTheStateMachine walks what the state machine does through the
 // charts: each question, answer and state must be drawn, and nothing else.
 func TestChartsAreTheStateMachine(t *testing.T) {
-	reached := map[string]*trail{dualFlow.name: {map[string]int{}, map[way]int{}}, singleFlow.name: {map[string]int{}, map[way]int{}}}
+	reached := map[string]*visits{dualFlow.name: {map[string]int{}, map[edge]int{}}, singleFlow.name: {map[string]int{}, map[edge]int{}}}
 	everyWorld(func(w nodepool.World) {
 		d := nodepool.Decide(w)
 		chart, other := dualFlow, singleFlow
@@ -42,13 +42,13 @@ func TestChartsAreTheStateMachine(t *testing.T) {
 			chart, other = other, chart
 		}
 		route := nodepool.Route{Path: d.Path, State: d.State}
-		one := &trail{map[string]int{}, map[way]int{}}
+		one := &visits{map[string]int{}, map[edge]int{}}
 		require.Equal(t, d.State, chart.walk(route, one).state, "%v", w)
-		require.Nil(t, other.follow([]nodepool.Route{route}))
+		require.Nil(t, other.visitRoutes([]nodepool.Route{route}))
 		for _, asked := range d.Path {
 			found := false
 			for _, n := range chart.nodes {
-				found = found || (n.question == asked.Question && one.ways[way{n.id, asked.Yes}] == 1)
+				found = found || (n.question == asked.Question && one.edges[edge{n.id, asked.Yes}] == 1)
 			}
 			require.True(t, found, "%s is not marked in %v", asked.Question, w)
 		}
@@ -58,11 +58,11 @@ func TestChartsAreTheStateMachine(t *testing.T) {
 		for _, n := range f.nodes {
 			assert.Positive(t, reached[f.name].nodes[n.id], "nothing leads to %s", n.id)
 			if n.question != "" {
-				assert.Positive(t, reached[f.name].ways[way{n.id, true}], n.id)
-				assert.Positive(t, reached[f.name].ways[way{n.id, false}], n.id)
+				assert.Positive(t, reached[f.name].edges[edge{n.id, true}], n.id)
+				assert.Positive(t, reached[f.name].edges[edge{n.id, false}], n.id)
 				assert.NotEmpty(t, QuestionText[n.question])
 			} else {
-				assert.NotEmpty(t, maintained[n.state])
+				assert.NotEmpty(t, payloadActionText[n.state])
 			}
 		}
 	}

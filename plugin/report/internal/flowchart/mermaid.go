@@ -10,110 +10,122 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// manySubgraphs is the number of pools up to which each has a part of its own:
-// common tools refuse diagrams of 500 arrows or 50,000 characters.
-const manySubgraphs = 40
+// maxSubgraphs is the number of pools up to which each has its own subgraph. Common tools refuse
+// diagrams of 500 arrows or 50,000 characters.
+const maxSubgraphs = 40
 
-// Mermaid draws the decision. One pool: the whole chart, with the way taken (or
-// every way that the evidence admits) marked. Several: the ways alone, one
-// subgraph a pool. Many: one chart that counts the pools on each way.
+// Mermaid draws how the operator decides the state of NodePools. For one pool, it draws the whole chart
+// with the possible routes highlighted. For several, it draws only the routes, in one subgraph for each
+// pool. For many, it draws one chart that counts the pools on each route.
 func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []nodepool.State) string {
 	g := &decisionGraph{states: states}
 	g.WriteString("flowchart TD\n")
 	switch {
 	case len(nodePools) == 0:
 	case len(nodePools) == 1:
-		g.whole(nodePools[0])
-	case len(nodePools) <= manySubgraphs:
+		g.drawWholeChart(nodePools[0])
+	case len(nodePools) <= maxSubgraphs:
 		for i, p := range nodePools {
-			g.part(i, p)
+			g.drawSubgraph(i, p)
 		}
 	default:
-		g.counts(nodePools)
+		g.drawCounts(nodePools)
 	}
-	g.own(clusterPools)
+	g.drawClusterPools(clusterPools)
 	g.finish()
 	return g.String()
 }
 
-// decisionGraph writes nodes and counts arrows, which mermaid styles by number.
+// decisionGraph builds a Mermaid flowchart. It counts the arrows, because Mermaid styles them by
+// number.
 type decisionGraph struct {
 	strings.Builder
 	// states are in the order in which they are drawn.
 	states []nodepool.State
 	indent string
 	edges  int
-	// marked are the numbers of the arrows on the way.
-	marked []string
+	// highlighted are the numbers of the arrows on a pool's route.
+	highlighted []string
 }
 
 func (g *decisionGraph) line(format string, args ...any) {
 	fmt.Fprintf(g, "  "+g.indent+format+"\n", args...)
 }
 
-// whole draws every question of the generations that come into question.
-func (g *decisionGraph) whole(p *nodepool.Pool) {
+// drawWholeChart draws the full chart of each operator generation that the pool may have.
+func (g *decisionGraph) drawWholeChart(p *nodepool.Pool) {
 	g.line("about[%s]", display.MermaidLabel("NodePool "+p.ID()+": "+p.Headline()))
-	charts, trails := flows(p)
+	charts, visited := visitedFlows(p)
 	if len(charts) == 0 {
 		g.line("about --> pool_q")
 		g.edges++
-		g.outside("pool", p)
+		g.drawExit("pool", p)
 		return
 	}
 	for i, f := range charts {
-		t := trails[i]
+		counts := visited[i]
 		g.line("about --> %s_%s", f.name, f.nodes[0].id)
 		g.edges++
-		g.chart(f, f.name+"_", func(n flowNode) (string, bool) { return g.text(p, n, t.nodes[n.key()] > 0), t.nodes[n.key()] > 0 },
-			func(w way) (string, bool) { return yesNo(w.yes), t.ways[w] > 0 }, func(string) bool { return true })
+		labelNode := func(n flowNode) (string, bool) {
+			reached := counts.nodes[n.key()] > 0
+			return g.nodeTextWithHash(p, n, reached), reached
+		}
+		labelEdge := func(e edge) (string, bool) { return yesNo(e.yes), counts.edges[e] > 0 }
+		g.drawChart(f, f.name+"_", labelNode, labelEdge, showAll)
 	}
 }
 
-// part draws what a pool reaches.
-func (g *decisionGraph) part(i int, p *nodepool.Pool) {
+func showAll(string) bool { return true }
+
+// drawSubgraph draws only the nodes that a pool reaches.
+func (g *decisionGraph) drawSubgraph(i int, p *nodepool.Pool) {
 	name := "pool" + strconv.Itoa(i+1)
 	g.line("subgraph %s[%s]", name, display.MermaidLabel("NodePool "+p.ID()))
 	g.indent = "  "
-	charts, trails := flows(p)
+	charts, visited := visitedFlows(p)
 	for j, f := range charts {
-		t := trails[j]
-		g.chart(f, name+"_"+f.name+"_", func(n flowNode) (string, bool) { return g.text(p, n, true), n.state != "" },
-			func(w way) (string, bool) { return yesNo(w.yes), false }, func(id string) bool { return t.nodes[id] > 0 })
+		counts := visited[j]
+		labelNode := func(n flowNode) (string, bool) { return g.nodeTextWithHash(p, n, true), n.state != "" }
+		labelEdge := func(e edge) (string, bool) { return yesNo(e.yes), false }
+		isReached := func(id string) bool { return counts.nodes[id] > 0 }
+		g.drawChart(f, name+"_"+f.name+"_", labelNode, labelEdge, isReached)
 	}
 	if len(charts) == 0 {
-		g.outside(name, p)
+		g.drawExit(name, p)
 	}
 	g.indent = ""
 	g.line("end")
 }
 
-// counts draws all pools in one chart.
-func (g *decisionGraph) counts(pools []*nodepool.Pool) {
+// drawCounts draws one chart with the number of pools at each node and arrow.
+func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 	others := map[nodepool.State]int{}
-	sums := map[string]*trail{}
+	sums := map[string]*visits{}
 	for _, p := range pools {
-		charts, trails := flows(p)
+		charts, visited := visitedFlows(p)
 		if len(charts) == 0 {
 			others[p.State]++
 		}
 		for i, f := range charts {
 			if sums[f.name] == nil {
-				sums[f.name] = &trail{map[string]int{}, map[way]int{}}
+				sums[f.name] = &visits{map[string]int{}, map[edge]int{}}
 			}
-			sums[f.name].merge(trails[i])
+			sums[f.name].merge(visited[i])
 		}
 	}
 	fmt.Fprintf(g, "  %%%% %d pools; a pool whose state is not certain counts on every way that it can take\n", len(pools))
 	for _, f := range []flow{dualFlow, singleFlow} {
-		t := sums[f.name]
-		if t == nil {
+		counts := sums[f.name]
+		if counts == nil {
 			continue
 		}
-		g.chart(f, f.name+"_", func(n flowNode) (string, bool) {
-			return nodeText(n) + " (" + display.Count(t.nodes[n.key()], "pool") + ")", t.nodes[n.key()] > 0
-		}, func(w way) (string, bool) { return yesNo(w.yes) + " (" + strconv.Itoa(t.ways[w]) + ")", t.ways[w] > 0 },
-			func(string) bool { return true })
+		labelNode := func(n flowNode) (string, bool) {
+			return nodeText(n) + " (" + display.Count(counts.nodes[n.key()], "pool") + ")", counts.nodes[n.key()] > 0
+		}
+		labelEdge := func(e edge) (string, bool) {
+			return yesNo(e.yes) + " (" + strconv.Itoa(counts.edges[e]) + ")", counts.edges[e] > 0
+		}
+		g.drawChart(f, f.name+"_", labelNode, labelEdge, showAll)
 	}
 	for _, s := range g.states {
 		if others[s] > 0 {
@@ -122,15 +134,16 @@ func (g *decisionGraph) counts(pools []*nodepool.Pool) {
 	}
 }
 
-// chart draws the nodes that are shown, and the arrows between them.
-func (g *decisionGraph) chart(f flow, prefix string, node func(flowNode) (string, bool), edge func(way) (string, bool), shown func(string) bool) {
+// drawChart draws the nodes for which isShown is true, and the arrows between them. labelNode and
+// labelEdge return a label and whether to highlight it.
+func (g *decisionGraph) drawChart(f flow, prefix string, labelNode func(flowNode) (string, bool), labelEdge func(edge) (string, bool), isShown func(string) bool) {
 	drawn := map[string]bool{}
 	for _, n := range f.nodes {
-		if !shown(n.id) || drawn[n.key()] {
+		if !isShown(n.id) || drawn[n.key()] {
 			continue
 		}
 		drawn[n.key()] = true
-		text, marked := node(n)
+		text, marked := labelNode(n)
 		class := ""
 		if marked {
 			class = ":::taken"
@@ -144,10 +157,10 @@ func (g *decisionGraph) chart(f flow, prefix string, node func(flowNode) (string
 	for _, n := range f.nodes {
 		for _, yes := range []bool{true, false} {
 			to := f.next(n, yes)
-			if to == "" || !shown(n.id) || !shown(to) {
+			if to == "" || !isShown(n.id) || !isShown(to) {
 				continue
 			}
-			text, marked := edge(way{n.id, yes})
+			text, marked := labelEdge(edge{n.id, yes})
 			g.arrow(prefix+n.id, text, prefix+f.node(to).key(), marked)
 		}
 	}
@@ -156,21 +169,21 @@ func (g *decisionGraph) chart(f flow, prefix string, node func(flowNode) (string
 func (g *decisionGraph) arrow(from, text, to string, marked bool) {
 	g.line("%s -->|%s| %s", from, display.MermaidLabel(text), to)
 	if marked {
-		g.marked = append(g.marked, strconv.Itoa(g.edges))
+		g.highlighted = append(g.highlighted, strconv.Itoa(g.edges))
 	}
 	g.edges++
 }
 
-// outside draws a pool that the state machine says nothing about.
-func (g *decisionGraph) outside(name string, p *nodepool.Pool) {
-	question, answer := Outside(p.State)
+// drawExit draws a pool whose state is in no chart.
+func (g *decisionGraph) drawExit(name string, p *nodepool.Pool) {
+	question, answer := ExitQuestion(p.State)
 	g.line("%s_q{%s}:::taken", name, display.MermaidLabel(question))
 	g.line("%s_s([%s]):::taken", name, display.MermaidLabel(string(p.State)))
 	g.arrow(name+"_q", answer, name+"_s", true)
 }
 
-// text names the payload of a reached state where it is known.
-func (g *decisionGraph) text(p *nodepool.Pool, n flowNode, reached bool) string {
+// nodeTextWithHash adds the payload hash to a state that the pool reaches, if the hash is known.
+func (g *decisionGraph) nodeTextWithHash(p *nodepool.Pool, n flowNode, reached bool) string {
 	if n.state != "" && reached && p.EffectiveHash != "" {
 		return nodeText(n) + " " + p.EffectiveHash
 	}
@@ -179,7 +192,7 @@ func (g *decisionGraph) text(p *nodepool.Pool, n flowNode, reached bool) string 
 
 func nodeText(n flowNode) string {
 	if n.state != "" {
-		return string(n.state) + ": " + maintained[n.state]
+		return string(n.state) + ": " + payloadActionText[n.state]
 	}
 	return QuestionText[n.question]
 }
@@ -193,15 +206,15 @@ func yesNo(yes bool) string {
 
 func (g *decisionGraph) finish() {
 	g.line("classDef taken fill:#dbeafe,stroke:#1d4ed8,color:#0b2a6b,stroke-width:2px")
-	if len(g.marked) > 0 {
-		g.line("linkStyle %s stroke:#1d4ed8,stroke-width:3px", strings.Join(g.marked, ","))
+	if len(g.highlighted) > 0 {
+		g.line("linkStyle %s stroke:#1d4ed8,stroke-width:3px", strings.Join(g.highlighted, ","))
 	}
 }
 
-// own draws pools of Cluster API: each with its state and what it comes from, or
-// many by state.
-func (g *decisionGraph) own(list []*pools.Pool) {
-	if len(list) > manySubgraphs {
+// drawClusterPools draws each Cluster API pool with its state and first cause. Many pools are only
+// counted by state.
+func (g *decisionGraph) drawClusterPools(list []*pools.Pool) {
+	if len(list) > maxSubgraphs {
 		counts := map[nodepool.State]int{}
 		for _, p := range list {
 			counts[nodepool.State(p.State)]++

@@ -17,19 +17,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// checkPage is what the page shows of a check.
+// checkPage is the data for the template check.html.
 type checkPage struct {
 	*check.Check
 	proviso string
 	Version string
 	Style   template.CSS
-	// Rolled is the summary line.
+	// Rolled is the verdict in one line.
 	Rolled string
-	// Next is the step that supplies what an unknown verdict lacks.
+	// Next says how to supply the input that an unknown verdict lacks.
 	Next string
-	// Guide is the address of the page for an author whom the gate blocks.
+	// Guide is the address of the help page, if the change is blocked.
 	Guide string
-	// Cards are the Clusters, at most drawnCards; More counts the others.
+	// Cards has up to drawnCards Clusters, and More counts the others. Open expands the cards.
 	Cards []checkCard
 	More  int
 	Open  bool
@@ -39,7 +39,7 @@ type checkPage struct {
 	Remarks  []string
 	Examples []document.Entry
 	Missing  check.Notes
-	// Script sorts the table. The page lets no other script than the one with Hash run.
+	// Script sorts the table. The page's security policy allows only the script with this Hash.
 	Script template.JS
 	Hash   string
 }
@@ -64,26 +64,27 @@ type checkCard struct {
 	Steps, Notes, Edits                []string
 }
 
-// checkRow is one verdict.
+// checkRow is one pool of a card. Tone is the CSS class for its color.
 type checkRow struct {
 	Name, Kind, Machines, Answer, Tone string
 }
 
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	v := check.VerdictOf(d)
-	sections, rest := v.Impact.Limited(c.Style.Limit)
+	sections, omitted := v.Impact.LargestSections(c.Style.Limit)
 	p := &checkPage{
 		proviso: v.Proviso(), Next: v.NextStep(), Guide: v.Guide(),
 		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(v.String(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
-		Affected: affectedRows(v.Impact), Remarks: append(rest, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
+		Affected: affectedRows(v.Impact), Remarks: append(omitted, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {
-		p.Script, p.Hash = hashed(checkScript)
+		p.Script, p.Hash = scriptWithHash(checkScript)
 	}
+
 	for _, g := range check.RuleGroups(d) {
-		if same := document.Entries(g, c.Style); len(same) == 1 && len(g) > 1 {
-			p.Examples = append(p.Examples, same...)
+		if entries := document.Entries(g, c.Style); len(entries) == 1 && len(g) > 1 {
+			p.Examples = append(p.Examples, entries...)
 			continue
 		}
 		shown := g.Examples(c.Style.Limit)
@@ -96,8 +97,9 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 			p.Examples[len(p.Examples)-1].Subject += ", and " + display.Thousands(more) + " more"
 		}
 	}
-	all := check.Outlooks(d)
-	slices.SortStableFunc(all, func(a, b check.Outlook) int { return check.Rank(a.Rollouts...) - check.Rank(b.Rollouts...) })
+
+	all := check.ClusterSummaries(d)
+	slices.SortStableFunc(all, func(a, b check.ClusterSummary) int { return check.Rank(a.Rollouts...) - check.Rank(b.Rollouts...) })
 	p.Open = len(all) <= openCards
 	p.More = max(0, len(all)-drawnCards)
 	for i, s := range all[:len(all)-p.More] {
@@ -106,15 +108,16 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	return p
 }
 
-// Fate says what happens to a NodePool.
+// Fate says whether a NodePool rolls, and how. The template calls it.
 func (p *checkPage) Fate(n predict.Change) string {
-	return check.NodePoolFate(n, p.proviso)
+	return check.NodePoolVerdictText(n, p.proviso)
 }
 
-// Reasons are those of a NodePool that the causes do not give.
+// Reasons returns the reasons for a NodePool's verdict that Causes does not show.
 func (p *checkPage) Reasons(n predict.Change) []string { return check.OtherReasons(n) }
 
-// tones are the colours of the answers, worst first.
+// tones gives each answer a color class and a word, the worst first. The class "alert" is for trouble,
+// "move" for a change, and "rest" for no change.
 var tones = []struct {
 	answer     rollout.Answer
 	tone, text string
@@ -122,11 +125,11 @@ var tones = []struct {
 	{check.Deleted, "alert", "deletes"}, {rollout.Refused, "alert", "refused"}, {rollout.Yes, "move", "rolls"}, {check.Later, "move", "rolls later"}, {rollout.Unknown, "alert", "unknown"}, {rollout.No, "rest", "stays"},
 }
 
-func newCheckCard(i int, s check.Outlook) checkCard {
-	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.About(), Tone: "rest"}
+func newCheckCard(i int, s check.ClusterSummary) checkCard {
+	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.ChangeText(), Tone: "rest"}
 	var answers []string
 	for _, t := range tones {
-		list := s.Which(t.answer)
+		list := s.PoolsWithAnswer(t.answer)
 		if len(list) == 0 {
 			continue
 		}
@@ -146,8 +149,8 @@ func newCheckCard(i int, s check.Outlook) checkCard {
 	if s.Change == nil {
 		return c
 	}
-	if fate := s.Fate(); fate != "" {
-		c.Answer = fate
+	if text := s.WhyNotPlanned(); text != "" {
+		c.Answer = text
 	}
 	c.Steps, c.Notes, c.Edits = s.Steps(), s.Remarks(), s.NextEdits()
 	return c
@@ -172,6 +175,6 @@ func newCheckRow(r rollout.Rollout, tone, answer string) checkRow {
 	if r.How == rollout.OnDelete {
 		row.Answer += " when they are deleted"
 	}
-	row.Answer += check.Extended([]rollout.Rollout{r})
+	row.Answer += check.UpdateExtensionCaveat([]rollout.Rollout{r})
 	return row
 }

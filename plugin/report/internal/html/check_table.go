@@ -19,7 +19,7 @@ type affectedRow struct {
 	Counts []tableCount
 }
 
-// tableCount is a number with the value that it sorts by.
+// tableCount is the text of a number, and the value by which it is sorted.
 type tableCount struct {
 	Text  string
 	Value int
@@ -31,9 +31,9 @@ func affectedRows(m check.Impact) []affectedRow {
 		pools = append(pools, m[o.Answer]...)
 	}
 	return lists.Map(lists.Groups(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
-		first := check.Outcomes[check.Rank(pools...)]
+		worst := check.Outcomes[check.Rank(pools...)]
 		row := affectedRow{
-			Name: check.OwnerName(pools[0]), Outcome: outcome(pools), Tone: "alert",
+			Name: check.OwnerName(pools[0]), Outcome: outcomeText(pools), Tone: "alert",
 			Counts: []tableCount{
 				{display.Thousands(len(pools)), len(pools)}, machineCount(pools, check.Deleted), machineCount(pools, rollout.Yes, check.Later), machineCount(pools, rollout.Unknown),
 			},
@@ -41,34 +41,36 @@ func affectedRows(m check.Impact) []affectedRow {
 		if pools[0].Kind == "Cluster" {
 			row.Counts[0] = tableCount{"all", math.MaxInt32}
 		}
-		if first.Answer == rollout.Yes || first.Answer == check.Later {
+		if worst.Answer == rollout.Yes || worst.Answer == check.Later {
 			row.Tone = "move"
 		}
 		return row
 	})
 }
 
-// outcome names the pools, unless what happens is true of the Cluster or NodePool itself.
-func outcome(pools []rollout.Rollout) string {
+// outcomeText counts the pools by outcome. For a whole Cluster or a NodePool, it returns only the
+// outcome.
+func outcomeText(pools []rollout.Rollout) string {
 	if r := pools[0]; r.Kind == "Cluster" || r.Kind == document.NodePoolKind {
 		return check.Heading(r)
 	}
 	return strings.Join(lists.Map(lists.Groups(pools, check.Heading), func(same []rollout.Rollout) string {
-		return check.Pools(same) + " " + strings.ToLower(check.Heading(same[0]))
+		return check.PoolCountText(same) + " " + strings.ToLower(check.Heading(same[0]))
 	}), ", ")
 }
 
-// machineCount is "6", or "6+" where the size of a pool is not known.
+// machineCount counts the machines of the pools with the given answers: "6", or "6+" if the size of a
+// pool is unknown.
 func machineCount(pools []rollout.Rollout, answers ...rollout.Answer) tableCount {
-	n, open := 0, ""
+	n, suffix := 0, ""
 	for _, r := range pools {
 		switch {
 		case !slices.Contains(answers, check.AnswerOf(r)):
 		case r.Machines == nil:
-			open = "+"
+			suffix = "+"
 		default:
 			n += *r.Machines
 		}
 	}
-	return tableCount{display.Thousands(n) + open, n}
+	return tableCount{display.Thousands(n) + suffix, n}
 }

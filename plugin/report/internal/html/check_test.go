@@ -21,7 +21,7 @@ func TestPageOfCheck(t *testing.T) {
 func TestOnlyADeletedClusterIsCalledDeleted(t *testing.T) {
 	r := reporttest.Pool("jobs", rollout.Yes)
 	r.How = rollout.Deleted
-	assert.Equal(t, "1 pool deleted, 1 pool replaced", outcome([]rollout.Rollout{r, reporttest.Pool("web", rollout.Yes)}))
+	assert.Equal(t, "1 pool deleted, 1 pool replaced", outcomeText([]rollout.Rollout{r, reporttest.Pool("web", rollout.Yes)}))
 	r.Kind = "Cluster"
-	assert.Equal(t, "Deleted", outcome([]rollout.Rollout{r}))
+	assert.Equal(t, "Deleted", outcomeText([]rollout.Rollout{r}))
 }

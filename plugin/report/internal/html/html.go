@@ -1,4 +1,5 @@
-// Package html writes the reports of `check` and `explain` as one page without other files.
+// Package html writes the reports of `check` and `explain` as one self-contained page. A tone is the
+// CSS class of a color: "alert", "move" (changing), "gone" or "rest" (healthy).
 package html
 
 import (
@@ -37,24 +38,24 @@ var (
 // openCards is the number of pools up to which the page shows every card open.
 const openCards = 12
 
-// drawnCards is the number of pools up to which the page has a card with a chart and a
-// time line for each. In more of them people search, and browsers do not cope with
-// thousands of charts.
+// drawnCards is the number of pools up to which each gets a card with a chart and a timeline. More
+// pools get a searchable table, since browsers cannot cope with thousands of charts.
 const drawnCards = 40
 
-// shownNotes is how many notes that are all different a page has.
+// shownNotes limits the "not evaluated" notes of a page.
 const shownNotes = 200
 
-// htmlPage is what the page shows of a fleet.
+// htmlPage is the data for page.html, which has a card for each pool.
 type htmlPage struct {
 	*explain.Explain
 	Version string
 	Style   template.CSS
-	// Filters hides everything but the health that is chosen; it needs no script.
+	// Filters is CSS that shows only the pools of the selected health, without a script.
 	Filters template.CSS
 	Sums    explain.Summary
 	Charts  []flowchart.Drawing
-	// Rows and Cards are in the order of the table. Cards are htmlCards, ownCards and manifestCards.
+	// Rows and Cards are in the order of the table. A card is a nodePoolCard, clusterPoolCard or
+	// manifestCard.
 	Rows    []htmlRow
 	Cards   []any
 	Healths []healthCount
@@ -69,7 +70,8 @@ type healthCount struct {
 	Meaning string
 }
 
-// barPart is a share of the bar that shows the fleet at a glance.
+// barPart is a segment of the bar that shows the share of each health. Tone is the CSS class of its
+// color.
 type barPart struct {
 	X, Width, Count int
 	Tone            string
@@ -112,7 +114,7 @@ func htmlFuncs(style display.Style) template.FuncMap {
 		"notes":   func(list []model.NotEvaluated) []document.Note { return document.Notes(list, style) },
 		"first":   firstNotes,
 		"named":   func(p document.Places) string { return p.String() + ": " + strings.Join(p.Named(style.Limit), "; ") },
-		"clean":   display.Clean, "plain": explain.Plain, "tone": healthTone, "fateTone": fateTone, "count": display.Count, "thousands": display.Thousands,
+		"clean":   display.Clean, "plain": explain.ShortenAndClean, "tone": healthTone, "fateTone": fateTone, "count": display.Count, "thousands": display.Thousands,
 		"place": document.Place, "about": document.About, "related": document.RelatedText, "release": explain.ReleaseText,
 		"sentence": display.Sentence, "prose": prose, "withCode": withCode, "stateText": explain.StateText,
 		"severityTone": func(s model.Severity) string {
@@ -121,7 +123,7 @@ func htmlFuncs(style display.Style) template.FuncMap {
 	}
 }
 
-// firstNotes bounds a page whose notes are all different.
+// firstNotes keeps shownNotes notes, and counts the others.
 func firstNotes(list []document.Note) []document.Note {
 	if more := len(list) - shownNotes; more > 0 {
 		text := display.Thousands(more) + " more notes, listed with each pool"
@@ -144,13 +146,13 @@ func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
 		case row.Manifest() != nil, l.NodePool() == nil && l.ClusterPool() == nil: // or a cluster without pools
 			p.Cards = append(p.Cards, manifestCard{row})
 		case l.NodePool() != nil:
-			p.Cards = append(p.Cards, htmlCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), drawn), newTimeLine(row.Anchor, l.NodePool())})
+			p.Cards = append(p.Cards, nodePoolCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), drawn), newSecretTimeline(row.Anchor, l.NodePool())})
 		default:
-			p.Cards = append(p.Cards, ownCard{l.ClusterPool(), row, newPastLine(row.Anchor, l.ClusterPool())})
+			p.Cards = append(p.Cards, clusterPoolCard{l.ClusterPool(), row, newMachineTimeline(row.Anchor, l.ClusterPool())})
 		}
 		healths[l.Health]++
 	}
-	p.Healths, p.Bar = shares(healths)
+	p.Healths, p.Bar = healthTilesAndBar(healths)
 	var filters strings.Builder
 	for _, s := range p.Healths {
 		fmt.Fprintf(&filters, "body:has(#only-%[1]s:checked) [data-health]:not([data-health=%[1]s]){display:none}", s.Health)
@@ -159,8 +161,7 @@ func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
 	return p
 }
 
-// shares are the tiles and the bar of a fleet.
-func shares(healths map[health.Health]int) ([]healthCount, []barPart) {
+func healthTilesAndBar(healths map[health.Health]int) ([]healthCount, []barPart) {
 	var tiles []healthCount
 	tones, total := map[string]int{}, 0
 	for _, s := range health.All() {
@@ -185,7 +186,7 @@ func shares(healths map[health.Health]int) ([]healthCount, []barPart) {
 // barWidth is the width of the bar in units of its view box.
 const barWidth = 1000
 
-// Now is the time that the pools were judged at.
+// Now returns the time at which the pools were evaluated.
 func (p *htmlPage) Now() string {
 	switch {
 	case len(p.Pools) > 0:
@@ -196,18 +197,18 @@ func (p *htmlPage) Now() string {
 	return ""
 }
 
-// Clusters counts those that the pools belong to.
+// Clusters counts the clusters that the pools belong to.
 func (p *htmlPage) Clusters() int {
 	ids := lists.Map(p.Rows, func(r htmlRow) string { return r.Namespace + "/" + r.Cluster })
 	return len(lists.Set(ids))
 }
 
-// Meaning words what the tone of a part of the bar says.
+// Meaning returns the legend of the segment's color.
 func (b barPart) Meaning() string {
 	return map[string]string{"alert": "stuck or degraded", "move": "changing or waiting", "gone": "unknown or being deleted", "rest": "healthy"}[b.Tone]
 }
 
-// healthTone is the colour family of a health.
+// healthTone returns the CSS color class of a health.
 func healthTone(h health.Health) string {
 	switch h {
 	case health.Healthy:
@@ -226,8 +227,8 @@ var healthMeaning = map[health.Health]string{
 	health.Progressing: "machines are changing", health.Healthy: "up to date and available",
 }
 
-// hashed gives a script the hash by which the page's security policy lets it run.
-func hashed(script string) (template.JS, string) {
+// scriptWithHash returns a script, and the hash by which the page's Content Security Policy allows it.
+func scriptWithHash(script string) (template.JS, string) {
 	script = strings.TrimSpace(script)
 	hash := sha256.Sum256([]byte(script))
 	return template.JS(script), base64.StdEncoding.EncodeToString(hash[:])

@@ -14,7 +14,7 @@ func prose(text string) template.HTML {
 	return withCode(display.Clean(text))
 }
 
-// withCode is prose for a text that is clean already. Only the tags that it adds are markup.
+// withCode is like prose, for a text that display.Clean has already handled.
 func withCode(text string) template.HTML {
 	escaped := template.HTMLEscapeString(text)
 	return template.HTML(codeSpan.ReplaceAllString(escaped, "<code>$1</code>"))

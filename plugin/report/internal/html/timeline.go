@@ -8,15 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
-// Measures of the time line, in units of its view box.
+// Sizes in the timeline, in units of its SVG view box.
 const (
-	lineWidth  = 1000
-	lineMargin = 44
-	lineHead   = 30
-	lineRow    = 38
+	axisWidth    = 1000
+	axisMargin   = 44
+	headerHeight = 30
+	rowHeight    = 38
 )
 
-// tick is a distance from now, in seconds, that the axis shows.
+// tick is a label of the axis, at an offset from now in seconds.
 type tick struct {
 	seconds int64
 	text    string
@@ -24,8 +24,8 @@ type tick struct {
 
 const hour, day = int64(3600), int64(86400)
 
-// ticks stand at equal distances on the axis, so that minutes and months fit
-// beside each other; between two of them the axis is linear.
+// ticks are evenly spaced on the axis, so that both minutes and months are visible. Between two ticks
+// the axis is linear.
 var ticks = []tick{
 	{-3650 * day, "10 years ago"},
 	{-365 * day, "1 year ago"},
@@ -44,13 +44,13 @@ var ticks = []tick{
 	{3650 * day, "in 10 years"},
 }
 
-// timeLine is the life of the secrets or machines of a pool around now.
-type timeLine struct {
-	// ID is of the card, Title says what is drawn.
+// timeline is an SVG chart of the lifetimes of a pool's Secrets or machines.
+type timeline struct {
+	// ID is the anchor of the card. Now is the x coordinate of the present.
 	ID, Title                        string
 	Left, Width, Height, Now, Bottom int
 	Ticks                            []lineTick
-	Rows                             []lineOf
+	Rows                             []timelineRow
 }
 
 type lineTick struct {
@@ -58,19 +58,21 @@ type lineTick struct {
 	Text string
 }
 
-// lineOf is the life of one secret. X positions are 0 for what is not known.
-type lineOf struct {
+// timelineRow is the bar of one Secret or revision. Y and Text are the y coordinates of the bar and its
+// label. Created, Rotated and Expires are x coordinates, or 0 if unknown. Future is the width from now
+// to the expiry.
+type timelineRow struct {
 	Name, Tone                        string
 	Y, Text                           int
 	X, Width                          int
 	Created, Rotated, Expires, Future int
-	// Told is the row in words.
-	Told string
+	// Description is the text alternative of the row.
+	Description string
 }
 
-// newTimeLine draws the secrets whose times are known, nil when none is.
-func newTimeLine(id string, p *nodepool.Pool) *timeLine {
-	l := &timeLine{ID: id, Title: "Secrets of " + p.Name + " over time"}
+// newSecretTimeline draws the Secrets whose times are known. It returns nil if there are none.
+func newSecretTimeline(id string, p *nodepool.Pool) *timeline {
+	l := &timeline{ID: id, Title: "Secrets of " + p.Name + " over time"}
 	var secrets []nodepool.Verdict
 	var times [][3]time.Time
 	var all []time.Time
@@ -80,7 +82,9 @@ func newTimeLine(id string, p *nodepool.Pool) *timeLine {
 		if t[0].IsZero() && t[1].IsZero() && t[2].IsZero() {
 			continue
 		}
-		secrets, times, all = append(secrets, v), append(times, t), append(all, t[:]...)
+		secrets = append(secrets, v)
+		times = append(times, t)
+		all = append(all, t[:]...)
 	}
 	if len(secrets) == 0 {
 		return nil
@@ -89,21 +93,21 @@ func newTimeLine(id string, p *nodepool.Pool) *timeLine {
 	for i, secret := range secrets {
 		l.Rows = append(l.Rows, axis.row(i, secret, times[i]))
 	}
-	l.frame(axis)
+	l.addAxis(axis)
 	return l
 }
 
-// frame measures the rows and draws the axis.
-func (l *timeLine) frame(a axis) {
-	l.Left, l.Now, l.Width = lineMargin, a.at(a.now), lineWidth+2*lineMargin
-	l.Bottom = lineHead + len(l.Rows)*lineRow
+// addAxis sets the size of the chart, and adds the ticks.
+func (l *timeline) addAxis(a axis) {
+	l.Left, l.Now, l.Width = axisMargin, a.xOf(a.now), axisWidth+2*axisMargin
+	l.Bottom = headerHeight + len(l.Rows)*rowHeight
 	l.Height = l.Bottom + 8
 	for i := a.first; i <= a.last; i++ {
-		l.Ticks = append(l.Ticks, lineTick{a.tick(i), ticks[i].text})
+		l.Ticks = append(l.Ticks, lineTick{a.tickX(i), ticks[i].text})
 	}
 }
 
-// axis is the part of the ticks that times fall into.
+// axis is the range of ticks, by index, that covers the times to show.
 type axis struct {
 	now         time.Time
 	first, last int
@@ -131,13 +135,13 @@ func newAxis(now time.Time, times []time.Time) axis {
 	return a
 }
 
-// seconds is the distance from now, within the axis.
+// seconds returns the offset of t from now, limited to the range of all ticks.
 func (a axis) seconds(t time.Time) int64 {
 	return min(max(int64(t.Sub(a.now)/time.Second), ticks[0].seconds), ticks[len(ticks)-1].seconds)
 }
 
-// at is the position of a time, 0 for the zero time.
-func (a axis) at(t time.Time) int {
+// xOf returns the x coordinate of a time, or 0 for the zero time.
+func (a axis) xOf(t time.Time) int {
 	if t.IsZero() {
 		return 0
 	}
@@ -145,24 +149,23 @@ func (a axis) at(t time.Time) int {
 	for i := a.first; i < a.last; i++ {
 		from, to := ticks[i].seconds, ticks[i+1].seconds
 		if d <= to {
-			x := a.tick(i)
-			return x + int((d-from)*int64(a.tick(i+1)-x)/(to-from))
+			x := a.tickX(i)
+			return x + int((d-from)*int64(a.tickX(i+1)-x)/(to-from))
 		}
 	}
-	return a.tick(a.last)
+	return a.tickX(a.last)
 }
 
-// tick is the position of a tick.
-func (a axis) tick(i int) int { return lineMargin + (i-a.first)*lineWidth/(a.last-a.first) }
+func (a axis) tickX(i int) int { return axisMargin + (i-a.first)*axisWidth/(a.last-a.first) }
 
-// row places a secret: its bar goes from the first known time to now or, when
-// it is over before, to its end; what is to come is drawn apart.
-func (a axis) row(i int, v nodepool.Verdict, t [3]time.Time) lineOf {
-	r := lineOf{
-		Name: display.Clean(v.Name), Tone: fateTone(v.Fate), Y: lineHead + i*lineRow + 20, Text: lineHead + i*lineRow + 14,
-		Created: a.at(t[0]), Rotated: a.at(t[1]), Expires: a.at(t[2]),
+// row returns the bar of a Secret, from its first known time to now or to an earlier expiry. t holds
+// the times of creation, rotation and expiry.
+func (a axis) row(i int, v nodepool.Verdict, t [3]time.Time) timelineRow {
+	r := timelineRow{
+		Name: display.Clean(v.Name), Tone: fateTone(v.Fate), Y: headerHeight + i*rowHeight + 20, Text: headerHeight + i*rowHeight + 14,
+		Created: a.xOf(t[0]), Rotated: a.xOf(t[1]), Expires: a.xOf(t[2]),
 	}
-	now := a.at(a.now)
+	now := a.xOf(a.now)
 	start, end := now, now
 	for _, x := range []int{r.Created, r.Rotated, r.Expires} {
 		if x > 0 {
@@ -176,10 +179,10 @@ func (a axis) row(i int, v nodepool.Verdict, t [3]time.Time) lineOf {
 	if r.Expires > now {
 		r.Future = r.Expires - now
 	}
-	r.Told = r.Name + ", " + string(v.Fate)
+	r.Description = r.Name + ", " + string(v.Fate)
 	for k, what := range []string{"created", "rotated", "expires"} {
 		if !t[k].IsZero() {
-			r.Told += ", " + what + " " + distance(a.now, t[k])
+			r.Description += ", " + what + " " + relativeTimeText(a.now, t[k])
 		}
 	}
 	return r

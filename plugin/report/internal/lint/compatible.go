@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// CompatibleLint is the format that programs which read tfcapi-lint understand:
-// its field names, files relative to the module, no suppressed findings.
+// CompatibleLint is the format that programs which read tfcapi-lint understand. It has that tool's
+// field names, paths relative to the module, and no suppressed findings.
 const CompatibleLint = "tfcapi-lint"
 
 type compatibleReport struct {

@@ -15,15 +15,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Lint is the report of the command lint: modules, and manifests beside them.
+// Lint is the report of `lint` about Terraform MachinePool modules, and the manifests beside them.
 type Lint struct {
 	document.Base
 	Modules []Module
-	// Planned is what plans say, nil without them.
+	// Planned is the result for Terraform plans, or nil if none was given.
 	Planned *planned.Answer
 	// Contract and Role are what the modules were checked against.
 	Contract, Role string
-	// ShowUnknown lists in the table what could not be decided.
+	// ShowUnknown lists in full the rules that could not be decided.
 	ShowUnknown bool
 }
 
@@ -87,7 +87,7 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
 }
 
-// Text tells of the modules, where there are several, and of the findings.
+// Text returns a table of the modules if there are several, and then the findings.
 func (d *Lint) Text(style display.Style) string {
 	text := ""
 	if caveat := coverage.Of(d).Caveat(); caveat != "" {

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// plannedText is what plans say: each resource that changes, and whether the pool rolls.
+// plannedText lists each resource that the Terraform plans change, and says whether the pool rolls.
 func (d *Lint) plannedText(style display.Style) string {
 	p := &display.Page{Style: style}
 	for _, r := range d.Planned.Resources {

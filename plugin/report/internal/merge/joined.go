@@ -15,31 +15,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
-// Joined is the explanation that shards make together. Its JSON is copied from theirs
-// pool by pool: only what the other formats need is in memory.
+// Joined is the explain report that is put together from shards (runs that each cover a part of the
+// pools). To save memory, it holds only their table rows, and copies its JSON from their reports.
 type Joined struct {
 	explain.Explain
-	parts []part
-	// order says from which part each pool comes, NodePools first.
+	shards []shardReport
+	// order has, for each row, the index of its shard. NodePools come first.
 	order []int
 	read  model.ReadStats
 }
 
-// part is the report of a shard.
-type part struct {
-	name  string
-	open  func() (io.ReadCloser, error)
-	shard explain.Shard
-	runs  []model.Finding
-	rows  []explain.Line
+type shardReport struct {
+	name        string
+	open        func() (io.ReadCloser, error)
+	shard       explain.Shard
+	runFindings []model.Finding
+	rows        []explain.Line
 }
 
-// partJSON is what Take reads of a shard; the pools themselves are copied.
-type partJSON struct {
+// shardJSON is the part of a shard's report that Take decodes.
+type shardJSON struct {
 	Shard        *explain.Shard       `json:"shard"`
 	Overview     []pool.Status        `json:"overview"`
-	Items        []partPool           `json:"items"`
-	Pools        []partPool           `json:"pools"`
+	Items        []shardPool          `json:"items"`
+	Pools        []shardPool          `json:"pools"`
 	Findings     []model.Finding      `json:"findings"`
 	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 	Summary      explain.Summary      `json:"summary"`
@@ -47,7 +46,7 @@ type partJSON struct {
 	Contexts     bool                 `json:"contexts"`
 }
 
-type partPool struct {
+type shardPool struct {
 	Findings     []model.Finding      `json:"findings"`
 	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 }
@@ -59,9 +58,9 @@ func IsShard(data []byte) bool {
 	return ok && strings.HasPrefix(strings.TrimSpace(rest), `"shard"`)
 }
 
-// Take adds the report of a shard, which open gives again when its pools are copied.
+// Take adds the report of a shard. The open function must return the same data again, for WriteJSON.
 func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, error)) error {
-	var in partJSON
+	var in shardJSON
 	if err := json.Unmarshal(data, &in); err != nil {
 		return fmt.Errorf("%s: not a report in JSON: %w", name, err)
 	}
@@ -77,7 +76,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 		}
 		explain.Restore(&in.Rows[i], status, pools[i].Findings, pools[i].NotEvaluated)
 	}
-	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})
+	j.shards = append(j.shards, shardReport{name, open, *in.Shard, in.Findings, in.Rows})
 	j.Contexts = j.Contexts || in.Contexts
 	for _, n := range in.NotEvaluated {
 		if !slices.ContainsFunc(j.Result.NotEvaluated, func(o model.NotEvaluated) bool { return o.ID == n.ID && o.Because == n.Because }) {
@@ -88,8 +87,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 	return nil
 }
 
-// addRead sums up what was read. All shards read the same files, and each its own part
-// of a cluster.
+// addRead adds a shard's statistics. All shards read the same files, but different parts of a cluster.
 func (j *Joined) addRead(read *model.ReadStats) {
 	switch {
 	case read == nil:
@@ -100,42 +98,45 @@ func (j *Joined) addRead(read *model.ReadStats) {
 	}
 }
 
-// Len is how many shards there are.
-func (j *Joined) Len() int { return len(j.parts) }
+// Len returns the number of shards.
+func (j *Joined) Len() int { return len(j.shards) }
 
-// Join is called after the last Take. Shards that are missing are told in the report;
-// whole is false then.
-func (j *Joined) Join() (whole bool, err error) {
-	if whole, err = j.complete(); err != nil {
+// Join merges the shards, after the last Take. If a shard or a cluster is missing, the report says so
+// and complete is false.
+func (j *Joined) Join() (complete bool, err error) {
+	if complete, err = j.checkShards(); err != nil {
 		return false, err
 	}
-	runs := make([][]model.Finding, len(j.parts))
-	type source struct{ part, at int }
-	var all []source
-	for i, p := range j.parts {
-		runs[i] = p.runs
-		for at := range p.rows {
-			all = append(all, source{i, at})
+	runs := make([][]model.Finding, len(j.shards))
+	type rowRef struct{ shard, index int }
+	var all []rowRef
+	for i, p := range j.shards {
+		runs[i] = p.runFindings
+		for index := range p.rows {
+			all = append(all, rowRef{i, index})
 		}
 	}
-	row := func(s source) *explain.Line { return &j.parts[s.part].rows[s.at] }
-	slices.SortStableFunc(all, func(a, b source) int { return explain.CompareLines(row(a), row(b)) })
+	row := func(s rowRef) *explain.Line { return &j.shards[s.shard].rows[s.index] }
+	slices.SortStableFunc(all, func(a, b rowRef) int { return explain.CompareLines(row(a), row(b)) })
 	for _, s := range all {
-		j.Rows, j.order = append(j.Rows, explain.RowOf(row(s))), append(j.order, s.part)
+		j.Rows = append(j.Rows, explain.RowOf(row(s)))
+		j.order = append(j.order, s.shard)
 	}
-	j.Result.Findings, j.Read = Agreed(runs), &j.read
-	return whole, nil
+	j.Result.Findings = Agreed(runs)
+	j.Read = &j.read
+	return complete, nil
 }
 
-// complete demands the parts of one whole, each once.
-func (j *Joined) complete() (bool, error) {
-	slices.SortFunc(j.parts, func(a, b part) int { return cmp.Compare(a.shard.Index, b.shard.Index) })
+// checkShards reports whether all shards are present and could read their clusters. Duplicate shards,
+// or shards of different runs, are an error.
+func (j *Joined) checkShards() (bool, error) {
+	slices.SortFunc(j.shards, func(a, b shardReport) int { return cmp.Compare(a.shard.Index, b.shard.Index) })
 	var missing []string
 	next := 1
-	for _, p := range j.parts {
+	for _, p := range j.shards {
 		switch {
-		case p.shard.Of != j.parts[0].shard.Of:
-			return false, fmt.Errorf("%s is shard %s and %s is shard %s: merge the shards of one run", j.parts[0].name, j.parts[0].shard, p.name, p.shard)
+		case p.shard.Of != j.shards[0].shard.Of:
+			return false, fmt.Errorf("%s is shard %s and %s is shard %s: merge the shards of one run", j.shards[0].name, j.shards[0].shard, p.name, p.shard)
 		case p.shard.Index < next:
 			return false, fmt.Errorf("%s: shard %s is there twice", p.name, p.shard)
 		}
@@ -144,12 +145,12 @@ func (j *Joined) complete() (bool, error) {
 		}
 		next++
 	}
-	for ; next <= j.parts[0].shard.Of; next++ {
+	for ; next <= j.shards[0].shard.Of; next++ {
 		missing = append(missing, fmt.Sprint(next))
 	}
 	if len(missing) > 0 {
 		j.Result.NotEvaluated = append(j.Result.NotEvaluated, model.NotEvaluated{
-			ID: document.MissingShard, Because: fmt.Sprintf("of %d shards these have no report: %s", j.parts[0].shard.Of, strings.Join(missing, ", ")),
+			ID: document.MissingShard, Because: fmt.Sprintf("of %d shards these have no report: %s", j.shards[0].shard.Of, strings.Join(missing, ", ")),
 			How: "check their logs and run them again",
 		})
 	}
@@ -157,9 +158,9 @@ func (j *Joined) complete() (bool, error) {
 	return len(missing) == 0 && !unread, nil
 }
 
-// Agreed are the findings of several runs about themselves: those about objects, and
-// once those about the settings that every run gave. A suppression that one run needs
-// is in use.
+// Agreed merges the findings of several runs. It keeps all findings about objects. A finding about the
+// settings is kept once, and only if every run reported it: a suppression is not unused if one run
+// needs it.
 func Agreed(runs [][]model.Finding) []model.Finding {
 	key := func(f model.Finding) string { return f.Fingerprint() + f.Message }
 	count := map[string]int{}

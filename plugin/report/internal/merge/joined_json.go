@@ -21,17 +21,19 @@ func (j *Joined) MarshalJSON() ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// WriteJSON copies the pools of the shards.
+// WriteJSON encodes the report with empty lists of pools, and streams the pools from the shards'
+// reports into those lists.
 func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	var frame bytes.Buffer
-	whole := j.Explain
-	whole.Pools, whole.ClusterPools = nil, nil
-	if err := document.EncodeJSON(&frame, &whole, "  "); err != nil {
+	withoutPools := j.Explain
+	withoutPools.Pools, withoutPools.ClusterPools = nil, nil
+	if err := document.EncodeJSON(&frame, &withoutPools, "  "); err != nil {
 		return err
 	}
 	head, rest, _ := strings.Cut(frame.String(), `"items": []`)
 	between, tail, _ := strings.Cut(rest, `"pools": []`)
-	readers := make([]*partReader, len(j.parts))
+
+	readers := make([]*shardReader, len(j.shards))
 	defer func() {
 		for _, r := range readers {
 			err = errors.Join(err, r.close())
@@ -39,24 +41,25 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	}()
 	out := bufio.NewWriterSize(w, 1<<16)
 	write := func(text string) { _, _ = out.WriteString(text) } // Flush returns the first error
-	own := slices.IndexFunc(j.Rows, func(r *explain.Row) bool { return r.Kind != document.NodePoolKind })
-	if own < 0 {
-		own = len(j.Rows)
+
+	nodePoolCount := slices.IndexFunc(j.Rows, func(r *explain.Row) bool { return r.Kind != document.NodePoolKind })
+	if nodePoolCount < 0 {
+		nodePoolCount = len(j.Rows)
 	}
 	for _, list := range []struct {
 		before, name string
 		order        []int
-	}{{head, "items", j.order[:own]}, {between, "pools", j.order[own:]}} {
+	}{{head, "items", j.order[:nodePoolCount]}, {between, "pools", j.order[nodePoolCount:]}} {
 		write(list.before + `"` + list.name + `": [`)
 		for i, n := range list.order {
 			if readers[n] == nil {
-				if readers[n], err = j.parts[n].reader(); err != nil {
+				if readers[n], err = j.shards[n].reader(); err != nil {
 					return err
 				}
 			}
 			pool, err := readers[n].next(list.name)
 			if err != nil {
-				return fmt.Errorf("%s: %w", j.parts[n].name, err)
+				return fmt.Errorf("%s: %w", j.shards[n].name, err)
 			}
 			if i > 0 {
 				write(",")
@@ -73,34 +76,34 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	return out.Flush()
 }
 
-// partReader gives the pools of a shard one by one.
-type partReader struct {
+// shardReader reads the pools of a shard's report one by one.
+type shardReader struct {
 	io.Closer
 	*json.Decoder
-	// list is the one that is being read.
+	// list is the key of the JSON array that is being read.
 	list string
 	text bytes.Buffer
 }
 
-func (p part) reader() (*partReader, error) {
+func (p shardReport) reader() (*shardReader, error) {
 	f, err := p.open()
 	if err != nil {
 		return nil, err
 	}
-	r := &partReader{Closer: f, Decoder: json.NewDecoder(f)}
+	r := &shardReader{Closer: f, Decoder: json.NewDecoder(f)}
 	_, err = r.Token() // the brace of the report
 	return r, err
 }
 
-func (r *partReader) close() error {
+func (r *shardReader) close() error {
 	if r == nil {
 		return nil
 	}
 	return r.Close()
 }
 
-// next is the next pool of a list, indented as in a report.
-func (r *partReader) next(list string) ([]byte, error) {
+// next returns the next pool of a list, indented as in a report.
+func (r *shardReader) next(list string) ([]byte, error) {
 	var raw json.RawMessage
 	for r.list != list {
 		key, err := r.Token()

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Merged is several reports as one.
+// Merged combines the findings and notes of several reports.
 type Merged struct {
 	document.Base
 	// Sources are the reports, in the order given.
@@ -30,7 +30,7 @@ type Source struct {
 	Command string `json:"command,omitempty"`
 }
 
-// input is what Merge reads of a report; other fields belong to its command.
+// input is the part of a report that Merge decodes.
 type input struct {
 	APIVersion   string           `json:"apiVersion"`
 	Kind         string           `json:"kind"`
@@ -42,7 +42,7 @@ type input struct {
 		Findings     []model.Finding      `json:"findings"`
 		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 	} `json:"items"`
-	Pools   []partPool `json:"pools"`
+	Pools   []shardPool `json:"pools"`
 	Summary struct {
 		Objects int              `json:"objects"`
 		Pools   int              `json:"pools"`
@@ -61,11 +61,11 @@ func (m *Merged) Merge(data []byte, name string) error {
 		return fmt.Errorf("%s: kind %q, apiVersion %q: expected a Report or an ExplainReport of %s", name, in.Kind, in.APIVersion, document.APIVersion)
 	}
 	m.Sources = append(m.Sources, Source{name, in.Kind, in.Command})
-	m.Result.Findings = append(m.Result.Findings, lists.Concat(in.Findings, document.Entry.Each)...)
-	m.Result.NotEvaluated = append(m.Result.NotEvaluated, lists.Concat(in.NotEvaluated, document.Note.Each)...)
+	m.Result.Findings = append(m.Result.Findings, lists.Concat(in.Findings, document.Entry.Expand)...)
+	m.Result.NotEvaluated = append(m.Result.NotEvaluated, lists.Concat(in.NotEvaluated, document.Note.Expand)...)
 	for _, item := range in.Items {
 		m.Result.Findings = append(m.Result.Findings, item.Findings...)
-		m.Result.NotEvaluated = append(m.Result.NotEvaluated, aboutPool(item.NodePool, item.NotEvaluated)...)
+		m.Result.NotEvaluated = append(m.Result.NotEvaluated, withDefaultObject(item.NodePool, item.NotEvaluated)...)
 	}
 	for _, pool := range in.Pools {
 		m.Result.Findings = append(m.Result.Findings, pool.Findings...)
@@ -76,8 +76,8 @@ func (m *Merged) Merge(data []byte, name string) error {
 	return nil
 }
 
-// aboutPool names the pool that evidence of an item concerns.
-func aboutPool(pool model.ObjectRef, list []model.NotEvaluated) []model.NotEvaluated {
+// withDefaultObject makes the notes that have no object refer to a NodePool.
+func withDefaultObject(pool model.ObjectRef, list []model.NotEvaluated) []model.NotEvaluated {
 	for i := range list {
 		if list[i].Object == nil {
 			list[i].Object = &model.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
@@ -96,9 +96,8 @@ func (m *Merged) addRead(read *model.ReadStats) {
 	m.Summary.Read.Add(*read)
 }
 
-// Seal orders findings by severity and object. Unlike within one report, equal
-// rules and objects stay: the reports may come from different clusters. Only
-// what is equal in every field is one finding.
+// Seal sorts the findings by severity and object. It removes only findings that are equal in every
+// field, since reports from different clusters may have the same rule and object.
 func (m *Merged) Seal() {
 	findings := m.Result.Findings
 	slices.SortStableFunc(findings, func(a, b model.Finding) int {
@@ -107,23 +106,23 @@ func (m *Merged) Seal() {
 	seen := map[string]bool{}
 	out := slices.DeleteFunc(findings, func(f model.Finding) bool {
 		key, err := json.Marshal(f)
-		twice := err == nil && seen[string(key)]
+		isDuplicate := err == nil && seen[string(key)]
 		seen[string(key)] = true
-		return twice
+		return isDuplicate
 	})
 	m.Result = model.Result{Findings: out, NotEvaluated: model.JoinNotEvaluated(m.Result.NotEvaluated)}
 	document.Recount(&m.Base)
 }
 
-// Text is the page for people.
+// Text returns the findings and notes as text.
 func (m *Merged) Text(style display.Style) string {
 	return document.BaseText(&m.Base, style)
 }
 
 // Names lists the objects with findings.
 func (m *Merged) Names() []string {
-	open := lists.Filter(m.Findings(), func(f *model.Finding) bool { return f.Object != nil && f.Suppressed == nil })
-	return lists.Set(lists.Map(open, func(f *model.Finding) string { return document.ObjectName(f.Object) }))
+	unsuppressed := lists.Filter(m.Findings(), func(f *model.Finding) bool { return f.Object != nil && f.Suppressed == nil })
+	return lists.Set(lists.Map(unsuppressed, func(f *model.Finding) string { return document.ObjectName(f.Object) }))
 }
 
 // MarshalJSON writes the report.

@@ -5,10 +5,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// compact is a document in which findings and missing evidence that differ in their
-// object only are told once, with their places; those of items stand with the others.
+// compact returns the JSON tree of a document, with entries that differ only in their object merged.
+// The findings and notes of items move to the top level.
 func compact(doc document.Document) (any, error) {
-	tree, err := treeOf(doc)
+	tree, err := toJSONMap(doc)
 	if err != nil {
 		return nil, err
 	}

@@ -21,8 +21,7 @@ func Filtered(write WriteFunc, filter func(string) string) WriteFunc {
 	}
 }
 
-// lineFilter holds back an unfinished line, so that no write splits what the filter
-// looks for.
+// lineFilter buffers an unfinished line, so that the filter never sees half of a pattern.
 type lineFilter struct {
 	out     io.Writer
 	filter  func(string) string

@@ -16,7 +16,7 @@ import (
 
 // diagrammer is a document that can be drawn.
 type diagrammer interface {
-	// Mermaid is a diagram in the language of that name.
+	// Mermaid returns the diagram in Mermaid syntax.
 	Mermaid() string
 }
 
@@ -30,13 +30,13 @@ func WriteMermaid(w io.Writer, doc document.Document, _ document.Context) error 
 	return err
 }
 
-// WriteTable writes the text for people.
+// WriteTable writes the default text output.
 func WriteTable(w io.Writer, doc document.Document, c document.Context) error {
 	c.Style.Wide = false
 	return writeText(w, doc, c)
 }
 
-// WriteWide writes that text with all details.
+// WriteWide writes the text output with all details.
 func WriteWide(w io.Writer, doc document.Document, c document.Context) error {
 	c.Style.Wide = true
 	return writeText(w, doc, c)
@@ -47,7 +47,7 @@ func writeText(w io.Writer, doc document.Document, c document.Context) error {
 	return err
 }
 
-// WriteJSON writes the contract for programs.
+// WriteJSON writes the document as JSON that is safe for a CI log.
 func WriteJSON(w io.Writer, doc document.Document, c document.Context) error {
 	return Filtered(writeRawJSON, display.SanitizeJSON)(w, doc, c)
 }

@@ -25,21 +25,21 @@ const (
 	customColumnsFile = "custom-columns-file"
 )
 
-// inlineFormats has, for each of kubectl's formats that name a file, the one that takes the text itself.
+// inlineFormats maps each kubectl format that names a template file to the one that takes the template
+// itself.
 var inlineFormats = map[string]string{"go-template-file": "go-template", "templatefile": "go-template", "jsonpath-file": "jsonpath"}
 
-// TemplateFormats lists the formats that kubectl takes a template with, as in
-// jsonpath=TEMPLATE, in its words.
+// TemplateFormats lists the kubectl formats that take a template, as in jsonpath=TEMPLATE.
 func TemplateFormats() []string {
 	return append(genericclioptions.NewKubeTemplatePrintFlags().AllowedFormats(), customColumns, customColumnsFile)
 }
 
-// Template prints what a value has in JSON as the user wants it.
+// Template prints the JSON form of a value with a user's template, as kubectl does.
 type Template struct {
 	print func(io.Writer, map[string]any) error
 }
 
-// NewTemplate reads a format with its template; nil when the format is none of
+// NewTemplate parses a format such as jsonpath=TEMPLATE. It returns nil if the format is not one of
 // TemplateFormats.
 func NewTemplate(format string) (*Template, error) {
 	name, text, _ := strings.Cut(format, "=")
@@ -72,7 +72,7 @@ func NewTemplate(format string) (*Template, error) {
 	}}, nil
 }
 
-// YAML prints the value whole.
+// YAML returns a Template that prints the whole value as YAML.
 func YAML() *Template {
 	return &Template{func(w io.Writer, data map[string]any) error {
 		text, err := yaml.Marshal(data)
@@ -87,14 +87,13 @@ func YAML() *Template {
 	}}
 }
 
-// Print writes a value, which must be a map in JSON. The text is one line more or
-// less, as the template has it.
+// Print writes a value, whose JSON form must be an object. It adds no final newline.
 func (t *Template) Print(w io.Writer, v any) error {
-	data, err := treeOf(v)
+	data, err := toJSONMap(v)
 	if err != nil {
 		return err
 	}
-	familiar(data)
+	addKindAndMetadata(data)
 	var out bytes.Buffer
 	if err := t.print(&out, data); err != nil {
 		return err
@@ -103,8 +102,7 @@ func (t *Template) Print(w io.Writer, v any) error {
 	return err
 }
 
-// treeOf is what a value has in JSON.
-func treeOf(v any) (map[string]any, error) {
+func toJSONMap(v any) (map[string]any, error) {
 	var b bytes.Buffer
 	if err := document.EncodeJSON(&b, v, ""); err != nil {
 		return nil, err
@@ -116,13 +114,13 @@ func treeOf(v any) (map[string]any, error) {
 	return out, nil
 }
 
-// familiar gives pools the fields that every object has in kubectl: templates for
-// those are what people try first.
-func familiar(data map[string]any) {
+// addKindAndMetadata gives pools the fields of a Kubernetes object, since users try templates such as
+// {.metadata.name} first.
+func addKindAndMetadata(data map[string]any) {
 	if data["kind"] != "ExplainReport" {
 		return
 	}
-	for _, row := range rows(data) {
+	for _, row := range poolRows(data) {
 		pool, ok := row.(map[string]any)
 		if !ok {
 			continue
@@ -135,8 +133,8 @@ func familiar(data map[string]any) {
 	}
 }
 
-// rows are what a table has lines for: items, and pools of Cluster API.
-func rows(data map[string]any) []any {
+// poolRows returns the NodePools (items) and the Cluster API pools of a report.
+func poolRows(data map[string]any) []any {
 	items, _ := data["items"].([]any)
 	pools, _ := data["pools"].([]any)
 	return slices.Concat(items, pools)
@@ -153,7 +151,7 @@ type templateColumns struct {
 	paths   []*jsonpath.JSONPath
 }
 
-// newColumns reads HEADER:PATH,HEADER:PATH.
+// newColumns parses HEADER:PATH,HEADER:PATH.
 func newColumns(text string) (*Template, error) {
 	var c templateColumns
 	for _, column := range strings.Split(text, ",") {
@@ -192,15 +190,16 @@ func (c *templateColumns) add(header, path string) error {
 	if err != nil {
 		return fmt.Errorf("-o custom-columns: %w", err)
 	}
-	c.headers, c.paths = append(c.headers, header), append(c.paths, p)
+	c.headers = append(c.headers, header)
+	c.paths = append(c.paths, p)
 	return nil
 }
 
-// print writes a row for each of the items, or one for all where there are none.
+// print writes a row for each pool, or a single row if the report has no list of items.
 func (c templateColumns) print(out io.Writer, data map[string]any) error {
 	w := printers.GetNewTabWriter(out)
 	fmt.Fprintln(w, strings.Join(c.headers, "\t"))
-	lines := rows(data)
+	lines := poolRows(data)
 	if _, list := data["items"]; !list {
 		lines = []any{data}
 	}

@@ -1,4 +1,4 @@
-// Package renderversion has the document of `render-version` and its text.
+// Package renderversion holds the report of `render-version`, and writes it as text.
 package renderversion
 
 import (
@@ -19,7 +19,9 @@ import (
 // maxShown bounds how many changes of one document a page shows; JSON has all.
 const maxShown = 20
 
-// Render is the report of `render-version check`, `diff` and `pin`.
+// Render is the report of `render-version check`, `diff` and `pin`: whether rendered output changed
+// without a version bump. Base and head are the states before and after the change. A pin is a stored
+// fingerprint of the output.
 type Render struct {
 	document.Base
 	Verdict rendering.Verdict
@@ -28,14 +30,14 @@ type Render struct {
 	BaseVersion, HeadVersion         *int64
 	BaseFingerprint, HeadFingerprint string
 	Changes                          []rendering.Change
-	// Objects are the verdicts of the GitOps form, one an object.
+	// Objects has a verdict for each object, if each has its own version annotation.
 	Objects []RenderObject
 	// Pinned names the file that `pin` wrote, "" if none.
 	Pinned          string
 	SemanticVersion SemanticVersionPair
 	// Chart is true if the output is that of a Helm chart.
 	Chart bool
-	// PinOnly is true if the pin was all that there was to compare with.
+	// PinOnly is true if there was no base revision, only the pin to compare with.
 	PinOnly bool
 }
 
@@ -53,7 +55,7 @@ type SemanticVersionPair struct {
 	Head string `json:"head,omitempty"`
 }
 
-// VersionPair holds the versions of both sides; nil stands for one that is unknown.
+// VersionPair holds the versions before and after a change. An unknown version is nil.
 type VersionPair struct {
 	Base *int64 `json:"base,omitempty"`
 	Head *int64 `json:"head,omitempty"`
@@ -64,7 +66,7 @@ type fingerprintPair struct {
 	Head string `json:"head,omitempty"`
 }
 
-// MarshalJSON writes the contract of the interface: kind Report.
+// MarshalJSON writes the documented JSON form, of kind Report.
 func (r *Render) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {
 		document.Head
@@ -82,42 +84,42 @@ func (r *Render) MarshalJSON() ([]byte, error) {
 		r.SemanticVersion,
 		fingerprintPair{r.BaseFingerprint, r.HeadFingerprint},
 		r.Objects, document.NonNil(r.Changes),
-		r.machines(), document.TailOf(&r.Base),
+		r.machineEffectText(), document.TailOf(&r.Base),
 	})
 }
 
 // Names lists the documents that changed.
 func (r *Render) Names() []string {
-	return lists.Map(lists.Distinct(lists.Map(r.Changes, caseDocument)), display.Clean)
+	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text tells the verdict, what changed, what machines will see, and findings.
+// Text returns the verdict, the changes, their effect on machines, and the findings.
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
-	p.Line(p.Bold("verdict: ") + r.verdict(p.Style))
+	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
 	if base, head := r.versions(); head != "" {
 		p.Line("version: " + r.transitionText(base, head))
 	}
 	if r.HeadFingerprint != "" {
-		p.Line(p.Wrap("fingerprint: "+r.transitionText(shortened(r.BaseFingerprint, p.Style), shortened(r.HeadFingerprint, p.Style)), "", "  "))
+		p.Line(p.Wrap("fingerprint: "+r.transitionText(shortFingerprint(r.BaseFingerprint, p.Style), shortFingerprint(r.HeadFingerprint, p.Style)), "", "  "))
 	}
 	writeChanges(p, r.Changes)
-	p.Gap()
+	p.BlankLine()
 	p.Line(p.Bold("effect on machines"))
-	p.Line(p.Wrap(r.machines(), "  ", "  "))
+	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
 	if r.Pinned != "" {
-		p.Gap()
+		p.BlankLine()
 		p.Line("pinned in " + display.Clean(r.Pinned))
 	}
 	if len(r.Result.Findings)+len(r.Result.NotEvaluated) > 0 {
-		p.Gap()
+		p.BlankLine()
 	}
 	return p.String() + document.BaseText(&r.Base, style)
 }
 
-// machines is what machines see. A change that was accepted without a new version
-// is fine for the gate and still invisible to machines.
-func (r *Render) machines() string {
+// machineEffectText says how the change reaches machines. A change that was accepted without a new
+// version passes the check, but still does not reach them.
+func (r *Render) machineEffectText() string {
 	describe := rendering.Machines
 	if r.Chart {
 		describe = chartEffect
@@ -132,20 +134,20 @@ func (r *Render) machines() string {
 		return describe(r.Verdict)
 	}
 
-	newOutput := r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint
+	outputDiffers := r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint
 	switch {
-	case newOutput && r.changesNoOutput(sameVersion):
+	case outputDiffers && r.onlyMetadataDiffers(sameVersion):
 		return "None: the version stays, and what differs needs no new one."
-	case newOutput && sameVersion && r.lacksBase():
+	case outputDiffers && sameVersion && r.lacksBase():
 		return "Unknown where the base has no output to compare with. The version stays."
-	case newOutput && sameVersion:
+	case outputDiffers && sameVersion:
 		return "The change was accepted without a new version. " + describe(rendering.MissingBump)
-	case newOutput && r.Chart:
+	case outputDiffers && r.Chart:
 		return describe(rendering.StalePin)
-	case newOutput:
+	case outputDiffers:
 		return "Machines get the new output in the way that your renderer applies a new version, which may restart or replace them."
 	case r.PinOnly && sameVersion:
-		// The pin moves with each bump, so it cannot tell that nothing changed.
+		// The pin is updated with each bump, so a match does not prove that nothing changed.
 		return r.recipients() + " get this output with version " + head + ". To see what changed since a revision, run `render-version check --base-ref REVISION`."
 	case r.BaseFingerprint != "" && (sameVersion || head == ""):
 		return "None: version and output stay the same."
@@ -153,7 +155,7 @@ func (r *Render) machines() string {
 	return describe(r.Verdict)
 }
 
-// recipients are who gets the output: that of a chart reaches machines through its releases.
+// recipients names who gets the output. A chart reaches machines through its Helm releases.
 func (r *Render) recipients() string {
 	if r.Chart {
 		return "Releases"
@@ -161,8 +163,9 @@ func (r *Render) recipients() string {
 	return "Machines"
 }
 
-// changesNoOutput reports, for the verdict ok, whether only fields such as the label of a chart differ.
-func (r *Render) changesNoOutput(sameVersion bool) bool {
+// onlyMetadataDiffers reports whether the versions stay, and only fields differ that need no bump, such
+// as the label helm.sh/chart. It is for the verdict OK.
+func (r *Render) onlyMetadataDiffers(sameVersion bool) bool {
 	for _, o := range r.Objects {
 		sameVersion = o.keepsVersion()
 		if !sameVersion {
@@ -170,13 +173,13 @@ func (r *Render) changesNoOutput(sameVersion bool) bool {
 		}
 	}
 
-	isOutput := func(c rendering.Change) bool {
+	needsBump := func(c rendering.Change) bool {
 		if len(r.Objects) > 0 {
-			return c.Path == "" // any other change was judged with its object
+			return c.Path == "" // a whole document; changed fields have passed their object's check
 		}
 		return !strings.HasSuffix(c.Path, "/labels/helm.sh~1chart")
 	}
-	return sameVersion && len(r.Changes) > 0 && !slices.ContainsFunc(r.Changes, isOutput)
+	return sameVersion && len(r.Changes) > 0 && !slices.ContainsFunc(r.Changes, needsBump)
 }
 
 func (o RenderObject) keepsVersion() bool {
@@ -207,18 +210,18 @@ func chartEffect(v rendering.Verdict) string {
 	return rendering.Machines(v)
 }
 
-func (r *Render) verdict(s display.Style) string {
+func (r *Render) verdictText(s display.Style) string {
 	caveat := coverage.Of(r).Caveat()
 	switch {
 	case caveat == "":
-		return r.answer(s)
+		return r.coloredVerdict(s)
 	case coverage.Of(r).Lacks(coverage.RenderVersions):
 		return s.Yellow(caveat)
 	}
-	return r.answer(s) + "; " + caveat
+	return r.coloredVerdict(s) + "; " + caveat
 }
 
-func (r *Render) answer(s display.Style) string {
+func (r *Render) coloredVerdict(s display.Style) string {
 	switch r.Verdict {
 	case rendering.OK:
 		return s.Green(string(r.Verdict))
@@ -238,8 +241,8 @@ func (r *Render) versions() (base, head string) {
 	return cmp.Or(r.SemanticVersion.Base, integer(r.BaseVersion)), cmp.Or(r.SemanticVersion.Head, integer(r.HeadVersion))
 }
 
-// shortened cuts a fingerprint on a terminal, as git cuts a commit.
-func shortened(fingerprint string, style display.Style) string {
+// shortFingerprint cuts a fingerprint on a terminal, as git cuts a commit.
+func shortFingerprint(fingerprint string, style display.Style) string {
 	const shown = len("sha256:") + 12
 	if style.Width == 0 || style.Wide || len(fingerprint) <= shown {
 		return fingerprint
@@ -262,9 +265,9 @@ func (r *Render) transitionText(base, head string) string {
 
 // writeChanges writes the changed paths grouped by document.
 func writeChanges(p *display.Page, list []rendering.Change) {
-	for _, same := range lists.Groups(list, caseDocument) {
-		p.Gap()
-		p.Line(p.Bold(display.Clean(caseDocument(same[0]))))
+	for _, same := range lists.Groups(list, documentTitle) {
+		p.BlankLine()
+		p.Line(p.Bold(display.Clean(documentTitle(same[0]))))
 		for _, c := range same[:min(len(same), maxShown)] {
 			p.Line("  " + changeText(c, p.Wide))
 		}
@@ -274,7 +277,7 @@ func writeChanges(p *display.Page, list []rendering.Change) {
 	}
 }
 
-func caseDocument(c rendering.Change) string {
+func documentTitle(c rendering.Change) string {
 	name := cmp.Or(c.File, c.Document)
 	if c.Case == "" {
 		return name
@@ -282,7 +285,7 @@ func caseDocument(c rendering.Change) string {
 	return c.Case + ": " + name
 }
 
-// changeText is "~ /data/hostname  pool-a -> pool-b".
+// changeText returns a line such as "~ /data/hostname  pool-a -> pool-b".
 func changeText(c rendering.Change, wide bool) string {
 	sign := map[string]string{rendering.Added: "+ ", rendering.Removed: "- ", rendering.Changed: "~ "}[c.Kind]
 	path := c.Path

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 )
 
-// causes are those of Blocked. A report for people states each of them once.
+// causes are the causes in Blocked. A report must state each of them once.
 var causes = []string{"cx23", "HelmRelease prod/batch is removed", "4.19.2"}
 
 // Pool is a MachineDeployment of three machines in the Cluster prod/shop.

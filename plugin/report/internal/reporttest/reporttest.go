@@ -18,12 +18,12 @@ import (
 // Report is a document as commands make them.
 type Report struct{ document.Base }
 
-// Text has the findings.
+// Text returns the findings and notes.
 func (d *Report) Text(style display.Style) string {
 	return document.FindingsText(d.Findings(), d.NotEvaluated(), style)
 }
 
-// Names has a hostile one.
+// Names returns two names, one of which has control characters.
 func (d *Report) Names() []string {
 	return []string{"cluster.cluster.x-k8s.io/c1", "hostile\x1b[31m\nname"}
 }
@@ -126,7 +126,7 @@ func Object(kind, namespace, name string) *model.ObjectRef {
 	return &model.ObjectRef{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: kind, Namespace: namespace, Name: name}
 }
 
-// Fleet has n Clusters with the same finding and the same missing evidence.
+// Fleet has n Clusters with the same finding and the same "not evaluated" note.
 func Fleet(n int) *Report {
 	d := &Report{Base: document.Base{Name: "check"}}
 	for i := range n {
@@ -166,7 +166,7 @@ func Context() document.Context {
 	return document.Context{Rules: testRules(), Version: "v1.2.3", FailOn: "error", Dir: "/repo"}
 }
 
-// Render is what a format writes.
+// Render returns the output of a format.
 func Render(t *testing.T, write func(io.Writer, document.Document, document.Context) error, d document.Document, c document.Context) []byte {
 	t.Helper()
 	var b bytes.Buffer

@@ -21,73 +21,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// Getter gives access to a cluster; the flags of cli-runtime do.
+// Getter gives access to a cluster. The ConfigFlags of cli-runtime implement it.
 type Getter interface {
 	ToRESTConfig() (*rest.Config, error)
 	ToDiscoveryClient() (discovery.CachedDiscoveryInterface, error)
 }
 
-// Cluster reads lists from one cluster. It only ever asks: there is no way to
-// write with it.
+// Cluster reads objects from one cluster. It cannot write.
 type Cluster struct {
 	// Context names the cluster in objects and messages.
 	Context string
-	// Read, when not nil, is told how many objects came in. It may be called
-	// from several goroutines.
+	// Read, if not nil, is called with the size of each page, possibly concurrently.
 	Read func(objects int)
-	// Versions are those in which FollowAll reads kinds, where the cluster serves them:
-	// providers rename fields from one to the next.
+	// Versions are the API versions that FollowAll prefers, because providers rename fields between
+	// versions.
 	Versions map[model.GroupKind]string
 
 	client *rest.RESTClient
-	found  *discovered
-	// cache answers for the server in the rounds of a Watch, and is nil otherwise.
+	apis   *apiDiscovery
+	// cache serves the requests of a Watch, and is nil otherwise.
 	cache *watchCache
 }
 
-// NewCluster prepares the access; the first request follows with the first list.
+// NewCluster returns a client for a cluster. It sends no request yet.
 func NewCluster(getter Getter, name string) (*Cluster, error) {
 	cfg, err := getter.ToRESTConfig()
 	if err != nil {
-		return nil, unreachable(err)
+		return nil, connectionError(err)
 	}
 	d, err := getter.ToDiscoveryClient()
 	if err != nil {
-		return nil, unreachable(err)
+		return nil, connectionError(err)
 	}
 	client, err := rest.UnversionedRESTClientFor(readerConfig(cfg))
 	if err != nil {
-		return nil, unreachable(err)
+		return nil, connectionError(err)
 	}
-	return &Cluster{Context: name, client: client, found: &discovered{client: d}}, nil
+	return &Cluster{Context: name, client: client, apis: &apiDiscovery{client: d}}, nil
 }
 
 func readerConfig(cfg *rest.Config) *rest.Config {
 	cfg = rest.CopyConfig(cfg)
-	cfg.QPS = -1 // few requests, all of them wanted at once
+	cfg.QPS = -1 // no client-side rate limit: there are few requests
 	cfg.WarningHandlerWithContext = rest.NoWarnings{}
 	cfg.NegotiatedSerializer = serializer.NewCodecFactory(scheme.Scheme).WithoutConversion()
 	return cfg
 }
 
-func unreachable(err error) error {
+func connectionError(err error) error {
 	if clientcmd.IsEmptyConfig(err) {
 		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig, or name files with --filename")
 	}
 	return fmt.Errorf("reach the cluster: %w", err)
 }
 
-// Listing is what is wanted of one resource.
+// Listing is a request to list one resource.
 type Listing struct {
 	Resource
-	// Namespaces to list one by one; none stands for the whole cluster.
+	// Namespaces are listed one by one. If empty, the whole cluster is listed.
 	Namespaces []string
-	// Otherwise are the namespaces to list when the whole cluster is refused.
+	// Otherwise are the namespaces to list if listing the whole cluster is forbidden.
 	Otherwise []string
 }
 
-// Reading is what lists gave. It is complete for the kinds and namespaces that
-// were listed, and knows which could not be.
+// Reading is the result of lists: the objects, the scopes that were listed completely, and the problems
+// with the others.
 type Reading struct {
 	objects  []*model.Object
 	complete []scope
@@ -95,7 +93,7 @@ type Reading struct {
 	absent   []Resource
 }
 
-// scope is a kind in a namespace of which a reading has every object.
+// scope is a kind in a namespace, or in the whole cluster.
 type scope struct {
 	model.GroupKind
 	namespace string
@@ -105,8 +103,8 @@ type scope struct {
 // such object exists.
 func (r *Reading) Absent() []Resource { return r.absent }
 
-// List reads every listing, side by side. What is refused or not installed
-// becomes a problem of the reading, unless it is primary.
+// List runs the listings in parallel. A resource that is forbidden or not installed is recorded as a
+// problem. If it is Primary, that is an error.
 func (c *Cluster) List(ctx context.Context, wanted []Listing) (*Reading, error) {
 	parts := make([]Reading, len(wanted))
 	err := parallel.UntilError(ctx, len(wanted), wanted, func(ctx context.Context, i int, l Listing) error {
@@ -122,27 +120,25 @@ func (c *Cluster) List(ctx context.Context, wanted []Listing) (*Reading, error) 
 	return out, nil
 }
 
-// list reads one listing.
 func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
-	served, err := c.found.find(ctx, l.Resource)
+	served, err := c.apis.find(ctx, l.Resource)
 	if err != nil {
-		return err // the same for every resource, whichever comes first
+		return err // a discovery error is not specific to this resource
 	}
 	if len(served) == 0 {
-		return c.absent(l.Resource, out)
+		return c.handleNotInstalled(l.Resource, out)
 	}
 	for _, s := range served {
 		one := l
 		one.Resource = s
-		if err := c.everywhere(ctx, one, out); err != nil {
+		if err := c.listNamespaces(ctx, one, out); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// absent takes a resource that the cluster does not have.
-func (c *Cluster) absent(r Resource, out *Reading) error {
+func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	switch {
 	case r.Optional:
 		if r.Kind != "" {
@@ -154,65 +150,65 @@ func (c *Cluster) absent(r Resource, out *Reading) error {
 	case r.Primary:
 		return fmt.Errorf("the cluster has no %s: the API is not installed", r)
 	default:
-		out.problem(c.Context, r, r.String()+" are not installed in the cluster", "install the API, or give the objects as files")
+		out.addProblem(c.Context, r, r.String()+" are not installed in the cluster", "install the API, or give the objects as files")
 	}
 	return nil
 }
 
-// everywhere lists the whole cluster or, where that is refused or not wanted,
-// namespace by namespace. A refusal in one namespace is taken for all.
-func (c *Cluster) everywhere(ctx context.Context, l Listing, out *Reading) error {
-	spaces := l.Namespaces
-	if len(spaces) == 0 || l.ClusterScoped {
-		err := c.pages(ctx, l.Resource, "", out)
+// listNamespaces lists the whole cluster or, if that is forbidden or not requested, each namespace. It
+// stops at the first namespace that fails.
+func (c *Cluster) listNamespaces(ctx context.Context, l Listing, out *Reading) error {
+	namespaces := l.Namespaces
+	if len(namespaces) == 0 || l.ClusterScoped {
+		err := c.listInto(ctx, l.Resource, "", out)
 		if len(l.Otherwise) == 0 || l.ClusterScoped || !apierrors.IsForbidden(err) {
-			return c.refused(l.Resource, "", err, out)
+			return c.handleListError(l.Resource, "", err, out)
 		}
-		spaces = l.Otherwise
+		namespaces = l.Otherwise
 	}
-	for _, ns := range spaces {
-		if err := c.pages(ctx, l.Resource, ns, out); err != nil {
-			return c.refused(l.Resource, ns, err, out)
+	for _, ns := range namespaces {
+		if err := c.listInto(ctx, l.Resource, ns, out); err != nil {
+			return c.handleListError(l.Resource, ns, err, out)
 		}
 	}
 	return nil
 }
 
-// refused turns what may be missing into a problem, and wraps the rest.
-func (c *Cluster) refused(r Resource, namespace string, err error, out *Reading) error {
+// handleListError records Forbidden and NotFound as a problem, unless the resource is Primary. It
+// returns any other error.
+func (c *Cluster) handleListError(r Resource, namespace string, err error, out *Reading) error {
 	if err == nil {
 		return nil
 	}
 	gone := apierrors.IsNotFound(err)
 	if r.Primary || !apierrors.IsForbidden(err) && !gone {
-		return c.fail(r, err)
+		return c.listError(r, err)
 	}
-	where, who := "in the cluster", "a ClusterRole"
+	where, role := "in the cluster", "a ClusterRole"
 	if namespace != "" {
-		where, who = "in namespace "+namespace, "a Role"
+		where, role = "in namespace "+namespace, "a Role"
 	}
 	message := fmt.Sprintf("the cluster refuses to list %s %s", r, where)
 	if gone {
 		message = fmt.Sprintf("the cluster no longer has %s", r)
 	}
-	out.problem(c.Context, r, message, fmt.Sprintf("grant the verb list on %s, for example with %s as in gitops/rbac", r, who))
+	out.addProblem(c.Context, r, message, fmt.Sprintf("grant the verb list on %s, for example with %s as in gitops/rbac", r, role))
 	return nil
 }
 
-// fail names the resource of an error, and the cluster where there may be many.
-func (c *Cluster) fail(r Resource, err error) error {
+func (c *Cluster) listError(r Resource, err error) error {
 	if apierrors.IsForbidden(err) {
 		return fmt.Errorf("list %s: %w: the command needs this permission, see gitops/rbac", r, err)
 	}
 	return fmt.Errorf("list %s: %w", r, err)
 }
 
-// Objects are the objects of a kind.
+// Objects returns the objects of a kind.
 func (r *Reading) Objects(gk model.GroupKind) []*model.Object {
 	return lists.Filter(r.objects, func(o *model.Object) bool { return o.GroupKind() == gk })
 }
 
-// Add takes over what another reading has.
+// Add merges another Reading into r.
 func (r *Reading) Add(other *Reading) {
 	r.objects = append(r.objects, other.objects...)
 	r.complete = append(r.complete, other.complete...)
@@ -220,7 +216,7 @@ func (r *Reading) Add(other *Reading) {
 	r.absent = append(r.absent, other.absent...)
 }
 
-// Snapshot is the reading as an input of rules.
+// Snapshot returns the objects as an input for rules.
 func (r *Reading) Snapshot() *model.Snapshot {
 	b := model.NewBuilder()
 	b.Count(model.ReadStats{Documents: len(r.objects)})
@@ -236,9 +232,9 @@ func (r *Reading) Snapshot() *model.Snapshot {
 	return b.Snapshot()
 }
 
-func (r *Reading) problem(name string, res Resource, message, how string) {
-	if name != "" {
-		message = strings.Replace(message, "the cluster", "cluster "+name, 1)
+func (r *Reading) addProblem(contextName string, res Resource, message, how string) {
+	if contextName != "" {
+		message = strings.Replace(message, "the cluster", "cluster "+contextName, 1)
 	}
 	r.problems = append(r.problems, model.Problem{
 		Kind: model.GroupKind{Group: res.Group, Kind: res.Kind}, Evidence: res.Evidence, Message: message, How: how,

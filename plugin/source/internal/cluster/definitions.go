@@ -15,7 +15,7 @@ var definitionResource = Resource{
 // Definition reads the CRD of a kind; ok is false when the cluster does not have it or
 // does not permit reading it.
 func (c *Cluster) Definition(ctx context.Context, gk model.GroupKind) (o *model.Object, ok bool, err error) {
-	served, err := c.found.find(ctx, Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }})
+	served, err := c.apis.find(ctx, Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }})
 	if err != nil || len(served) == 0 {
 		return nil, false, err
 	}

@@ -17,9 +17,9 @@ import (
 // isControlPlane reports whether a kind is named like a control plane.
 func isControlPlane(kind string) bool { return strings.HasSuffix(kind, "ControlPlane") }
 
-// discovered finds out which version of a group serves a resource. It asks for
-// the groups of the table only, each once.
-type discovered struct {
+// apiDiscovery finds the version in which a cluster serves a resource. It fetches only the groups that
+// are asked for, each once.
+type apiDiscovery struct {
 	client discovery.CachedDiscoveryInterface
 
 	mu     sync.Mutex
@@ -32,25 +32,24 @@ type apiGroup struct {
 	resources map[string][]metav1.APIResource
 }
 
-// find returns the resources that the cluster serves of what is asked for, with
-// their versions; none if it has none. What an older run has cached counts only
-// when it has everything.
-func (d *discovered) find(ctx context.Context, r Resource) ([]Resource, error) {
+// find returns the served resources that match r, with their versions. If the cache on disk has none,
+// it asks the server again.
+func (d *apiDiscovery) find(ctx context.Context, r Resource) ([]Resource, error) {
 	if r.Version != "" {
 		return []Resource{r}, nil
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out, err := d.look(ctx, r)
+	out, err := d.lookUp(ctx, r)
 	if err == nil && len(out) > 0 || d.client.Fresh() {
 		return out, err
 	}
 	d.client.Invalidate()
 	d.groups = nil
-	return d.look(ctx, r)
+	return d.lookUp(ctx, r)
 }
 
-func (d *discovered) look(ctx context.Context, r Resource) ([]Resource, error) {
+func (d *apiDiscovery) lookUp(ctx context.Context, r Resource) ([]Resource, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -66,13 +65,13 @@ func (d *discovered) look(ctx context.Context, r Resource) ([]Resource, error) {
 			return nil, err
 		}
 		for _, res := range list {
-			if strings.Contains(res.Name, "/") || seen[res.Name] || !serves(r, res) {
+			if strings.Contains(res.Name, "/") || seen[res.Name] || !matchesResource(r, res) {
 				continue
 			}
 			seen[res.Name] = true
-			one := r
-			one.Version, one.Name, one.Kind = version, res.Name, res.Kind
-			out = append(out, one)
+			served := r
+			served.Version, served.Name, served.Kind = version, res.Name, res.Kind
+			out = append(out, served)
 		}
 		if len(out) > 0 && r.Name != "*" {
 			return out, nil
@@ -81,14 +80,14 @@ func (d *discovered) look(ctx context.Context, r Resource) ([]Resource, error) {
 	return out, nil
 }
 
-func serves(r Resource, res metav1.APIResource) bool {
+func matchesResource(r Resource, res metav1.APIResource) bool {
 	if r.Name == "*" {
 		return r.Matches(res.Kind)
 	}
 	return r.Name == res.Name
 }
 
-func (d *discovered) group(name string) (*apiGroup, error) {
+func (d *apiDiscovery) group(name string) (*apiGroup, error) {
 	if d.groups == nil {
 		list, err := d.client.ServerGroups()
 		if err != nil {
@@ -108,8 +107,9 @@ func newAPIGroup(g metav1.APIGroup) *apiGroup {
 	return &apiGroup{versions: versions, resources: map[string][]metav1.APIResource{}}
 }
 
-// resources of one version; one that is listed but no longer served has none.
-func (d *discovered) resources(name, version string, g *apiGroup) ([]metav1.APIResource, error) {
+// resources returns the resources of one group version. A version that is listed but no longer served
+// has none.
+func (d *apiDiscovery) resources(name, version string, g *apiGroup) ([]metav1.APIResource, error) {
 	if list, ok := g.resources[version]; ok {
 		return list, nil
 	}

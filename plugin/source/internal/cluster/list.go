@@ -24,13 +24,14 @@ const pageSize = 500
 
 const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-// pages adds one list to a reading.
-func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
+// listInto adds the objects of one list request to out, and marks the scope as complete unless a
+// selector limits it.
+func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
 	var list []*model.Object
 	if c.cache != nil {
 		list, err = c.cache.list(ctx, r, namespace)
 	} else {
-		list, _, err = c.listed(ctx, r, namespace)
+		list, _, err = c.listFromServer(ctx, r, namespace)
 	}
 	if err != nil {
 		return err
@@ -42,21 +43,21 @@ func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *
 	return nil
 }
 
-// listed reads one list with its resource version. A list that expires between two pages is
-// read once more, in one piece: pages of different moments do not make a list.
-func (c *Cluster) listed(ctx context.Context, r Resource, namespace string) ([]*model.Object, string, error) {
-	list, version, err := c.paged(ctx, r, namespace, pageSize)
+// listFromServer returns a list and its resource version. If the continue token expires, it reads the
+// list again in one request, to get a consistent result.
+func (c *Cluster) listFromServer(ctx context.Context, r Resource, namespace string) ([]*model.Object, string, error) {
+	list, version, err := c.listPages(ctx, r, namespace, pageSize)
 	if apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
-		return c.paged(ctx, r, namespace, 0)
+		return c.listPages(ctx, r, namespace, 0)
 	}
 	return list, version, err
 }
 
-func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*model.Object, string, error) {
+func (c *Cluster) listPages(ctx context.Context, r Resource, namespace string, limit int) ([]*model.Object, string, error) {
 	var out []*model.Object
 	shapes := new(tree.Shapes)
 	for next := ""; ; {
-		req := selected(c.request(r, namespace), r)
+		req := withSelectors(c.request(r, namespace), r)
 		if limit > 0 {
 			req.Param("limit", strconv.Itoa(limit))
 		}
@@ -67,18 +68,18 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 		if err != nil {
 			return nil, "", err
 		}
-		if !isList(page) { // taken for an empty list, it would make every pool look new
+		if !isList(page) { // if taken for an empty list, it would make every pool look new
 			return nil, "", errors.New("the answer is not a list: check what stands between here and the API server")
 		}
 		items := page.Get("items").Items()
 		for _, item := range items {
-			out = append(out, c.object(r, item, shapes))
+			out = append(out, c.newObject(r, item, shapes))
 		}
 		if c.Read != nil {
 			c.Read(len(items))
 		}
 		if next = page.Get("metadata", "continue").Text(); next == "" {
-			// The version is a part of the page, which it would keep in memory.
+			// Clone the version, which would otherwise keep the whole page in memory.
 			return out, strings.Clone(page.Get("metadata", "resourceVersion").Text()), nil
 		}
 	}
@@ -89,8 +90,7 @@ func isList(page model.Value) bool {
 	return page.Get("items").Present() || strings.HasSuffix(page.Get("kind").Text(), "List")
 }
 
-// selected limits a list or a watch to the wanted objects.
-func selected(req *rest.Request, r Resource) *rest.Request {
+func withSelectors(req *rest.Request, r Resource) *rest.Request {
 	if r.Suffices != "" {
 		req.Param("fieldSelector", "metadata.name="+r.Suffices)
 	}
@@ -103,7 +103,7 @@ func selected(req *rest.Request, r Resource) *rest.Request {
 	return req
 }
 
-// request is a read of a resource.
+// request returns a GET request for a list, or for the named object.
 func (c *Cluster) request(r Resource, namespace string, name ...string) *rest.Request {
 	accept := "application/json"
 	if r.Metadata {
@@ -123,9 +123,8 @@ func resourcePath(r Resource, namespace string, name ...string) string {
 	return path.Join(append(append(root, r.Name), name...)...)
 }
 
-// read runs a request and makes a tree of the answer. The answer is streamed:
-// the client logs, at high verbosity, only answers that it reads itself, and
-// this one may hold secrets.
+// read runs a request and parses the response. It streams the body, because at high verbosity the
+// client logs bodies that it reads itself, and they may hold secrets.
 func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v model.Value, err error) {
 	body, err := req.Stream(ctx)
 	if err != nil {
@@ -136,11 +135,11 @@ func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v mo
 	if err != nil {
 		return v, fmt.Errorf("read the answer: %w", err)
 	}
-	return parseAnswer(r, data)
+	return parseResponse(r, data)
 }
 
-func parseAnswer(r Resource, data []byte) (v model.Value, err error) {
-	if !trim.KeepsManagers(r.Kind) {
+func parseResponse(r Resource, data []byte) (v model.Value, err error) {
+	if !trim.KeepsManagedFields(r.Kind) {
 		data = jsonscan.WithoutManagedFields(data)
 	}
 	reader := jsonscan.NewReader(data, jsonscan.Options{File: "answer of the cluster", Line: 1, Rendered: true, Depth: tree.Usual.Depth})
@@ -151,12 +150,12 @@ func parseAnswer(r Resource, data []byte) (v model.Value, err error) {
 	return model.ValueOf(t), nil
 }
 
-// object is an item of a list, which leaves out what the list says already.
-func (c *Cluster) object(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
+// newObject trims a list item, and sets the apiVersion and kind that the server omits.
+func (c *Cluster) newObject(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
 	v = v.Alone()
 	if r.Metadata {
 		v = metadataOnly(v, shapes)
-	} else if trim.KeepsManagers(r.Kind) {
+	} else if trim.KeepsManagedFields(r.Kind) {
 		v = withoutFieldsTypes(v, shapes)
 	}
 	o := model.ObjectOf(v, model.Origin{Context: c.Context})
@@ -165,8 +164,8 @@ func (c *Cluster) object(r Resource, v model.Value, shapes *tree.Shapes) *model.
 	return o
 }
 
-// withoutFieldsTypes drops a constant from managedFields. Objects that were trimmed can
-// share their shapes, which take more memory than the text.
+// withoutFieldsTypes drops the constant fieldsType from managedFields. This makes sure that the object
+// is trimmed, since only trimmed objects can share their structure in memory.
 func withoutFieldsTypes(v model.Value, shapes *tree.Shapes) model.Value {
 	var drop []model.Value
 	for _, entry := range v.Find("metadata", "managedFields").Items() {
@@ -196,7 +195,7 @@ func metadataOnly(v model.Value, shapes *tree.Shapes) model.Value {
 	return v.Trim(drop, nil, shapes)
 }
 
-// Get reads one object whole; ok is false when it is not there or refused.
+// Get reads one full object. ok is false if it does not exist or is forbidden.
 func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (o *model.Object, ok bool, err error) {
 	o, err = c.get(ctx, r, namespace, name)
 	if apierrors.IsForbidden(err) {
@@ -205,7 +204,7 @@ func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (
 	return o, o != nil, err
 }
 
-// get returns nil for what is not there.
+// get returns nil if the object does not exist.
 func (c *Cluster) get(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
 	if c.cache != nil {
 		return c.cache.get(ctx, r, namespace, name)
@@ -222,5 +221,5 @@ func (c *Cluster) fetch(ctx context.Context, r Resource, namespace, name string)
 	if err != nil {
 		return nil, fmt.Errorf("get %s %s/%s: %w", r, namespace, name, err)
 	}
-	return c.object(r, v, nil), nil
+	return c.newObject(r, v, nil), nil
 }

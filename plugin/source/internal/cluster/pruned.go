@@ -1,6 +1,6 @@
 package cluster
 
-// prunedResources are read one by one if a unit of the input no longer delivers them.
+// prunedResources are read one by one if Flux or Argo CD would prune them.
 var prunedResources = []Resource{
 	{Group: clusterGroup, Name: "clusters", Kind: "Cluster", Get: true, Evidence: "inventory"},
 	{Group: clusterGroup, Name: "machinedeployments", Kind: "MachineDeployment", Get: true, Evidence: "inventory"},

@@ -27,40 +27,40 @@ type Resource struct {
 	Name, Kind string
 	// Matches selects kinds when Name is "*".
 	Matches func(kind string) bool
-	// Suffices names the one object that is of interest, "" for all.
+	// Suffices limits a list to the object of this name. If empty, all are listed.
 	Suffices string
 	// Labels is a selector that limits a list, "" for all objects.
 	Labels string
 	// ClusterScoped kinds have no namespace.
 	ClusterScoped bool
-	// Metadata asks for metadata only: no content ever crosses the wire.
+	// Metadata requests only metadata, so that no content is transferred.
 	Metadata bool
-	// Primary kinds are what the command is about: nothing can be said without.
+	// Primary kinds are essential: the command fails if it cannot list them.
 	Primary bool
 	// Optional kinds need not be installed; then there are no such objects.
 	Optional bool
-	// Get tells that single objects are read, List that lists are.
+	// Get and List are the verbs that the commands use.
 	Get, List bool
-	// Evidence is the NotEvaluated id of what is missing without the kind.
+	// Evidence is the id of the "not evaluated" note that results if the kind cannot be read.
 	Evidence string
 
 	// ofClusters is true if Labels selects every object of some Clusters.
 	ofClusters bool
 }
 
-// OfClusters limits a list to the objects of some Clusters, by the label that Cluster API
-// sets on all of them. It counts as complete, so only those Clusters may be judged by it.
+// OfClusters limits a list to the objects of the named Clusters, by Cluster API's cluster-name label.
+// The result counts as complete, so it may be used only for those Clusters.
 func (r Resource) OfClusters(names []string) Resource {
-	const most = 100 // a selector is part of a URL
+	const maxNames = 100 // a selector is part of a URL
 	names = lists.Set(names)
 	labelled, err := labels.NewRequirement(clusterGroup+"/cluster-name", selection.In, names)
-	if err == nil && len(names) <= most && !slices.Contains(names, "") {
+	if err == nil && len(names) <= maxNames && !slices.Contains(names, "") {
 		r.Labels, r.ofClusters = labelled.String(), true
 	}
 	return r
 }
 
-// GroupKind of the resource.
+// GroupKind returns the group and kind of the resource.
 func (r Resource) GroupKind() model.GroupKind { return model.GroupKind{Group: r.Group, Kind: r.Kind} }
 
 // String names the resource as errors of the API do: "nodepools.hypershift.openshift.io".
@@ -79,21 +79,22 @@ const (
 	infraGroup        = "infrastructure.cluster.x-k8s.io"
 )
 
-// Where the resources of explain live.
+// The resources that explain reads.
 var (
-	// poolResources lie in the namespace of the NodePools.
+	// poolResources are in the namespace of the NodePools.
 	poolResources = []Resource{
 		{Group: hyperShiftGroup, Name: "nodepools", Kind: "NodePool", List: true, Primary: true},
 		{Group: hyperShiftGroup, Name: "hostedclusters", Kind: "HostedCluster", List: true, Evidence: "hosted-cluster"},
 	}
-	// clusterPoolResources lie beside the Clusters of Cluster API; there may be none.
+	// clusterPoolResources are in the namespaces of Cluster API's Clusters.
 	clusterPoolResources = []Resource{
 		{Group: clusterGroup, Name: "clusters", Kind: "Cluster", List: true, Optional: true, Evidence: "pool-cluster"},
 		{Group: clusterGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "machine-pools"},
 		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-planes"},
 	}
-	// originResources are what machines were made from, read object by object.
-	originResources = []Resource{
+	// machineSourceResources are the configurations, templates and controllers from which machines were
+	// made.
+	machineSourceResources = []Resource{
 		{Group: bootstrapGroup, Name: "kubeadmconfigs", Kind: "KubeadmConfig", Get: true, Evidence: "pool-machines"},
 		{Group: bootstrapGroup, Name: "rke2configs", Kind: "RKE2Config", Get: true, Evidence: "pool-machines"},
 		{Group: bootstrapGroup, Name: "talosconfigs", Kind: "TalosConfig", Get: true, Evidence: "pool-machines"},
@@ -105,13 +106,13 @@ var (
 		{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
 		{Group: "clusterctl." + clusterGroup, Name: "providers", Kind: "Provider", List: true, Optional: true, Evidence: "controllers"},
 	}
-	// contextResources are listed only in the namespaces of pools that are not Healthy.
-	contextResources = []Resource{
+	// diagnosticResources are listed only in the namespaces of pools that are not Healthy.
+	diagnosticResources = []Resource{
 		{Version: "v1", Name: "events", Kind: "Event", List: true, Evidence: "pool-machines"},
 		{Group: clusterGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
 		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, Get: true, Evidence: "control-planes"},
 	}
-	// controlPlaneResources lie in the control-plane namespaces.
+	// controlPlaneResources are in HyperShift's control-plane namespaces.
 	controlPlaneResources = []Resource{
 		{Group: hyperShiftGroup, Name: "hostedcontrolplanes", Kind: "HostedControlPlane", List: true, Evidence: "hosted-cluster"},
 		{Group: hyperShiftGroup, Name: "ignitionpayloads", Kind: "IgnitionPayload", List: true, Optional: true, Evidence: "payloads"},
@@ -119,31 +120,31 @@ var (
 		{Group: clusterGroup, Name: "machinesets", Kind: "MachineSet", List: true, Evidence: "workload"},
 		{Group: clusterGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "machines"},
 	}
-	// secretResource lies in both. Kubernetes knows no right to metadata alone.
+	// secretResource is listed as metadata, although RBAC cannot grant access to metadata alone.
 	secretResource = Resource{Version: "v1", Name: "secrets", Kind: "Secret", List: true, Get: true, Metadata: true, Evidence: "secrets"}
-	// trustBundle is read object by object, with --payloads.
-	trustBundle = Resource{Version: "v1", Name: "configmaps", Kind: "ConfigMap", Get: true, Evidence: "payloads"}
+	// configMapResource is read with --payloads, for trust bundles.
+	configMapResource = Resource{Version: "v1", Name: "configmaps", Kind: "ConfigMap", Get: true, Evidence: "payloads"}
 )
 
-// PoolResources are the kinds that lie beside NodePools.
+// PoolResources returns NodePools and HostedClusters.
 func PoolResources() []Resource { return append([]Resource{}, poolResources...) }
 
-// OwnPoolResources are the kinds that own machines in Cluster API, but for
-// MachineDeployments, with their Clusters.
-func OwnPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
+// ClusterPoolResources returns Clusters, MachinePools and control planes.
+func ClusterPoolResources() []Resource { return append([]Resource{}, clusterPoolResources...) }
 
-// NamesOfClusters are the kinds of clusters that pools belong to, as metadata. Nothing can
-// be divided without them, but one of the two need not be installed.
-func NamesOfClusters() []Resource {
-	return dividing(slices.Concat(poolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
+// ClusterNames returns HostedClusters and Clusters as metadata, for dividing pools among shards.
+func ClusterNames() []Resource {
+	return forSharding(slices.Concat(poolResources, clusterPoolResources), true, "HostedCluster", "Cluster")
 }
 
-// PoolNames are the kinds of pools, with the clusters that they name.
+// PoolNames returns all kinds of pools, for dividing them among shards. The empty kind selects the
+// control planes.
 func PoolNames() []Resource {
-	return dividing(slices.Concat(poolResources, controlPlaneResources, clusterPoolResources), false, "NodePool", "MachineDeployment", "MachinePool", "")
+	return forSharding(slices.Concat(poolResources, controlPlaneResources, clusterPoolResources), false, "NodePool", "MachineDeployment", "MachinePool", "")
 }
 
-func dividing(list []Resource, metadata bool, kinds ...string) []Resource {
+// forSharding selects kinds that need not be installed, but must be readable if they are.
+func forSharding(list []Resource, metadata bool, kinds ...string) []Resource {
 	var out []Resource
 	for _, r := range list {
 		if r.List && slices.Contains(kinds, r.Kind) {
@@ -154,24 +155,24 @@ func dividing(list []Resource, metadata bool, kinds ...string) []Resource {
 	return out
 }
 
-// WorkerResources are MachineDeployments with what they own.
+// WorkerResources returns MachineDeployments, MachineSets and Machines.
 func WorkerResources() []Resource {
 	return slices.DeleteFunc(ControlPlaneResources(), func(r Resource) bool { return r.Group != clusterGroup })
 }
 
-// ControlPlaneResources are the kinds of the control-plane namespaces.
+// ControlPlaneResources returns the kinds in HyperShift's control-plane namespaces.
 func ControlPlaneResources() []Resource { return append([]Resource{}, controlPlaneResources...) }
 
-// SecretResource are Secrets, as metadata.
+// SecretResource returns Secrets, which are listed as metadata only.
 func SecretResource() Resource { return secretResource }
 
-// ConfigMapResource are ConfigMaps, read one by one.
-func ConfigMapResource() Resource { return trustBundle }
+// ConfigMapResource returns ConfigMaps, which are read one by one.
+func ConfigMapResource() Resource { return configMapResource }
 
 // ExplainResources is everything that `explain` reads.
 func ExplainResources() []Resource {
-	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, trustBundle}, clusterPoolResources, originResources,
-		contextResources, linkedResources(), addressPoolResources)
+	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, configMapResource}, clusterPoolResources, machineSourceResources,
+		diagnosticResources, linkedResources(), addressPoolResources)
 }
 
 // addressPoolResources tell whether an IPAddressClaim waits because its pool is full.
@@ -180,7 +181,7 @@ var addressPoolResources = []Resource{
 	{Group: "ipam." + clusterGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, Optional: true, ClusterScoped: true, Evidence: "pool-machines"},
 }
 
-// linkedResources are the objects behind infrastructure machines that originResources do not cover.
+// linkedResources returns the objects behind infrastructure machines that are in another API group.
 func linkedResources() []Resource {
 	var out []Resource
 	for _, l := range provider.Links() {
@@ -191,7 +192,8 @@ func linkedResources() []Resource {
 	return out
 }
 
-// TemplateEvidence is what is missing without the objects that others refer to.
+// TemplateEvidence is the id of the "not evaluated" note about a referenced object that could not be
+// read.
 const TemplateEvidence = "template-missing"
 
 // TopologyResources are the kinds that a check of Clusters compares with.
@@ -203,7 +205,7 @@ func TopologyResources() []Resource {
 		{Group: clusterGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "running-worker-version"},
 		{Group: clusterGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "cluster-stability"},
 		{Group: clusterGroup, Name: "machinesets", Kind: "MachineSet", List: true, Optional: true, Evidence: "machine-sets"},
-		referred(infraGroup), referred(bootstrapGroup), referred(controlPlaneGroup), referred("vmware." + infraGroup),
+		anyKindOf(infraGroup), anyKindOf(bootstrapGroup), anyKindOf(controlPlaneGroup), anyKindOf("vmware." + infraGroup),
 		{Version: "v1", Name: "nodes", Kind: "Node", List: true, ClusterScoped: true, Evidence: "machine-pool-kubelets"},
 		{
 			Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
@@ -211,24 +213,22 @@ func TopologyResources() []Resource {
 		},
 		{Group: "runtime.cluster.x-k8s.io", Name: "extensionconfigs", Kind: "ExtensionConfig", List: true, ClusterScoped: true, Optional: true, Evidence: "upgrade-plan-extension"},
 		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-plane-version"},
-		infra("azuremanagedcontrolplanes", "AzureManagedControlPlane"),
-		infra("azureasomanagedcontrolplanes", "AzureASOManagedControlPlane"),
-		infra("gcpmanagedcontrolplanes", "GCPManagedControlPlane"),
-		infra("ocimanagedcontrolplanes", "OCIManagedControlPlane"),
-		infra("terraformclusters", "TerraformCluster"),
-		infra("terraformmachinepools", "TerraformMachinePool"),
-		infra("terraformmachinepooltemplates", "TerraformMachinePoolTemplate"),
+		infraResource("azuremanagedcontrolplanes", "AzureManagedControlPlane"),
+		infraResource("azureasomanagedcontrolplanes", "AzureASOManagedControlPlane"),
+		infraResource("gcpmanagedcontrolplanes", "GCPManagedControlPlane"),
+		infraResource("ocimanagedcontrolplanes", "OCIManagedControlPlane"),
+		infraResource("terraformclusters", "TerraformCluster"),
+		infraResource("terraformmachinepools", "TerraformMachinePool"),
+		infraResource("terraformmachinepooltemplates", "TerraformMachinePoolTemplate"),
 	}
 }
 
-// referred are what machines and topologies are made from, of every provider: read
-// object by object.
-func referred(group string) Resource {
+// anyKindOf covers the templates of all providers in a group, which are read one by one.
+func anyKindOf(group string) Resource {
 	return Resource{Group: group, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: TemplateEvidence}
 }
 
-// infra is an optional kind of an infrastructure provider.
-func infra(name, kind string) Resource {
+func infraResource(name, kind string) Resource {
 	evidence := "control-plane-version"
 	if !isControlPlane(kind) {
 		evidence = "running-worker-version"
@@ -259,7 +259,7 @@ var drainResources = []Resource{
 	{Group: clusterGroup, Name: "machinedrainrules", Kind: "MachineDrainRule", List: true, Optional: true, Evidence: "workload-cluster"},
 }
 
-// deliveryResources show what the units of the input have delivered, and so what they prune.
+// deliveryResources show what Flux and Argo CD have applied, and so what they would prune.
 var deliveryResources = []Resource{
 	{Group: "kustomize.toolkit.fluxcd.io", Name: "kustomizations", Kind: "Kustomization", List: true, Evidence: "inventory"},
 	{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease", List: true, Evidence: "inventory"},
@@ -267,7 +267,7 @@ var deliveryResources = []Resource{
 	{Group: "argoproj.io", Name: "applicationsets", Kind: "ApplicationSet", List: true, Evidence: "inventory"},
 }
 
-// inputResources are read one by one, if pools depend on them or a unit prunes them.
+// inputResources are read one by one, if pools depend on them or they would be pruned.
 var inputResources = []Resource{
 	{Version: "v1", Name: "namespaces", Kind: "Namespace", Get: true, ClusterScoped: true, Evidence: "inventory"},
 	{Group: "project.openshift.io", Name: "projects", Kind: "Project", Get: true, ClusterScoped: true, Evidence: "inventory"},

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Roles are the ClusterRoles that permit what the commands read, by file name.
+// Roles returns the ClusterRoles that the commands need, by file name.
 func Roles() (map[string][]byte, error) {
 	out := map[string][]byte{}
 	for _, r := range []struct {
@@ -21,7 +21,7 @@ func Roles() (map[string][]byte, error) {
 		{"explain-no-secrets", readsNoSecrets, slices.DeleteFunc(ExplainResources(), holdsCredentials), true},
 		{"check", "", CheckResources(), false},
 	} {
-		text, err := role("rollout-pin-"+r.name, r.head, r.resources, r.watches)
+		text, err := roleYAML("rollout-pin-"+r.name, r.head, r.resources, r.watches)
 		if err != nil {
 			return nil, err
 		}
@@ -30,7 +30,8 @@ func Roles() (map[string][]byte, error) {
 	return out, nil
 }
 
-// holdsCredentials: a TalosConfig has the cluster's client certificate in its status.
+// holdsCredentials reports whether a kind is secret. A TalosConfig has the cluster's client certificate
+// in its status.
 func holdsCredentials(r Resource) bool { return r.Kind == "Secret" || r.Kind == "TalosConfig" }
 
 const (
@@ -45,7 +46,7 @@ const (
 `
 )
 
-func role(name, head string, resources []Resource, watches bool) ([]byte, error) {
+func roleYAML(name, head string, resources []Resource, watches bool) ([]byte, error) {
 	r := rbac.ClusterRole{
 		TypeMeta:   metav1.TypeMeta{APIVersion: rbac.SchemeGroupVersion.String(), Kind: "ClusterRole"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin"}},

@@ -7,9 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Watch reads one cluster for a long time, in rounds. What a round lists or gets is kept and
-// watched, so that later rounds cost the server nothing. What may not be watched is read
-// again at each poll. Begin, Wait and Reset are called by one goroutine, between the rounds.
+// Watch serves a command that reads one cluster repeatedly, in rounds. What a round lists or gets is
+// cached and watched, so later rounds send no requests. What cannot be watched is read again at each
+// poll. One goroutine calls Begin, Wait and Reset, between the rounds.
 type Watch struct {
 	name   string
 	access func() Getter
@@ -21,14 +21,14 @@ type Watch struct {
 	cache *watchCache
 	// apis outlive a connection, because a server that is starting lists only some.
 	apis watchedAPIs
-	// begun is the start of the latest round, and polled that of the latest one that polled.
-	begun, polled time.Time
+	// roundStart is the start of the latest round, and lastPoll of the latest round that polled.
+	roundStart, lastPoll time.Time
 	// nextPoll is zero until the round that polled has ended.
 	nextPoll time.Time
 	polls    int
 }
 
-// Change tells that an object came, changed or went. Without a Name it stands for all objects
+// Change reports that an object was added, changed or deleted. Without a Name it stands for all objects
 // of the kind in the namespace, and the zero value for everything.
 type Change struct {
 	model.Reference
@@ -43,18 +43,17 @@ const (
 	shortestPause, longestPause = 250 * time.Millisecond, time.Second
 )
 
-// NewWatch prepares the access to the cluster of a context. Access is called for every
-// connection, and should load the kubeconfig again. Pause is the time from the end of a poll
-// to the next.
+// NewWatch returns a Watch for the kubeconfig context name. The access function is called for every
+// connection, and should reload the kubeconfig. The pause function returns the time between polls.
 func NewWatch(name string, access func() Getter, pause func(begun time.Time) time.Duration) *Watch {
 	return &Watch{name: name, access: access, pause: pause, wake: make(chan struct{}, 1)}
 }
 
-// Begin starts a round, and says what has changed since the one before. Until the next round,
-// the cluster answers as of now. After an error here or in the round, call Reset.
+// Begin starts a round, and returns what changed since the previous one. The Cluster shows one
+// consistent state until the next round. After an error here or in the round, call Reset.
 func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 	w.forgetWake()
-	w.begun = time.Now()
+	w.roundStart = time.Now()
 	if w.cache != nil && w.cache.overflowed() {
 		w.Reset()
 	}
@@ -62,18 +61,19 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 		return w.connect()
 	}
 	changes, broken := w.cache.applyEvents()
-	if broken || !w.begun.Before(w.nextPoll) {
-		w.polled, w.nextPoll = w.begun, time.Time{}
-		if err := w.cache.probe(ctx, w.begun); err != nil {
+	if broken || !w.roundStart.Before(w.nextPoll) {
+		w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
+		if err := w.cache.probe(ctx, w.roundStart); err != nil {
 			return nil, nil, err
 		}
-		changes = append(changes, w.cache.expire(ctx, w.begun)...)
-		if w.polls++; w.polls%pollsPerDiscovery == 0 {
-			differ, err := w.apis.renew(w.cache.cluster, w.begun)
+		changes = append(changes, w.cache.expire(ctx, w.roundStart)...)
+		w.polls++
+		if w.polls%pollsPerDiscovery == 0 {
+			apisChanged, err := w.apis.refresh(w.cache.cluster, w.roundStart)
 			if err != nil {
 				return nil, nil, err
 			}
-			if differ {
+			if apisChanged {
 				changes = append(changes, Change{})
 			}
 		}
@@ -82,16 +82,16 @@ func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
 }
 
 func (w *Watch) connect() (*Cluster, []Change, error) {
-	w.polled, w.nextPoll = w.begun, time.Time{}
+	w.lastPoll, w.nextPoll = w.roundStart, time.Time{}
 	cfg, err := w.access().ToRESTConfig()
 	if err != nil {
-		return nil, nil, unreachable(err)
+		return nil, nil, connectionError(err)
 	}
-	c, err := NewCluster(direct{cfg}, w.name)
+	c, err := NewCluster(uncachedGetter{cfg}, w.name)
 	if err != nil {
 		return nil, nil, err
 	}
-	if _, err := w.apis.renew(c, w.begun); err != nil {
+	if _, err := w.apis.refresh(c, w.roundStart); err != nil {
 		return nil, nil, err
 	}
 	if w.cache, err = newWatchCache(c, cfg, w.wake); err != nil {
@@ -103,10 +103,10 @@ func (w *Watch) connect() (*Cluster, []Change, error) {
 // Wait returns after an event, or when the next poll is due. It is false if the context has ended.
 func (w *Watch) Wait(ctx context.Context) bool {
 	if w.nextPoll.IsZero() {
-		w.nextPoll = time.Now().Add(w.pause(w.polled))
+		w.nextPoll = time.Now().Add(w.pause(w.lastPoll))
 	}
 	// Under a steady stream of events, long rounds get longer pauses.
-	pause := min(max(4*time.Since(w.begun), shortestPause), longestPause)
+	pause := min(max(4*time.Since(w.roundStart), shortestPause), longestPause)
 	poll := time.NewTimer(time.Until(w.nextPoll))
 	defer poll.Stop()
 	select {
@@ -128,7 +128,7 @@ func (w *Watch) Reset() {
 		w.cache.close()
 		w.cache = nil
 	}
-	w.forgetWake() // or a round that always fails would list everything again without a pause
+	w.forgetWake() // otherwise a round that always fails would repeat without a pause
 }
 
 func (w *Watch) forgetWake() {
@@ -146,8 +146,8 @@ func (w *Watch) Unwatched() []string {
 	return w.cache.unwatched()
 }
 
-// Failure is why the kinds of Unwatched cannot be watched. It prefers any other error to a
-// refusal, and is nil if the watches end without one.
+// Failure returns why the kinds of Unwatched cannot be watched. It prefers other errors to Forbidden,
+// and is nil if the watches ended without an error.
 func (w *Watch) Failure() error {
 	if w.cache == nil {
 		return nil
@@ -161,5 +161,5 @@ func (w *Watch) Throttled(atLeast time.Duration) []string {
 	if w.cache == nil {
 		return nil
 	}
-	return w.cache.throttledBefore(w.begun.Add(-atLeast))
+	return w.cache.throttledBefore(w.roundStart.Add(-atLeast))
 }

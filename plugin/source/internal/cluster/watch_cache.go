@@ -16,25 +16,27 @@ import (
 )
 
 const (
-	// longestRetry bounds the pause before a refused request is tried again. The pause is the
-	// age of the connection, because a server that is starting refuses everything.
+	// longestRetry limits the pause before a forbidden request is retried. The pause grows with the age
+	// of the connection, because a starting server refuses everything.
 	longestRetry = 5 * time.Minute
 	// maxEvents bounds the memory while the reader is blocked, for example on its output.
 	maxEvents = 50_000
-	// maxNamespaceWatches is in how many namespaces single objects of a kind are watched,
-	// before one watch of the whole cluster serves the others.
+	// maxNamespaceWatches limits the watches for single objects of one kind. Beyond it, one
+	// cluster-wide watch serves the other namespaces.
 	maxNamespaceWatches = 8
 	// maxFailures is after how many failures in a row a watch counts as impossible.
 	maxFailures = 3
 )
 
-// watchCache has what was read over one connection.
+// watchCache holds the lists (streams) and the single objects that were read over one connection, and
+// keeps them current with watches. The caller reads it in rounds, and events are applied between the
+// rounds.
 type watchCache struct {
 	cluster *Cluster
-	// watcher has no timeout for whole requests. Patience is that of the others, 0 for none.
-	watcher  *rest.RESTClient
-	patience time.Duration
-	wake     chan<- struct{}
+	// watcher is a client without a timeout. requestTimeout is that of other requests, or 0.
+	watcher        *rest.RESTClient
+	requestTimeout time.Duration
+	wake           chan<- struct{}
 
 	opened, nextRetry time.Time
 	// probed is when the server last showed that it is alive.
@@ -44,13 +46,13 @@ type watchCache struct {
 	// mu guards what the requests of a round share with each other, and with the watches.
 	mu      sync.Mutex
 	streams map[streamKey]*watchStream
-	singles map[singleKey]*single
+	singles map[singleKey]*singleObject
 	// forbidden are the watches that were refused since the last retry.
 	forbidden map[streamKey]bool
 	// failures counts the watches in a row that could not be opened, or ended early.
 	failures map[streamKey]int
-	// causes has the error with which each watch last failed, nil if it just ended.
-	causes map[streamKey]error
+	// lastErrors has the error with which each watch last failed, or nil if it ended without one.
+	lastErrors map[streamKey]error
 	// events wait for the next round, so that a round sees one state.
 	events []streamEvent
 }
@@ -59,8 +61,8 @@ type streamKey struct {
 	group, version, resource string
 	namespace, labels, name  string
 	metadata                 bool
-	// singles is true for a stream that keeps no objects, and only outdates single ones.
-	singles bool
+	// forSingles marks a stream that keeps no objects, and only invalidates single objects.
+	forSingles bool
 }
 
 // watchStream is a list that a watch keeps current.
@@ -75,10 +77,10 @@ type watchStream struct {
 	used time.Time
 	// stop is nil unless a watch runs.
 	stop context.CancelFunc
-	// throttled is since when the server has answered the watch with 429, nil if it does not.
-	throttled atomic.Pointer[time.Time]
-	// answer has the last error of the server, which an event clears.
-	answer atomic.Pointer[error]
+	// throttledSince is set while the server answers the watch with 429.
+	throttledSince atomic.Pointer[time.Time]
+	// serverError is the server's latest error. An event clears it.
+	serverError atomic.Pointer[error]
 }
 
 type singleKey struct {
@@ -86,8 +88,8 @@ type singleKey struct {
 	namespace, name string
 }
 
-// single is an object that was asked for by name. It is nil if absent or refused.
-type single struct {
+// singleObject is the result of a get. Its object is nil if it is absent or forbidden.
+type singleObject struct {
 	start  sync.Once
 	object *model.Object
 	err    error
@@ -99,12 +101,12 @@ func newWatchCache(c *Cluster, cfg *rest.Config, wake chan<- struct{}) (*watchCa
 	unlimited.Timeout = 0
 	watcher, err := rest.UnversionedRESTClientFor(unlimited)
 	if err != nil {
-		return nil, unreachable(err)
+		return nil, connectionError(err)
 	}
 	c.cache = &watchCache{
-		cluster: c, watcher: watcher, patience: cfg.Timeout, wake: wake, opened: time.Now(),
-		streams: map[streamKey]*watchStream{}, singles: map[singleKey]*single{}, forbidden: map[streamKey]bool{},
-		failures: map[streamKey]int{}, causes: map[streamKey]error{},
+		cluster: c, watcher: watcher, requestTimeout: cfg.Timeout, wake: wake, opened: time.Now(),
+		streams: map[streamKey]*watchStream{}, singles: map[singleKey]*singleObject{}, forbidden: map[streamKey]bool{},
+		failures: map[streamKey]int{}, lastErrors: map[streamKey]error{},
 	}
 	return c.cache, nil
 }
@@ -123,8 +125,8 @@ func (s *watchStream) end() {
 	}
 }
 
-// stream finds or adds one. The caller holds the lock.
-func (w *watchCache) stream(key streamKey, r Resource) *watchStream {
+// getOrAddStream also marks the stream as used. The caller holds the lock.
+func (w *watchCache) getOrAddStream(key streamKey, r Resource) *watchStream {
 	s := w.streams[key]
 	if s == nil {
 		s = &watchStream{key: key, resource: r}
@@ -137,13 +139,13 @@ func (w *watchCache) stream(key streamKey, r Resource) *watchStream {
 // list asks the server only the first time. The result must not be changed.
 func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]*model.Object, error) {
 	w.mu.Lock()
-	s := w.stream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, name: r.Suffices, metadata: r.Metadata}, r)
+	s := w.getOrAddStream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, name: r.Suffices, metadata: r.Metadata}, r)
 	w.mu.Unlock()
 	s.start.Do(func() {
 		var version string
-		if s.objects, version, s.err = w.cluster.listed(ctx, r, namespace); s.err == nil {
+		if s.objects, version, s.err = w.cluster.listFromServer(ctx, r, namespace); s.err == nil {
 			slices.SortFunc(s.objects, byName)
-			w.watch(ctx, s, version)
+			w.startWatch(ctx, s, version)
 		}
 	})
 	return s.objects, s.err
@@ -153,53 +155,54 @@ func byName(a, b *model.Object) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-// get asks the server again only after the object has changed. A watch of the metadata of
-// its kind tells that. It starts first, so that it misses no deletion.
+// get returns a single object, and fetches it again only after it has changed. A metadata watch of its
+// kind detects that. The watch starts first, so that it misses no deletion.
 func (w *watchCache) get(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
 	r.Metadata, r.Labels, r.Suffices = true, "", ""
 	w.mu.Lock()
-	s := w.stream(w.singlesKey(r, namespace), r)
+	s := w.getOrAddStream(w.singlesKey(r, namespace), r)
 	key := singleKey{s, namespace, name}
-	one := w.singles[key]
-	if one == nil {
-		one = &single{}
-		w.singles[key] = one
+	single := w.singles[key]
+	if single == nil {
+		single = &singleObject{}
+		w.singles[key] = single
 	}
-	one.used = s.used
+	single.used = s.used
 	w.mu.Unlock()
-	s.start.Do(func() { w.watch(ctx, s, anyVersion) })
-	one.start.Do(func() { one.object, one.err = w.cluster.fetch(ctx, r, namespace, name) })
-	return one.object, one.err
+	s.start.Do(func() { w.startWatch(ctx, s, anyVersion) })
+	single.start.Do(func() { single.object, single.err = w.cluster.fetch(ctx, r, namespace, name) })
+	return single.object, single.err
 }
 
 // singlesKey chooses the stream for the single objects of a namespace. The caller holds the lock.
 func (w *watchCache) singlesKey(r Resource, namespace string) streamKey {
-	everywhere := streamKey{group: r.Group, version: r.Version, resource: r.Name, metadata: true, singles: true}
-	own := everywhere
-	own.namespace = namespace
+	clusterWide := streamKey{group: r.Group, version: r.Version, resource: r.Name, metadata: true, forSingles: true}
+	namespaced := clusterWide
+	namespaced.namespace = namespace
 	switch {
-	case w.streams[own] != nil:
-		return own
-	case w.streams[everywhere] != nil:
-		return everywhere
+	case w.streams[namespaced] != nil:
+		return namespaced
+	case w.streams[clusterWide] != nil:
+		return clusterWide
 	}
-	others := 0
+	namespaceWatches := 0
 	for key := range w.streams {
-		if key.namespace = ""; key == everywhere {
-			others++
+		key.namespace = ""
+		if key == clusterWide {
+			namespaceWatches++
 		}
 	}
-	if others < maxNamespaceWatches {
-		return own
+	if namespaceWatches < maxNamespaceWatches {
+		return namespaced
 	}
-	return everywhere
+	return clusterWide
 }
 
 // queue keeps an event for the next round.
 func (w *watchCache) queue(e streamEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if e.stream.key.singles && e.object != nil && w.singles[e.single()] == nil {
+	if e.stream.key.forSingles && e.object != nil && w.singles[e.singleKey()] == nil {
 		return
 	}
 	if len(w.events) < maxEvents {
@@ -228,8 +231,8 @@ func (w *watchCache) applyEvents() (changes []Change, broken bool) {
 			e.stream.end()
 		case e.kind == watchFailed:
 			e.stream.end()
-		case e.stream.key.singles:
-			changes = append(changes, w.outdate(e)...)
+		case e.stream.key.forSingles:
+			changes = append(changes, w.invalidateSingle(e)...)
 		default:
 			changes = append(changes, e.stream.apply(e)...)
 		}
@@ -255,18 +258,18 @@ func (s *watchStream) apply(e streamEvent) []Change {
 	return changes
 }
 
-// outdate forgets a single object, unless the event tells what is known already.
-func (w *watchCache) outdate(e streamEvent) []Change {
-	one := w.singles[e.single()]
+// invalidateSingle drops the cached object of an event, unless the cache already has that state.
+func (w *watchCache) invalidateSingle(e streamEvent) []Change {
+	single := w.singles[e.singleKey()]
 	switch {
-	case one == nil, one.err != nil:
+	case single == nil, single.err != nil:
 		return nil
-	case e.kind == objectDeleted && one.object == nil:
+	case e.kind == objectDeleted && single.object == nil:
 		return nil
-	case e.kind != objectDeleted && one.object != nil && resourceVersion(one.object) == resourceVersion(e.object):
+	case e.kind != objectDeleted && single.object != nil && resourceVersion(single.object) == resourceVersion(e.object):
 		return nil
 	}
-	delete(w.singles, e.single())
+	delete(w.singles, e.singleKey())
 	return []Change{{e.object.Reference(), e.object}}
 }
 
@@ -274,7 +277,8 @@ func resourceVersion(o *model.Object) string { return o.Get("metadata", "resourc
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) }
 
-// expire forgets what no watch keeps current, and what nobody asks for any more.
+// expire drops the entries that no watch keeps current or that nobody uses any more. A refusal stays
+// cached until the next retry.
 func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 	retry := !now.Before(w.nextRetry)
 	if retry {
@@ -283,7 +287,7 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 	}
 	var changes []Change
 	for key, s := range w.streams {
-		keep := s.stop != nil || key.singles && w.forbidden[key]
+		keep := s.stop != nil || key.forSingles && w.forbidden[key]
 		if isRefusal(s.err) {
 			keep = !retry || w.stillRefused(ctx, s)
 		}
@@ -292,29 +296,31 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 		}
 		s.end()
 		delete(w.streams, key)
-		if !key.singles {
+		if !key.forSingles {
 			changes = append(changes, Change{Reference: model.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}})
 		}
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for key, one := range w.singles {
-		keep := one.err == nil && key.stream.stop != nil
-		if isRefusal(one.err) {
+	for key, single := range w.singles {
+		keep := single.err == nil && key.stream.stop != nil
+		if isRefusal(single.err) {
 			keep = !retry && w.streams[key.stream.key] == key.stream
 		}
-		if !keep || now.Sub(one.used) >= leaseTime {
+		if !keep || now.Sub(single.used) >= leaseTime {
 			delete(w.singles, key)
-			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, one.object})
+			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, single.object})
 		}
 	}
 	return changes
 }
 
-// stillRefused spares the reader a change for a kind that its role leaves out on purpose.
+// stillRefused repeats a refused list with limit 1. That avoids reporting a change at each retry for a
+// kind that the role omits on purpose.
 func (w *watchCache) stillRefused(ctx context.Context, s *watchStream) bool {
 	c := w.cluster
-	_, err := c.read(ctx, s.resource, selected(c.request(s.resource, s.key.namespace), s.resource).Param("limit", "1"))
+	_, err := c.read(ctx, s.resource, withSelectors(c.request(s.resource, s.key.namespace), s.resource).Param("limit", "1"))
 	return isRefusal(err)
 }
 
@@ -333,7 +339,7 @@ func (w *watchCache) failure() error {
 
 	var refusal error
 	for _, key := range keys {
-		switch err := w.causes[key]; {
+		switch err := w.lastErrors[key]; {
 		case apierrors.IsForbidden(err):
 			refusal = err
 		case err != nil:
@@ -343,17 +349,18 @@ func (w *watchCache) failure() error {
 	return refusal
 }
 
-// unwatchedKeys needs the lock.
+// unwatchedKeys returns the watches that are forbidden or keep failing. The caller holds the lock.
 func (w *watchCache) unwatchedKeys() []streamKey {
 	var keys []streamKey
 	for key := range w.forbidden {
-		if !key.singles {
+		if !key.forSingles {
 			keys = append(keys, key)
 		}
 	}
-	for key, one := range w.singles {
-		// A refused object is not polled. The core group has the kinds that no shipped role may watch.
-		if stream := key.stream.key; w.forbidden[stream] && one.err == nil && stream.group != "" {
+	for key, single := range w.singles {
+		// A forbidden object is not polled. Core kinds do not count, since our roles omit that watch on
+		// purpose.
+		if stream := key.stream.key; w.forbidden[stream] && single.err == nil && stream.group != "" {
 			keys = append(keys, stream)
 		}
 	}
@@ -371,7 +378,7 @@ func (w *watchCache) throttledBefore(at time.Time) []string {
 
 	var keys []streamKey
 	for key, s := range w.streams {
-		if since := s.throttled.Load(); since != nil && since.Before(at) {
+		if since := s.throttledSince.Load(); since != nil && since.Before(at) {
 			keys = append(keys, key)
 		}
 	}

@@ -12,21 +12,23 @@ import (
 // starting lists only some, and the pools of the others would seem to be deleted.
 const removalDelay = time.Minute
 
-// watchedAPIs follows what a cluster serves.
+// watchedAPIs tracks which APIs a cluster serves.
 type watchedAPIs struct {
-	known *discovered
+	known *apiDiscovery
 	// missingSince is zero while the server lists everything that is known.
 	missingSince time.Time
 }
 
-// renew asks the server again, and gives the cluster the APIs to use.
-func (a *watchedAPIs) renew(c *Cluster, now time.Time) (differ bool, err error) {
+// refresh repeats discovery, and reports whether the APIs changed. The cluster keeps the known APIs
+// until a missing one has been gone for removalDelay.
+func (a *watchedAPIs) refresh(c *Cluster, now time.Time) (changed bool, err error) {
 	if a.known == nil {
-		a.known = c.found
+		a.known = c.apis
 		return false, nil
 	}
-	a.known.client, c.found = c.found.client, a.known
-	fresh, err := a.known.again()
+	a.known.client = c.apis.client
+	c.apis = a.known
+	fresh, err := a.known.rediscover()
 	if err != nil {
 		a.missingSince = time.Time{}
 		return false, err
@@ -40,7 +42,8 @@ func (a *watchedAPIs) renew(c *Cluster, now time.Time) (differ bool, err error) 
 			return false, nil
 		}
 	}
-	a.known, c.found, a.missingSince = fresh, fresh, time.Time{}
+	a.known, c.apis = fresh, fresh
+	a.missingSince = time.Time{}
 	return !maps.Equal(before, after), nil
 }
 
@@ -53,9 +56,9 @@ func containsAll(set, part map[string]bool) bool {
 	return true
 }
 
-// again asks the server what was asked so far.
-func (d *discovered) again() (*discovered, error) {
-	fresh := &discovered{client: d.client}
+// rediscover fetches the group versions again that d has fetched.
+func (d *apiDiscovery) rediscover() (*apiDiscovery, error) {
+	fresh := &apiDiscovery{client: d.client}
 	for name, old := range d.groups {
 		g, err := fresh.group(name)
 		if err != nil {
@@ -73,8 +76,8 @@ func (d *discovered) again() (*discovered, error) {
 	return fresh, nil
 }
 
-// names has every version of a group, and the resources as far as they were asked for.
-func (d *discovered) names() map[string]bool {
+// names returns every "group/version", and "group/version/resource" for the fetched versions.
+func (d *apiDiscovery) names() map[string]bool {
 	out := map[string]bool{}
 	for name, g := range d.groups {
 		for _, version := range g.versions {
@@ -87,12 +90,12 @@ func (d *discovered) names() map[string]bool {
 	return out
 }
 
-// direct discovers APIs without a cache on disk.
-type direct struct{ cfg *rest.Config }
+// uncachedGetter is a Getter whose discovery has no cache on disk.
+type uncachedGetter struct{ cfg *rest.Config }
 
-func (d direct) ToRESTConfig() (*rest.Config, error) { return d.cfg, nil }
+func (d uncachedGetter) ToRESTConfig() (*rest.Config, error) { return d.cfg, nil }
 
-func (d direct) ToDiscoveryClient() (discovery.CachedDiscoveryInterface, error) {
+func (d uncachedGetter) ToDiscoveryClient() (discovery.CachedDiscoveryInterface, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(readerConfig(d.cfg))
 	if err != nil {
 		return nil, err

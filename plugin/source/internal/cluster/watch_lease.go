@@ -5,8 +5,8 @@ import "time"
 // leaseTime is how long something is kept after it was last asked for, or its lease renewed.
 const leaseTime = 5 * time.Minute
 
-// Lease names what a result was made from. While it is renewed, that stays watched, although
-// no round asks for it.
+// Lease lists the cache entries from which a result was computed. While it is renewed, they stay
+// watched even if no round reads them.
 type Lease struct {
 	cache   *watchCache
 	streams []streamKey
@@ -14,7 +14,8 @@ type Lease struct {
 	renewed time.Time
 }
 
-// Lease has what was asked for since a time of the current round. It ends with the connection.
+// Lease returns a lease on the entries used since a time in the current round. It ends with the
+// connection.
 func (w *Watch) Lease(since time.Time) *Lease {
 	l := &Lease{cache: w.cache}
 	w.cache.mu.Lock()
@@ -24,15 +25,16 @@ func (w *Watch) Lease(since time.Time) *Lease {
 			l.streams = append(l.streams, key)
 		}
 	}
-	for key, one := range w.cache.singles {
-		if !one.used.Before(since) {
+	for key, single := range w.cache.singles {
+		if !single.used.Before(since) {
 			l.singles = append(l.singles, key)
 		}
 	}
 	return l
 }
 
-// Renew is called before Begin. Many results can share a lease: only the first call with a time works.
+// Renew marks the entries as used. Call it before Begin. Results can share a lease: further calls with
+// the same time do nothing.
 func (l *Lease) Renew(now time.Time) {
 	if l.renewed.Equal(now) {
 		return
@@ -46,8 +48,8 @@ func (l *Lease) Renew(now time.Time) {
 		}
 	}
 	for _, key := range l.singles {
-		if one := l.cache.singles[key]; one != nil {
-			one.used = now
+		if single := l.cache.singles[key]; single != nil {
+			single.used = now
 		}
 	}
 }

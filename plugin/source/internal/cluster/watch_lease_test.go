@@ -10,13 +10,13 @@ import (
 )
 
 func TestOnlyARenewedLeaseKeepsAWatch(t *testing.T) {
-	cache := &watchCache{streams: map[streamKey]*watchStream{}, singles: map[singleKey]*single{}}
+	cache := &watchCache{streams: map[streamKey]*watchStream{}, singles: map[singleKey]*singleObject{}}
 	ask := func(namespace string, at time.Time) {
 		for _, singles := range []bool{false, true} {
-			key := streamKey{namespace: namespace, singles: singles}
+			key := streamKey{namespace: namespace, forSingles: singles}
 			cache.streams[key] = &watchStream{key: key, used: at, stop: func() {}}
 			if singles {
-				cache.singles[singleKey{cache.streams[key], namespace, "one"}] = &single{used: at}
+				cache.singles[singleKey{cache.streams[key], namespace, "one"}] = &singleObject{used: at}
 			}
 		}
 	}

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// probeTime is how long the server gets for a sign of life under the usual request timeout
-	// of a minute. A longer one raises it in proportion.
-	probeTime = 5 * time.Second
+	// probeTimeout applies with the usual request timeout of a minute. A longer one raises it in
+	// proportion.
+	probeTimeout = 5 * time.Second
 	// probePause spares the server under a very short interval.
 	probePause = time.Second
 )
@@ -21,7 +21,7 @@ func (w *watchCache) probe(ctx context.Context, now time.Time) error {
 	if now.Sub(w.probed) < probePause {
 		return nil
 	}
-	limit := probeTime * max(1, w.patience/time.Minute)
+	limit := probeTimeout * max(1, w.requestTimeout/time.Minute)
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 

@@ -27,9 +27,10 @@ type streamEventKind int
 const (
 	objectChanged streamEventKind = iota
 	objectDeleted
-	// watchBroke is the end of a watch that worked: the list is read again at once.
+	// watchBroke is the end of a watch that worked. The list is read again at once.
 	watchBroke
-	// watchFailed is the end of one that had just begun, or keeps ending: the list is read at the next poll.
+	// watchFailed is the end of a watch that had just begun, or keeps ending. The list is read at the
+	// next poll.
 	watchFailed
 )
 
@@ -40,41 +41,43 @@ type streamEvent struct {
 	object *model.Object
 }
 
-func (e streamEvent) single() singleKey {
+func (e streamEvent) singleKey() singleKey {
 	return singleKey{e.stream, e.object.Namespace, e.object.Name}
 }
 
 const (
 	metadataItem = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
-	// watchTime is after how long the server ends the first request. The reflector sets that of later ones.
-	watchTime = 5 * time.Minute
+	// firstWatchTimeout is the timeout of the first watch request. The reflector sets later ones.
+	firstWatchTimeout = 5 * time.Minute
 	// steadyTime is how long a watch must last to count as working.
 	steadyTime = time.Minute
-	// throttleTime is how long the objects may grow old while the server answers with 429.
-	throttleTime = 2 * time.Minute
+	// maxThrottleTime is how long a watch is retried while the server answers with 429.
+	maxThrottleTime = 2 * time.Minute
 	// anyVersion starts a watch at whatever the server's cache has. Without a version, the server
 	// first waits for that cache to be current, which times out on old releases of etcd.
 	anyVersion = "0"
 )
 
-// watch follows a stream from a resource version on. If that fails, the stream is polled.
-func (w *watchCache) watch(round context.Context, s *watchStream, version string) {
+// startWatch watches a stream from a resource version on, beyond the current round. If that fails, the
+// stream is polled.
+func (w *watchCache) startWatch(round context.Context, s *watchStream, version string) {
 	w.mu.Lock()
 	forbidden := w.forbidden[s.key]
 	w.mu.Unlock()
 	if forbidden {
 		return
 	}
+	// The end of the round cancels only the opening of the watch.
 	ctx, stop := context.WithCancel(logr.NewContext(context.WithoutCancel(round), logr.Discard()))
-	interrupt := context.AfterFunc(round, stop)
-	first, err := w.open(ctx, s, version, watchTime)
-	interrupt()
+	detachFromRound := context.AfterFunc(round, stop)
+	first, err := w.open(ctx, s, version, firstWatchTimeout)
+	detachFromRound()
 
 	// A list can be resumed at its version. Single objects have none, so a deletion could be missed.
-	resumable := apierrors.IsTooManyRequests(err) && !s.key.singles
+	resumable := apierrors.IsTooManyRequests(err) && !s.key.forSingles
 	if err != nil && !resumable {
 		stop()
-		w.noteRefusal(s.key, err)
+		w.recordOpenError(s.key, err)
 		return
 	}
 
@@ -84,19 +87,18 @@ func (w *watchCache) watch(round context.Context, s *watchStream, version string
 			defer first.Stop()
 		}
 		begun := time.Now()
-		// Whatever ended the watch, the next list either cures it or reports it.
+		// The next list either recovers from the error or reports it.
 		_ = cache.NewReflector(w.listWatch(s, version, first), &watchedObject{}, eventStore{w, s}, 0).ListAndWatchWithContext(ctx)
 		if ctx.Err() == nil {
-			w.queue(streamEvent{stream: s, kind: w.noteEnd(s, time.Since(begun))})
+			w.queue(streamEvent{stream: s, kind: w.recordEnd(s, time.Since(begun))})
 		}
 	})
 }
 
-// noteRefusal records a watch that could not be opened.
-func (w *watchCache) noteRefusal(key streamKey, err error) {
+func (w *watchCache) recordOpenError(key streamKey, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.causes[key] = err
+	w.lastErrors[key] = err
 	if apierrors.IsForbidden(err) || apierrors.IsMethodNotSupported(err) {
 		w.forbidden[key] = true
 	} else {
@@ -104,15 +106,15 @@ func (w *watchCache) noteRefusal(key streamKey, err error) {
 	}
 }
 
-// noteEnd records the end of a watch, and says what sort of end it is.
-func (w *watchCache) noteEnd(s *watchStream, lasted time.Duration) streamEventKind {
+// recordEnd records the end of a watch, and returns watchBroke or watchFailed.
+func (w *watchCache) recordEnd(s *watchStream, lasted time.Duration) streamEventKind {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	key := s.key
-	delete(w.causes, key)
-	if answer := s.answer.Load(); answer != nil {
-		w.causes[key] = *answer
+	delete(w.lastErrors, key)
+	if answer := s.serverError.Load(); answer != nil {
+		w.lastErrors[key] = *answer
 	}
 
 	if lasted >= steadyTime {
@@ -127,11 +129,11 @@ func (w *watchCache) noteEnd(s *watchStream, lasted time.Duration) streamEventKi
 	return watchBroke
 }
 
-// listWatch gives the reflector a list that was read already, since its errors belong to the
-// round. The first watch is open already, unless it is nil.
+// listWatch returns the reflector's source. Its list is empty, because the round has read the real one
+// and handled its errors. first is the watch that is already open, or nil.
 func (w *watchCache) listWatch(s *watchStream, version string, first watch.Interface) cache.ListerWatcher {
-	r := &renewal{cache: w, stream: s, first: first}
-	return listedFirst{&cache.ListWatch{
+	r := &watchOpener{cache: w, stream: s, first: first}
+	return withoutWatchList{&cache.ListWatch{
 		ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
 			return &metav1.List{ListMeta: metav1.ListMeta{ResourceVersion: version}}, nil
 		},
@@ -139,23 +141,23 @@ func (w *watchCache) listWatch(s *watchStream, version string, first watch.Inter
 	}}
 }
 
-// renewal opens the successive watch requests of a stream.
-type renewal struct {
+// watchOpener opens the successive watch requests of a stream.
+type watchOpener struct {
 	cache  *watchCache
 	stream *watchStream
 	first  watch.Interface
 }
 
-func (r *renewal) next(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
+func (r *watchOpener) next(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
 	if open := r.first; open != nil {
 		r.first = nil
 		return open, nil
 	}
 
-	// The reflector would back off for ever, while the objects grow old. Without a version to
-	// resume at, it could also miss a deletion.
-	if since := r.stream.throttled.Load(); since != nil {
-		if time.Since(*since) >= throttleTime || options.ResourceVersion == anyVersion {
+	// Give up after throttling: the reflector would back off for ever while the objects go stale.
+	// Without a version to resume at, it could also miss a deletion.
+	if since := r.stream.throttledSince.Load(); since != nil {
+		if time.Since(*since) >= maxThrottleTime || options.ResourceVersion == anyVersion {
 			return nil, errThrottled
 		}
 	}
@@ -164,36 +166,35 @@ func (r *renewal) next(ctx context.Context, options metav1.ListOptions) (watch.I
 	if err == nil || apierrors.IsTooManyRequests(err) {
 		return next, err // after 429, the reflector backs off and resumes at the same version
 	}
-	// Without its type, the error ends the reflector.
+	// Drop the error's type, so that the reflector ends instead of retrying.
 	return nil, errors.New(err.Error())
 }
 
 var errThrottled = errors.New("the server keeps answering the watch with 429")
 
-// noteAnswer records the server's error, and whether it throttles the watch. It can say so as
-// the status of the request, or as an event.
-func (s *watchStream) noteAnswer(err error) {
-	s.answer.Store(&err)
+// recordServerError stores the error of a request or of an error event, and tracks throttling.
+func (s *watchStream) recordServerError(err error) {
+	s.serverError.Store(&err)
 	if !apierrors.IsTooManyRequests(err) {
-		s.throttled.Store(nil)
+		s.throttledSince.Store(nil)
 		return
 	}
 	now := time.Now()
-	s.throttled.CompareAndSwap(nil, &now)
+	s.throttledSince.CompareAndSwap(nil, &now)
 }
 
-type listedFirst struct{ *cache.ListWatch }
+type withoutWatchList struct{ *cache.ListWatch }
 
 // IsWatchListSemanticsUnSupported keeps the reflector from streaming the list again.
-func (listedFirst) IsWatchListSemanticsUnSupported() bool { return true }
+func (withoutWatchList) IsWatchListSemanticsUnSupported() bool { return true }
 
 // open makes one watch request. The request timeout applies only until the server answers.
 func (w *watchCache) open(ctx context.Context, s *watchStream, version string, limit time.Duration) (watch.Interface, error) {
 	ctx, cancel := context.WithTimeout(ctx, limit+time.Minute) // a connection can die without a sign
-	if w.patience > 0 {
-		defer time.AfterFunc(w.patience, cancel).Stop()
+	if w.requestTimeout > 0 {
+		defer time.AfterFunc(w.requestTimeout, cancel).Stop()
 	}
-	req := selected(w.watcher.Get().AbsPath(resourcePath(s.resource, s.key.namespace)), s.resource).
+	req := withSelectors(w.watcher.Get().AbsPath(resourcePath(s.resource, s.key.namespace)), s.resource).
 		Param("watch", "true").Param("allowWatchBookmarks", "true").Param("timeoutSeconds", strconv.Itoa(int(limit.Seconds()))).
 		SetHeader("Accept", "application/json")
 	if s.resource.Metadata {
@@ -203,14 +204,14 @@ func (w *watchCache) open(ctx context.Context, s *watchStream, version string, l
 	body, err := req.Stream(ctx)
 	if err != nil {
 		cancel()
-		s.noteAnswer(err)
+		s.recordServerError(err)
 		return nil, err
 	}
 	decoder := &eventDecoder{cluster: w.cluster, stream: s, body: body, json: json.NewDecoder(body), cancel: cancel}
 	return watch.NewStreamWatcherWithLogger(logr.Discard(), decoder, apierrors.NewClientErrorReporter(http.StatusInternalServerError, "GET", "ClientWatchDecoding")), nil
 }
 
-// watchedObject shows the reflector the resource version of a trimmed object.
+// watchedObject wraps a trimmed object for the reflector, which needs its resource version.
 type watchedObject struct {
 	metav1.PartialObjectMetadata
 	object *model.Object
@@ -238,15 +239,15 @@ func (d *eventDecoder) Decode() (watch.EventType, runtime.Object, error) {
 	case watch.Error:
 		status := &metav1.Status{}
 		err := json.Unmarshal(event.Object, status)
-		d.stream.noteAnswer(apierrors.FromObject(status))
+		d.stream.recordServerError(apierrors.FromObject(status))
 		return event.Type, status, err
 	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
-		d.stream.noteAnswer(nil)
-		v, err := parseAnswer(d.stream.resource, event.Object)
+		d.stream.recordServerError(nil)
+		v, err := parseResponse(d.stream.resource, event.Object)
 		if err != nil {
 			return "", nil, err
 		}
-		out := &watchedObject{object: d.cluster.object(d.stream.resource, v, &d.shapes)}
+		out := &watchedObject{object: d.cluster.newObject(d.stream.resource, v, &d.shapes)}
 		out.ResourceVersion = resourceVersion(out.object)
 		return event.Type, out, nil
 	}

@@ -26,35 +26,35 @@ func TestThrottlingByEventsEndsTheWatch(t *testing.T) {
 			require.NoError(t, err)
 		}
 		renew := func(version string) error {
-			_, err := (&renewal{stream: s}).next(t.Context(), metav1.ListOptions{ResourceVersion: version})
+			_, err := (&watchOpener{stream: s}).next(t.Context(), metav1.ListOptions{ResourceVersion: version})
 			return err
 		}
 
 		receive(throttled)
 		require.ErrorIs(t, renew(anyVersion), errThrottled, "there is no version to resume at")
 
-		time.Sleep(throttleTime)
+		time.Sleep(maxThrottleTime)
 		receive(throttled)
 		require.ErrorIs(t, renew("7"), errThrottled)
 
 		receive(bookmark)
-		require.Nil(t, s.throttled.Load())
+		require.Nil(t, s.throttledSince.Load())
 	})
 }
 
 func TestThrottledKindsAreNamed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &watchStream{}
-		w := &Watch{begun: time.Now(), cache: &watchCache{streams: map[streamKey]*watchStream{{resource: "events"}: s, {resource: "nodes"}: {}}}}
-		s.noteAnswer(apierrors.NewTooManyRequests("", 0))
+		w := &Watch{roundStart: time.Now(), cache: &watchCache{streams: map[streamKey]*watchStream{{resource: "events"}: s, {resource: "nodes"}: {}}}}
+		s.recordServerError(apierrors.NewTooManyRequests("", 0))
 		require.Empty(t, w.Throttled(0), "this round has listed the objects")
 
 		time.Sleep(time.Second)
-		w.begun = time.Now()
+		w.roundStart = time.Now()
 		require.Equal(t, []string{"events"}, w.Throttled(0))
 		require.Empty(t, w.Throttled(time.Minute))
 
-		s.noteAnswer(nil)
+		s.recordServerError(nil)
 		require.Empty(t, w.Throttled(0))
 	})
 }

@@ -18,9 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// tar reads the members of an archive as they come.
-func (r *Reader) tar(ctx context.Context, e entry, in stream) error {
-	e.noteArchive()
+func (r *Reader) readTar(ctx context.Context, e entry, in stream) error {
+	e.markAsArchive()
 	tr := tar.NewReader(in)
 	for {
 		h, err := tr.Next()
@@ -34,7 +33,7 @@ func (r *Reader) tar(ctx context.Context, e entry, in stream) error {
 		case tar.TypeDir, tar.TypeXGlobalHeader:
 			continue
 		case tar.TypeReg:
-			err = r.member(ctx, e, h.Name, func() (io.ReadCloser, error) { return io.NopCloser(tr), nil }, &packing{})
+			err = r.readMember(ctx, e, h.Name, func() (io.ReadCloser, error) { return io.NopCloser(tr), nil }, &compression{})
 		default:
 			r.Skipped++ // links and devices
 		}
@@ -44,11 +43,10 @@ func (r *Reader) tar(ctx context.Context, e entry, in stream) error {
 	}
 }
 
-// zip reads the members of an archive in the order of its directory, which is
-// at its end: what cannot be read at any place is read into memory.
-func (r *Reader) zip(ctx context.Context, e entry, in stream) error {
-	e.noteArchive()
-	at, size, err := r.seekable(in)
+// readZip reads the members of a zip archive, in the order of its directory.
+func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
+	e.markAsArchive()
+	at, size, err := r.readerAt(in)
 	if err != nil {
 		return err
 	}
@@ -56,7 +54,7 @@ func (r *Reader) zip(ctx context.Context, e entry, in stream) error {
 	if err != nil {
 		return err
 	}
-	pack := &packing{size: func() int64 { return size }}
+	pack := &compression{packedSize: func() int64 { return size }}
 	for _, f := range zr.File {
 		switch {
 		case f.FileInfo().IsDir():
@@ -65,22 +63,22 @@ func (r *Reader) zip(ctx context.Context, e entry, in stream) error {
 			r.Skipped++
 			continue
 		}
-		if err := r.member(ctx, e, f.Name, f.Open, pack); err != nil {
+		if err := r.readMember(ctx, e, f.Name, f.Open, pack); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// noteArchive records that a named input is an archive.
-func (e entry) noteArchive() {
+// markAsArchive records that a named input is an archive.
+func (e entry) markAsArchive() {
 	if e.named && e.source != nil {
 		e.source.Form = pipeline.ArchiveFile
 	}
 }
 
-// seekable is a stream as something that can be read at any place.
-func (r *Reader) seekable(in stream) (io.ReaderAt, int64, error) {
+// readerAt gives random access to a stream. Anything but a regular file is read into memory.
+func (r *Reader) readerAt(in stream) (io.ReaderAt, int64, error) {
 	if f, ok := in.source.(fs.File); ok {
 		info, err := f.Stat()
 		if at, ok := f.(io.ReaderAt); ok && err == nil && info.Mode().IsRegular() {
@@ -95,31 +93,31 @@ func (r *Reader) seekable(in stream) (io.ReaderAt, int64, error) {
 	return bytes.NewReader(data), int64(len(data)), err
 }
 
-// member reads one file of an archive. Nothing is ever written, but a name
-// that leads out of the archive is a sign of an attack.
-func (r *Reader) member(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), pack *packing) error {
+// readMember reads one file of the archive e. Nothing is extracted to disk, but a path outside the
+// archive is still refused as a sign of an attack.
+func (r *Reader) readMember(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), pack *compression) error {
 	clean := path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	switch {
 	case path.IsAbs(clean) || clean == ".." || strings.HasPrefix(clean, "../"):
 		return errors.New("an archive entry has a path outside the archive")
-	case hiddenPath(clean) || Ignored(r.Ignore, clean):
+	case isHiddenPath(clean) || Ignored(r.Ignore, clean):
 		r.Skipped++
 		return nil
 	}
-	if e.named && discover.IsMarker(clean) { // not every marker is named like a manifest
+	if e.named && discover.IsMarker(clean) { // a kustomization or chart, which may have any file extension
 		r.Unrendered = true
 		if e.source != nil {
 			e.source.Unrendered = true
 		}
 	}
-	if !readable(clean) {
+	if !hasInputExtension(clean) {
 		r.Skipped++
 		return nil
 	}
-	m := entry{name: e.name + "!/" + clean, called: clean, level: e.level, source: e.source}
-	return r.open(ctx, m, open, pack)
+	m := entry{name: e.name + "!/" + clean, baseName: clean, level: e.level, source: e.source}
+	return r.readEntry(ctx, m, open, pack)
 }
 
-func hiddenPath(name string) bool {
+func isHiddenPath(name string) bool {
 	return slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
 }

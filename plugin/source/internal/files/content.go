@@ -15,32 +15,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// stream is content on its way from a file or out of an archive.
+// stream is the buffered content of a file or an archive member.
 type stream struct {
 	*bufio.Reader
-	// count knows how much was read.
-	count *meter
+	// meter counts the bytes read.
+	meter *meter
 	// source is the file itself, unless something was unpacked.
 	source io.Reader
 }
 
-// stream makes a buffered stream; done takes its buffer back.
-func (r *Reader) stream(m *meter, source io.Reader) stream {
-	if n := len(r.spare); n > 0 {
-		buf := r.spare[n-1]
-		r.spare = r.spare[:n-1]
+// newStream reuses a buffer that release has returned.
+func (r *Reader) newStream(m *meter, source io.Reader) stream {
+	if n := len(r.spareBuffers); n > 0 {
+		buf := r.spareBuffers[n-1]
+		r.spareBuffers = r.spareBuffers[:n-1]
 		buf.Reset(m)
 		return stream{buf, m, source}
 	}
 	return stream{bufio.NewReaderSize(m, yamlscan.ReadSize), m, source}
 }
 
-func (r *Reader) done(s stream) {
+func (r *Reader) release(s stream) {
 	s.Reset(nil)
-	r.spare = append(r.spare, s.Reader)
+	r.spareBuffers = append(r.spareBuffers, s.Reader)
 }
 
-// head returns the first bytes without taking them.
+// head returns the first bytes without consuming them.
 func (s stream) head() ([]byte, error) {
 	head, err := s.Peek(512)
 	if errors.Is(err, io.EOF) {
@@ -49,43 +49,43 @@ func (s stream) head() ([]byte, error) {
 	return head, err
 }
 
-// content reads a stream as what its first bytes say; names only decide
-// whether something is read.
-func (r *Reader) content(ctx context.Context, e entry, in stream) error {
+// readContent reads a stream in the format that its first bytes show.
+func (r *Reader) readContent(ctx context.Context, e entry, in stream) error {
 	head, err := in.head()
 	if err != nil {
 		return err
 	}
-	format := sniff(head, e.called)
-	if format.archive() && e.level >= r.Limits.ArchiveLevels {
+	format := detectFormat(head, e.baseName)
+	if format.isArchive() && e.level >= r.Limits.ArchiveLevels {
 		r.Skipped++
 		return nil
 	}
 	switch format {
 	case formatGzip:
-		return r.gzip(ctx, e, in)
+		return r.readGzip(ctx, e, in)
 	case formatTar:
 		e.level++
-		return r.tar(ctx, e, in)
+		return r.readTar(ctx, e, in)
 	case formatZip:
 		e.level++
-		return r.zip(ctx, e, in)
+		return r.readZip(ctx, e, in)
 	case formatUnknown:
 		return errors.New("the archive format does not match the file extension")
 	}
 
 	switch {
 	case !r.Verbatim:
-		return r.text(ctx, e, in.Reader)
+		return r.sendText(ctx, e, in.Reader)
 	case format == formatUTF16:
-		return r.out.Send(ctx, r.file(e), inputfile.FromUTF16(in))
+		return r.out.Send(ctx, r.newFile(e), inputfile.FromUTF16(in))
 	}
-	return r.out.Send(ctx, r.file(e), in.Reader)
+	return r.out.Send(ctx, r.newFile(e), in.Reader)
 }
 
-// text sends manifests or a dump, which may be the redirected output of a command.
-func (r *Reader) text(ctx context.Context, e entry, in io.Reader) error {
-	f := r.file(e)
+// sendText sends manifests that may be the redirected output of a command, and so may contain its
+// warnings or errors.
+func (r *Reader) sendText(ctx context.Context, e entry, in io.Reader) error {
+	f := r.newFile(e)
 	f.Messages = yamlscan.RefuseErrors
 	if f.Found {
 		f.Messages = yamlscan.SkipWarnings
@@ -94,7 +94,7 @@ func (r *Reader) text(ctx context.Context, e entry, in io.Reader) error {
 	text, err := inputfile.Decode(in)
 	switch {
 	case f.Found && errors.Is(err, inputfile.ErrErrorMessage):
-		// A repository may have any text, so the command decides what the loss means.
+		// A repository may contain any text, so only record it. The command decides whether it matters.
 		r.Inputs = append(r.Inputs, &coverage.Input{Name: f.Name, Content: coverage.ErrorMessage})
 	case err != nil:
 		return err
@@ -107,32 +107,33 @@ func (r *Reader) text(ctx context.Context, e entry, in io.Reader) error {
 	return r.out.Send(ctx, f, text)
 }
 
-// gzip reads a compressed file or, as one level, a compressed tar archive.
-func (r *Reader) gzip(ctx context.Context, e entry, in stream) error {
+// readGzip reads a compressed file. A compressed tar archive counts as one level.
+func (r *Reader) readGzip(ctx context.Context, e entry, in stream) error {
 	zr, err := gzip.NewReader(in)
 	if err != nil {
 		return err
 	}
-	out := r.stream(r.measured(zr, &packing{size: func() int64 { return in.count.n }}), nil)
-	defer r.done(out)
+	out := r.newStream(r.newMeter(zr, &compression{packedSize: func() int64 { return in.meter.n }}), nil)
+	defer r.release(out)
 	head, err := out.head()
 	if err != nil {
 		return err
 	}
-	e.called, e.level = input.UnzippedName(e.called), e.level+1
+	e.baseName = input.UnzippedName(e.baseName)
+	e.level++
 	switch {
-	case sniff(head, e.called) == formatTar:
-		return r.tar(ctx, e, out)
-	case !e.named && !readable(e.called):
+	case detectFormat(head, e.baseName) == formatTar:
+		return r.readTar(ctx, e, out)
+	case !e.named && !hasInputExtension(e.baseName):
 		r.Skipped++
 		return nil
 	}
-	return r.content(ctx, e, out)
+	return r.readContent(ctx, e, out)
 }
 
 // IsText reports whether the content of a file is neither an archive nor in UTF-16.
 func IsText(name string, content []byte) bool {
-	return sniff(content[:min(len(content), 512)], name) == formatText
+	return detectFormat(content[:min(len(content), 512)], name) == formatText
 }
 
 type format int
@@ -146,11 +147,10 @@ const (
 	formatUnknown
 )
 
-func (f format) archive() bool { return f == formatGzip || f == formatTar || f == formatZip }
+func (f format) isArchive() bool { return f == formatGzip || f == formatTar || f == formatZip }
 
-// sniff tells the format from the first bytes, and from the name where they
-// do not tell. UTF-16 is what some shells of Windows write.
-func sniff(head []byte, name string) format {
+// detectFormat uses the first bytes, and else the name. Some Windows shells write UTF-16.
+func detectFormat(head []byte, name string) format {
 	switch {
 	case bytes.HasPrefix(head, []byte{0x1f, 0x8b}):
 		return formatGzip

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// revisions reads paths at a git revision, through the git program, until the context ends.
+// revisions opens one git revision in each repository that a path belongs to.
 type revisions struct {
 	ref  string
 	open map[string]*revision.Tree
@@ -23,12 +23,12 @@ type revisions struct {
 // context ends. It also returns the path from the root of the repository.
 func InRevision(ctx context.Context, ref, name string) (*revision.Tree, string, error) {
 	revs := &revisions{ref: ref, open: map[string]*revision.Tree{}}
-	return revs.at(ctx, name)
+	return revs.locate(ctx, name)
 }
 
-// at finds a path of the working tree, which need not exist there any more, in
-// its repository: the revision, and the path from the root of the repository.
-func (r *revisions) at(ctx context.Context, name string) (*revision.Tree, string, error) {
+// locate returns the revision of the repository around a path, and the path from that repository's
+// root. The path need not exist in the working tree.
+func (r *revisions) locate(ctx context.Context, name string) (*revision.Tree, string, error) {
 	dir, rest, err := ExistingDir(name)
 	if err != nil {
 		return nil, "", err

@@ -17,65 +17,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// revision reads everything that the options name at a revision. A path that
-// the revision does not have held nothing then.
-func (r *Reader) revision(ctx context.Context) error {
+// readAtRevision reads the named paths at a git revision. A path that the revision lacks counts as
+// empty.
+func (r *Reader) readAtRevision(ctx context.Context) error {
 	ctx, done := context.WithCancel(ctx)
 	defer done()
 	revs := &revisions{ref: r.Revision, open: map[string]*revision.Tree{}}
 	for _, name := range r.Filenames {
-		if err := r.pathAt(ctx, revs, name); err != nil {
+		if err := r.readPathAt(ctx, revs, name); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (r *Reader) pathAt(ctx context.Context, revs *revisions, name string) error {
+func (r *Reader) readPathAt(ctx context.Context, revs *revisions, name string) error {
 	if name == input.Stdin {
-		return r.fail(ctx, entry{name: name, named: true}, errors.New("has no revisions"))
+		return r.sendError(ctx, entry{name: name, named: true}, errors.New("has no revisions"))
 	}
-	rev, inside, err := revs.at(ctx, name)
+	rev, repoPath, err := revs.locate(ctx, name)
 	if err != nil {
-		return r.fail(ctx, entry{name: name, named: true}, err)
+		return r.sendError(ctx, entry{name: name, named: true}, err)
 	}
-	shown := path.Clean(filepath.ToSlash(name))
-	_, err = rev.Stat(orDot(inside))
-	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(inside, "*?[{") {
-		return r.globAt(ctx, rev, shown, inside)
+	displayName := path.Clean(filepath.ToSlash(name))
+	_, err = rev.Stat(orDot(repoPath))
+	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(repoPath, "*?[{") {
+		return r.readGlobAt(ctx, rev, displayName, repoPath)
 	}
-	return r.insideRevision(ctx, rev, shown, inside)
+	return r.readTreePath(ctx, rev, displayName, repoPath)
 }
 
-// insideRevision reads a path of a revision, which is shown as the user named it.
-func (r *Reader) insideRevision(ctx context.Context, rev *revision.Tree, shown, inside string) error {
-	e := entry{name: r.Revision + ":" + shown, called: inside, named: true}
-	info, err := rev.Stat(orDot(inside))
+// readTreePath reads a file or folder of a revision. displayName is the path as the user wrote it.
+func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayName, repoPath string) error {
+	e := entry{name: r.Revision + ":" + displayName, baseName: repoPath, named: true}
+	info, err := rev.Stat(orDot(repoPath))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		klog.V(1).InfoS("not in the revision", "path", shown, "revision", r.Revision)
+		klog.V(1).InfoS("not in the revision", "path", displayName, "revision", r.Revision)
 		return nil
 	case err != nil:
-		return r.fail(ctx, e, err)
+		return r.sendError(ctx, e, err)
 	case info.IsDir():
-		return r.folder(ctx, r.Revision+":"+inFolder(shown), subtree{rev.Confine(orDot(inside)), inside})
+		return r.readFS(ctx, r.Revision+":"+folderPrefix(displayName), subtree{rev.Confine(orDot(repoPath)), repoPath})
 	}
-	return r.open(ctx, e, func() (io.ReadCloser, error) { return rev.Open(inside) }, nil)
+	return r.readEntry(ctx, e, func() (io.ReadCloser, error) { return rev.Open(repoPath) }, nil)
 }
 
-// globAt reads what matches in the revision. The names keep the beginning that
-// the user wrote.
-func (r *Reader) globAt(ctx context.Context, rev *revision.Tree, shown, pattern string) error {
+// readGlobAt reads the matches of a pattern in a revision. Their names keep the prefix that the user
+// wrote.
+func (r *Reader) readGlobAt(ctx context.Context, rev *revision.Tree, displayName, pattern string) error {
 	matches, err := doublestar.Glob(rev, pattern, doublestar.WithNoHidden())
 	if err != nil {
-		return r.fail(ctx, entry{name: shown, named: true}, err)
+		return r.sendError(ctx, entry{name: displayName, named: true}, err)
 	}
 	slices.Sort(matches)
-	written, _ := doublestar.SplitPattern(shown)
+	written, _ := doublestar.SplitPattern(displayName)
 	base, _ := doublestar.SplitPattern(pattern)
 	for _, m := range matches {
 		name := path.Join(written, strings.TrimPrefix(strings.TrimPrefix(m, base), "/"))
-		if err := r.insideRevision(ctx, rev, name, m); err != nil {
+		if err := r.readTreePath(ctx, rev, name, m); err != nil {
 			return err
 		}
 	}
@@ -94,7 +94,7 @@ func (s subtree) ReadDir(name string) ([]fs.DirEntry, error) {
 	return s.tree.ReadDir(path.Join(s.dir, name))
 }
 
-// orDot is the name of a directory in package fs.
+// orDot returns "." for the root, as package fs requires.
 func orDot(name string) string {
 	if name == "" {
 		return "."

@@ -9,31 +9,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// meter counts what is read and stops reading at the limits.
+// meter is a reader that counts bytes, and fails at the limits for the total size and the compression
+// ratio.
 type meter struct {
 	in io.Reader
 	n  int64
 	// total counts over all files.
 	total  *int64
 	limits *input.Limits
-	// pack is set for what comes out of an archive.
-	pack *packing
+	// compression is set for the content of a compressed archive.
+	compression *compression
 }
 
-// packing compares an archive with what comes out of it.
-type packing struct {
-	// size of the archive, or of what was read of it; nil if it does not
-	// compress.
-	size func() int64
-	out  int64
+// compression compares the size of an archive with that of its content, to detect zip bombs.
+type compression struct {
+	// packedSize returns the bytes of the archive, or those read so far. It is nil for a tar archive.
+	packedSize   func() int64
+	unpackedSize int64
 }
 
-// measured counts what comes from a file or, if pack is given, out of an
-// archive. Members of a tar archive are counted already, with the archive.
-func (r *Reader) measured(in io.Reader, pack *packing) *meter {
-	m := &meter{in: in, total: &r.total, limits: &r.Limits, pack: pack}
-	if pack != nil && pack.size == nil {
-		m.pack, m.total = nil, new(int64)
+// newMeter counts a file or, if pack is set, an archive member. Members of a tar archive are not added
+// to the total, since the archive already is.
+func (r *Reader) newMeter(in io.Reader, pack *compression) *meter {
+	m := &meter{in: in, total: &r.totalBytes, limits: &r.Limits, compression: pack}
+	if pack != nil && pack.packedSize == nil {
+		m.compression, m.total = nil, new(int64)
 	}
 	return m
 }
@@ -42,22 +42,22 @@ func (r *Reader) measured(in io.Reader, pack *packing) *meter {
 func (m *meter) Read(p []byte) (int, error) {
 	n, err := m.in.Read(p)
 	m.n += int64(n)
-	if *m.total += int64(n); *m.total > m.limits.TotalBytes {
+	*m.total += int64(n)
+	if *m.total > m.limits.TotalBytes {
 		return n, tree.LimitError(input.TooLong(m.limits.TotalBytes).Error() + " in all")
 	}
-	if m.pack != nil {
-		m.pack.out += int64(n)
-		if m.pack.out > m.limits.ArchiveFloor && m.pack.out/m.limits.ArchiveRatio > m.pack.size() {
+	if m.compression != nil {
+		m.compression.unpackedSize += int64(n)
+		if m.compression.unpackedSize > m.limits.ArchiveFloor && m.compression.unpackedSize/m.limits.ArchiveRatio > m.compression.packedSize() {
 			return n, tree.LimitError("the archive grows to more than " + strconv.FormatInt(m.limits.ArchiveRatio, 10) + " times its size")
 		}
 	}
 	return n, err
 }
 
-// pump reads what may keep a reader waiting, standard input or a pipe, so that
-// the end of the context ends the reading. The goroutine stays as long as the
-// other side neither writes nor closes.
-func pump(ctx context.Context, open func() (io.ReadCloser, error)) io.ReadCloser {
+// cancelableReader reads standard input or a pipe in a goroutine, so that the context can interrupt a
+// blocked read. The goroutine remains until the writer writes or closes.
+func cancelableReader(ctx context.Context, open func() (io.ReadCloser, error)) io.ReadCloser {
 	out, in := io.Pipe()
 	go func() {
 		from, err := open()
@@ -68,16 +68,16 @@ func pump(ctx context.Context, open func() (io.ReadCloser, error)) io.ReadCloser
 		in.CloseWithError(err)
 	}()
 	stop := context.AfterFunc(ctx, func() { in.CloseWithError(ctx.Err()) })
-	return pumped{out, stop}
+	return cancelablePipe{out, stop}
 }
 
-type pumped struct {
+type cancelablePipe struct {
 	*io.PipeReader
 	stop func() bool
 }
 
 // Close implements io.Closer.
-func (p pumped) Close() error {
+func (p cancelablePipe) Close() error {
 	p.stop()
 	return p.PipeReader.Close()
 }

@@ -15,17 +15,17 @@ import (
 
 // RefusePatch returns an error for a named file that is a patch.
 func RefusePatch(name string) error {
-	if by := patchOf(name); by != "" {
+	if by := kustomizationWithPatch(name); by != "" {
 		return input.FileError(name, fmt.Errorf("a patch of %s and no object: name its folder to check what kustomize renders", by))
 	}
 	return nil
 }
 
-// patchOf is the kustomization beside a file that applies it as a patch, "" if there
-// is none. On its own such a file looks like an object that lacks most of its fields.
-func patchOf(name string) string {
-	for _, called := range konfig.RecognizedKustomizationFileNames() {
-		beside := filepath.Join(filepath.Dir(name), called)
+// kustomizationWithPatch returns the kustomization in the same folder that uses the file as a patch, or
+// "". By itself, a patch looks like an object that lacks most of its fields.
+func kustomizationWithPatch(name string) string {
+	for _, fileName := range konfig.RecognizedKustomizationFileNames() {
+		beside := filepath.Join(filepath.Dir(name), fileName)
 		text, err := os.ReadFile(beside)
 		if err != nil {
 			continue

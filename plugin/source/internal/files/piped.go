@@ -9,14 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// recording keeps what came from a pipe, which cannot be read twice: manifests in case their
-// placeholders get values, and an archive in case it has to be rendered.
+// recording keeps the data of a pipe for a second read. Manifests are read again if variables must be
+// substituted, and an archive if it must be rendered.
 type recording struct {
 	data     bytes.Buffer
 	overflow bool
 }
 
-// maxRecordedText is more than manifests are, and less than a large dump.
+// maxRecordedText is enough for manifests, but not for a large cluster dump.
 const maxRecordedText = 8 << 20
 
 // Write implements io.Writer.
@@ -32,7 +32,7 @@ func (r *recording) Write(p []byte) (int, error) {
 }
 
 func (r *recording) limit() int {
-	if sniff(r.data.Bytes()[:512], input.Stdin).archive() {
+	if detectFormat(r.data.Bytes()[:512], input.Stdin).isArchive() {
 		return pipeline.MaxPipedArchive
 	}
 	return maxRecordedText
@@ -51,32 +51,32 @@ func (all Recordings) Replayable() bool {
 	return len(all) > 0
 }
 
-// pipe reads standard input or a named pipe, or its recording if it was read before.
-func (r *Reader) pipe(ctx context.Context, e entry, open func() (io.ReadCloser, error)) error {
-	kept, replay := r.Recordings[e.name]
-	err := r.open(ctx, e, func() (io.ReadCloser, error) {
+// readPipe reads standard input or a named pipe, or its recording if it was read before.
+func (r *Reader) readPipe(ctx context.Context, e entry, open func() (io.ReadCloser, error)) error {
+	recorded, replay := r.Recordings[e.name]
+	err := r.readEntry(ctx, e, func() (io.ReadCloser, error) {
 		if replay {
-			return io.NopCloser(bytes.NewReader(kept.data.Bytes())), nil
+			return io.NopCloser(bytes.NewReader(recorded.data.Bytes())), nil
 		}
-		in := pump(ctx, open)
+		in := cancelableReader(ctx, open)
 		if r.Recordings == nil {
 			return in, nil
 		}
-		kept = new(recording)
-		r.Recordings[e.name] = kept
+		recorded = new(recording)
+		r.Recordings[e.name] = recorded
 		return struct {
 			io.Reader
 			io.Closer
-		}{io.TeeReader(in, kept), in}, nil
+		}{io.TeeReader(in, recorded), in}, nil
 	}, nil)
 
 	switch source := e.source; {
-	case source.Form != pipeline.ArchiveFile || kept == nil:
+	case source.Form != pipeline.ArchiveFile || recorded == nil:
 		source.Form = pipeline.Pipe
-	case kept.overflow:
+	case recorded.overflow:
 		source.Form = pipeline.LargePipedArchive
 	default:
-		source.Form, source.Data = pipeline.PipedArchive, kept.data.Bytes()
+		source.Form, source.Data = pipeline.PipedArchive, recorded.data.Bytes()
 	}
 	return err
 }

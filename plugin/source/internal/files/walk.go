@@ -19,9 +19,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// folder reads a directory, whose files are named after the prefix. The file
-// system must not lead out of it.
-func (r *Reader) folder(ctx context.Context, prefix string, fsys fs.FS) error {
+// readFS reads the files of a directory, and names them with the prefix. fsys must not allow paths
+// outside it. A directory with a kustomization or chart is left to the renderer.
+func (r *Reader) readFS(ctx context.Context, prefix string, fsys fs.FS) error {
 	w := &walker{fsys: fsys, recursive: r.Recursive, ignore: r.Ignore}
 	w.walk()
 	r.Skipped += w.skipped
@@ -29,14 +29,14 @@ func (r *Reader) folder(ctx context.Context, prefix string, fsys fs.FS) error {
 		r.Unrendered = true
 		return nil
 	}
-	for _, stray := range w.strays(prefix) {
-		if err := r.out.Fail(ctx, &yamlscan.File{Name: stray.File, Tolerated: true}, stray); err != nil {
+	for _, linkError := range w.outsideLinkErrors(prefix) {
+		if err := r.out.Fail(ctx, &yamlscan.File{Name: linkError.File, Tolerated: true}, linkError); err != nil {
 			return err
 		}
 	}
 	for _, found := range w.found {
-		e := entry{name: path.Clean(prefix + found.path), called: found.path}
-		err := r.open(ctx, e, func() (io.ReadCloser, error) {
+		e := entry{name: path.Clean(prefix + found.path), baseName: found.path}
+		err := r.readEntry(ctx, e, func() (io.ReadCloser, error) {
 			if found.err != nil {
 				return nil, found.err
 			}
@@ -49,8 +49,7 @@ func (r *Reader) folder(ctx context.Context, prefix string, fsys fs.FS) error {
 	return nil
 }
 
-// inFolder is what the names of files in a directory begin with.
-func inFolder(name string) string {
+func folderPrefix(name string) string {
 	if name = path.Clean(filepath.ToSlash(name)); name == "." {
 		return ""
 	}
@@ -78,16 +77,16 @@ type foundFile struct {
 }
 
 func (w *walker) walk() {
-	w.dir(".")
+	w.walkDir(".")
 	for len(w.links) > 0 {
 		link := w.links[0]
 		w.links = w.links[1:]
-		w.link(link)
+		w.followLink(link)
 	}
 	slices.SortFunc(w.found, func(a, b foundFile) int { return cmp.Compare(a.path, b.path) })
 }
 
-func (w *walker) dir(dir string) {
+func (w *walker) walkDir(dir string) {
 	w.dirs = append(w.dirs, dir)
 	list, err := fs.ReadDir(w.fsys, dir)
 	if err != nil {
@@ -101,11 +100,11 @@ func (w *walker) dir(dir string) {
 			w.skipped++
 		case d.IsDir():
 			if w.recursive {
-				w.dir(name)
+				w.walkDir(name)
 			}
 		case d.Type()&fs.ModeSymlink != 0:
 			w.links = append(w.links, name)
-		case d.Type().IsRegular() && readable(name):
+		case d.Type().IsRegular() && hasInputExtension(name):
 			w.found = append(w.found, foundFile{path: name})
 		default:
 			w.skipped++
@@ -113,32 +112,30 @@ func (w *walker) dir(dir string) {
 	}
 }
 
-// link follows a symbolic link. The file system refuses those that lead out of
-// the directory; a file or directory that is read under its own name, or was
-// reached by another link, is not read again.
-func (w *walker) link(name string) {
+// followLink follows a symlink. The file system refuses those that lead outside. A target that is
+// already listed is not read again.
+func (w *walker) followLink(name string) {
 	info, err := fs.Stat(w.fsys, name)
 	switch {
-	case err != nil && strings.Contains(err.Error(), escapes) && (readable(name) || path.Ext(name) == ""):
+	case err != nil && strings.Contains(err.Error(), pathEscapesText) && (hasInputExtension(name) || path.Ext(name) == ""):
 		w.outside = append(w.outside, name)
 	case err != nil:
 		w.skipped++
 	case info.IsDir():
-		if w.recursive && !w.known(info, w.dirs) {
-			w.dir(name)
+		if w.recursive && !w.containsSameFile(info, w.dirs) {
+			w.walkDir(name)
 		}
-	case !info.Mode().IsRegular() || !readable(name):
+	case !info.Mode().IsRegular() || !hasInputExtension(name):
 		w.skipped++
-	case !w.known(info, w.files()):
+	case !w.containsSameFile(info, w.files()):
 		w.found = append(w.found, foundFile{path: name})
 	}
 }
 
-// escapes is how package os words that a path leaves its root; it has no error for that.
-const escapes = "escapes from parent"
+// pathEscapesText is in the error for a path outside an os.Root. Package os does not export that error.
+const pathEscapesText = "escapes from parent"
 
-// strays tells of links whose files may belong to the input.
-func (w *walker) strays(prefix string) []*input.Error {
+func (w *walker) outsideLinkErrors(prefix string) []*input.Error {
 	return lists.Map(w.outside, func(name string) *input.Error {
 		return &input.Error{
 			Position: model.Position{File: path.Clean(prefix + name)}, Problem: "a symlink that points outside the folder is not followed",
@@ -151,16 +148,14 @@ func (w *walker) files() []string {
 	return lists.Map(w.found, func(f foundFile) string { return f.path })
 }
 
-// known reports whether one of the paths is the same file.
-func (w *walker) known(info fs.FileInfo, paths []string) bool {
+func (w *walker) containsSameFile(info fs.FileInfo, paths []string) bool {
 	return slices.ContainsFunc(paths, func(p string) bool {
 		other, err := fs.Stat(w.fsys, p)
 		return err == nil && sameFile(info, other)
 	})
 }
 
-// readable reports whether a file below a directory is read.
-func readable(name string) bool { return input.ManifestName(name) || input.ArchiveName(name) }
+func hasInputExtension(name string) bool { return input.ManifestName(name) || input.ArchiveName(name) }
 
 // Ignored reports whether a path, or a directory above it, matches a glob.
 func Ignored(globs []string, name string) bool {

@@ -24,17 +24,17 @@ func TooMany(limit int, what string) error {
 	return tree.LimitError("more than " + strconv.Itoa(limit) + " " + what + " in all")
 }
 
-// Error says which place of the input cannot be used and why. Its text never
-// holds content of the file: that could be a secret.
+// Error says where and why the input cannot be used. It never quotes the file, which could hold a
+// secret.
 type Error struct {
 	model.Position
 	// Problem is what is wrong, in words of this program.
 	Problem string
-	// How says what to do, where that is not to repair the file.
+	// How is the remedy, if it is not to repair the file.
 	How string
-	// Idle is that of a problem of the snapshot.
+	// Idle is copied to model.Problem.Idle.
 	Idle bool
-	// Err is the reason, if there is one; its text is left out on purpose.
+	// Err is the underlying error, if any. Its text is not printed, as it may quote the file.
 	Err error
 }
 
@@ -47,7 +47,7 @@ func (e *Error) Error() string {
 // Unwrap returns the reason.
 func (e *Error) Unwrap() error { return e.Err }
 
-// PublicError gives a fault of an internal package the type that callers know.
+// PublicError converts a manifest.Error to the public Error.
 func PublicError(err error) error {
 	if fault, ok := errors.AsType[*manifest.Error](err); ok {
 		return &Error{Position: fault.Position, Problem: fault.Problem, Err: fault.Err}
@@ -55,8 +55,8 @@ func PublicError(err error) error {
 	return err
 }
 
-// FileError names the file once: errors of package fs name it as well, in the
-// form the system knows it.
+// FileError wraps err in an Error for the file. It removes the path from an fs.PathError, so that the
+// file is named only once.
 func FileError(name string, err error) error {
 	var known *Error
 	if errors.As(err, &known) {

@@ -8,9 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// Limits bound what input may cost, so that a hostile or a mistaken file ends
-// in a clear error instead of an exhausted machine. A zero field stands for its
-// default.
+// Limits bound the size of the input, so that a hostile or wrong file gives a clear error instead of
+// exhausting the machine. A zero field means its default.
 type Limits struct {
 	// Files that one run reads, members of archives included; default 1,000,000.
 	Files int

@@ -13,9 +13,8 @@ var (
 	kindWord     = regexp.MustCompile(`\bkind["']?\s*:\s*["']?([A-Za-z]+)`)
 )
 
-// Mentions reports whether text that is no YAML, be it broken or a template, is
-// about custom resources that are wanted. What is built into Kubernetes only
-// accompanies those; rules say when they miss it.
+// Mentions reports whether a text that does not parse, such as a template, names a wanted custom
+// resource. Built-in kinds do not count, because rules report them if they are missing.
 func Mentions(text []byte, drop DropFunc) bool {
 	if drop == nil {
 		return true
@@ -34,7 +33,8 @@ func Mentions(text []byte, drop DropFunc) bool {
 		}
 		seen[string(m)] = true
 		for _, kind := range kinds {
-			// Other node managers are only named in the report.
+			// Node managers other than Cluster API and HyperShift are only named in reports, so they do
+			// not count.
 			if !drop(string(m), kind, nil) && machine.RoleOf(model.GroupKind{Group: group, Kind: kind}) != machine.NodeManager {
 				return true
 			}

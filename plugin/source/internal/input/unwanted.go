@@ -12,12 +12,11 @@ import (
 // DesiredLabel marks ConfigMaps whose data are manifests.
 const DesiredLabel = "rollout-pin.dev/desired"
 
-// DropFunc reports whether an object of an identity need not be parsed; text is
-// all of it.
+// DropFunc reports whether an object need not be parsed. text is the whole object.
 type DropFunc func(apiVersion, kind string, text []byte) bool
 
-// Unwanted is the DropFunc of a selection of kinds. What lists hold, and what a
-// packed desired state carries, is another matter: they are never dropped.
+// Unwanted returns a DropFunc that drops the kinds outside a selection. It keeps objects that may
+// contain wanted ones: lists, ConfigMaps with DesiredLabel, and wrappers.
 func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 	if kinds == nil {
 		return nil
@@ -34,12 +33,12 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 		return !strings.HasSuffix(kind, "List") && !kinds(model.GroupKind{Group: group, Kind: kind}) &&
 			!bytes.Contains(text, []byte(DesiredLabel)) &&
 			(!wrappers || !machine.MayEmbed(text)) &&
-			(kind != "Deployment" || !install.Mentioned(text)) // see wantedManager in package source
+			(kind != "Deployment" || !install.Mentioned(text)) // see isWantedController in package source
 	}
 }
 
-// ReadsWrappers reports whether a selection has the known kinds that embed pools. Then it
-// also gets an object of any other kind that does.
+// ReadsWrappers reports whether a selection includes wrappers: kinds such as ManifestWork that embed
+// pools. It then also gets objects of any other kind that embed one.
 func ReadsWrappers(kinds func(model.GroupKind) bool) bool {
 	return kinds(model.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"})
 }

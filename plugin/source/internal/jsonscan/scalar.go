@@ -9,28 +9,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// text reads a string. Escapes, which are rare, are left to the standard
-// library.
-func (r *Reader) text() error {
+// readString reads a string. Escapes are rare, and are left to encoding/json.
+func (r *Reader) readString() error {
 	start := r.pos
 	r.pos++
 	for escaped := false; r.pos < len(r.data); r.pos++ {
 		switch b := r.data[r.pos]; {
 		case b == '"':
 			r.pos++
-			return r.unquote(start, escaped)
+			return r.addString(start, escaped)
 		case b == '\\':
 			escaped = true
 			r.pos++
 		case b < ' ':
-			return r.fail(r.pos, errors.New("not valid JSON: a control character in a string"))
+			return r.errorAt(r.pos, errors.New("not valid JSON: a control character in a string"))
 		}
 	}
 	r.pos = len(r.data)
 	return r.unexpected("")
 }
 
-func (r *Reader) unquote(start int, escaped bool) error {
+// addString adds the string that ends at r.pos. A string with escapes is stored decoded, apart from the
+// source text.
+func (r *Reader) addString(start int, escaped bool) error {
 	raw := r.data[start:r.pos]
 	if !escaped {
 		r.Scalar(start, len(raw)-2, tree.Double)
@@ -38,7 +39,7 @@ func (r *Reader) unquote(start int, escaped bool) error {
 	}
 	var s string
 	if err := json.Unmarshal(raw, &s); err != nil {
-		return r.fail(start, errors.New("not valid JSON: an unknown escape in a string"))
+		return r.errorAt(start, errors.New("not valid JSON: an unknown escape in a string"))
 	}
 	r.Aside(start, s, tree.Double)
 	r.Cut(start+1, r.pos)
@@ -47,7 +48,7 @@ func (r *Reader) unquote(start int, escaped bool) error {
 
 func isDigit(b byte) bool { return '0' <= b && b <= '9' }
 
-func (r *Reader) digits() bool {
+func (r *Reader) skipDigits() bool {
 	start := r.pos
 	for r.pos < len(r.data) && isDigit(r.data[r.pos]) {
 		r.pos++
@@ -63,19 +64,19 @@ func (r *Reader) accept(set string) bool {
 	return false
 }
 
-// number keeps the digits as they are written.
-func (r *Reader) number() error {
+// readNumber keeps the digits as they are written.
+func (r *Reader) readNumber() error {
 	start := r.pos
 	r.accept("-")
-	if !r.accept("0") && !r.digits() {
+	if !r.accept("0") && !r.skipDigits() {
 		return r.unexpected("a digit")
 	}
-	if r.accept(".") && !r.digits() {
+	if r.accept(".") && !r.skipDigits() {
 		return r.unexpected("a digit")
 	}
 	if r.accept("eE") {
 		r.accept("+-")
-		if !r.digits() {
+		if !r.skipDigits() {
 			return r.unexpected("a digit")
 		}
 	}
@@ -83,7 +84,7 @@ func (r *Reader) number() error {
 	return nil
 }
 
-func (r *Reader) literal() error {
+func (r *Reader) readLiteral() error {
 	for _, word := range []string{"true", "null", "false"} {
 		if bytes.HasPrefix(r.data[r.pos:], []byte(word)) {
 			r.Scalar(r.pos, len(word), 0)

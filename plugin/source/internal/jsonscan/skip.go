@@ -2,9 +2,8 @@ package jsonscan
 
 import "bytes"
 
-// skippable looks at the object at the current place without parsing it. It
-// reports where the object ends if its apiVersion and kind are plain to see and
-// say that nobody wants it.
+// skippable reports whether the object at r.pos is certainly unwanted, and where it ends. It does not
+// parse the object.
 func (r *Reader) skippable() (end int, ok bool) {
 	if r.drop == nil || r.pos >= len(r.data) || r.data[r.pos] != '{' {
 		return 0, false
@@ -15,11 +14,11 @@ func (r *Reader) skippable() (end int, ok bool) {
 }
 
 // skimmer finds the end of an object, and its apiVersion and kind where
-// each stands there once, without escapes.
+// each appears once, without escapes.
 type skimmer struct{ apiVersion, kind string }
 
-// skim returns the offset after the object that begins at start, 0 if it has no
-// end or something in it leaves a doubt.
+// skim returns the offset after the object that begins at start. It returns 0 if the object is
+// unterminated, or its apiVersion or kind is ambiguous.
 func (s *skimmer) skim(data []byte, start int) int {
 	depth := 0
 	for i := start; i < len(data); {
@@ -37,7 +36,7 @@ func (s *skimmer) skim(data []byte, start int) int {
 			}
 			if depth == 1 {
 				var ok bool
-				if end, ok = s.key(data, i, end); !ok {
+				if end, ok = s.readTypeField(data, i, end); !ok {
 					return 0
 				}
 			}
@@ -65,10 +64,9 @@ func stringEnd(data []byte, start int) (end int, plain bool) {
 	return 0, false
 }
 
-// key looks at a string of the object itself. After a key that matters it takes
-// the value too; a second such key, or a value that is no plain string, is a
-// doubt.
-func (s *skimmer) key(data []byte, start, end int) (next int, ok bool) {
+// readTypeField examines a top-level string of the object. If it is the key apiVersion or kind, it
+// stores the value. ok is false for a repeated key, or a value that is not a string without escapes.
+func (s *skimmer) readTypeField(data []byte, start, end int) (next int, ok bool) {
 	var field *string
 	switch string(data[start:end]) {
 	case `"apiVersion"`:
@@ -78,12 +76,12 @@ func (s *skimmer) key(data []byte, start, end int) (next int, ok bool) {
 	default:
 		return end, true
 	}
-	i := blanks(data, end)
+	i := skipBlanks(data, end)
 	if i >= len(data) || data[i] != ':' {
-		// A value of that text: the key came before.
+		// The string is a value, not a key.
 		return end, true
 	}
-	i = blanks(data, i+1)
+	i = skipBlanks(data, i+1)
 	if *field != "" || i >= len(data) || data[i] != '"' {
 		return 0, false
 	}
@@ -95,16 +93,16 @@ func (s *skimmer) key(data []byte, start, end int) (next int, ok bool) {
 	return after, true
 }
 
-func blanks(data []byte, i int) int {
+func skipBlanks(data []byte, i int) int {
 	for i < len(data) && (data[i] == ' ' || data[i] == '\n' || data[i] == '\t' || data[i] == '\r') {
 		i++
 	}
 	return i
 }
 
-// WithoutManagedFields empties these lists in an API server's compact JSON, in place. They
-// are often most of an object's text, which a tree would keep after trimming. The key
-// cannot match inside a string, where its quotes are escaped.
+// WithoutManagedFields empties the managedFields lists in an API server's compact JSON, in place. They
+// are often most of the text, which a tree would keep in memory. The key cannot match inside a string,
+// where its quotes are escaped.
 func WithoutManagedFields(data []byte) []byte {
 	key := []byte(`,"managedFields":[`)
 	out := data[:0]

@@ -2,97 +2,96 @@ package jsonscan
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 
-func (r *Reader) value(depth int) error {
-	first := r.space()
-	if depth > r.max {
-		return r.fail(r.pos, tree.TooDeep(r.max))
+func (r *Reader) readValue(depth int) error {
+	first := r.skipSpace()
+	if depth > r.maxDepth {
+		return r.errorAt(r.pos, tree.TooDeep(r.maxDepth))
 	}
 	switch {
 	case first == '{':
-		return r.object(depth)
+		return r.readObject(depth)
 	case first == '[':
-		return r.elements(depth, func() (int, bool) { return 0, false })
+		return r.readArray(depth, func() (int, bool) { return 0, false })
 	case first == '"':
-		return r.text()
+		return r.readString()
 	case first == '-' || isDigit(first):
-		return r.number()
+		return r.readNumber()
 	}
-	return r.literal()
+	return r.readLiteral()
 }
 
-// object reads a map from its "{" on.
-func (r *Reader) object(depth int) error {
+// readObject reads a map from its "{" on.
+func (r *Reader) readObject(depth int) error {
 	self := r.Open(tree.Map, r.pos, tree.Flow)
 	r.pos++
-	if r.space() == '}' {
+	if r.skipSpace() == '}' {
 		r.pos++
 		r.Close(self)
 		return nil
 	}
 	for {
-		if r.space() != '"' {
+		if r.skipSpace() != '"' {
 			return r.unexpected("a key in quotes")
 		}
-		if depth >= r.max {
-			return r.fail(r.pos, tree.TooDeep(r.max))
+		if depth >= r.maxDepth {
+			return r.errorAt(r.pos, tree.TooDeep(r.maxDepth))
 		}
 		start := r.pos
-		if err := r.text(); err != nil {
+		if err := r.readString(); err != nil {
 			return err
 		}
-		r.twice = r.twice || !r.Fresh(self, r.data)
+		r.mayRepeatKeys = r.mayRepeatKeys || !r.Fresh(self, r.data)
 		key := string(r.data[start+1 : r.pos-1])
-		if r.space() != ':' {
+		if r.skipSpace() != ':' {
 			return r.unexpected("a colon")
 		}
 		r.pos++
-		if err := r.entry(key, depth); err != nil {
+		if err := r.readFieldValue(key, depth); err != nil {
 			return err
 		}
-		if done, err := r.more('}', "a comma or the end of the map"); done || err != nil {
+		if done, err := r.readSeparator('}', "a comma or the end of the map"); done || err != nil {
 			r.Close(self)
 			return err
 		}
 	}
 }
 
-// entry reads the value of a key. The items of a list of objects can be left
-// out one by one.
-func (r *Reader) entry(key string, depth int) error {
-	if depth != 1 || key != "items" || r.drop == nil || r.space() != '[' {
-		return r.value(depth + 1)
+// readFieldValue reads the value of a key. Unwanted items of a top-level list are skipped.
+func (r *Reader) readFieldValue(key string, depth int) error {
+	if depth != 1 || key != "items" || r.drop == nil || r.skipSpace() != '[' {
+		return r.readValue(depth + 1)
 	}
-	return r.elements(depth+1, r.skippable)
+	return r.readArray(depth+1, r.skippable)
 }
 
-// elements reads a list from its "[" on.
-func (r *Reader) elements(depth int, skip func() (int, bool)) error {
+// readArray reads an array from its "[" on, without the elements for which skip is true.
+func (r *Reader) readArray(depth int, skip func() (int, bool)) error {
 	self := r.Open(tree.List, r.pos, tree.Flow)
 	r.pos++
-	if r.space() == ']' {
+	if r.skipSpace() == ']' {
 		r.pos++
 		r.Close(self)
 		return nil
 	}
 	for {
-		r.space()
+		r.skipSpace()
 		if end, ok := skip(); ok {
 			r.Cut(r.pos, end)
 			r.pos = end
-			r.items++
-		} else if err := r.value(depth + 1); err != nil {
+			r.droppedItems++
+		} else if err := r.readValue(depth + 1); err != nil {
 			return err
 		}
-		if done, err := r.more(']', "a comma or the end of the list"); done || err != nil {
+		if done, err := r.readSeparator(']', "a comma or the end of the list"); done || err != nil {
 			r.Close(self)
 			return err
 		}
 	}
 }
 
-// more steps over a comma, or over the end of a map or list.
-func (r *Reader) more(end byte, want string) (done bool, err error) {
-	switch r.space() {
+// readSeparator consumes a comma, or the closing byte end.
+func (r *Reader) readSeparator(end byte, want string) (done bool, err error) {
+	switch r.skipSpace() {
 	case end:
 		r.pos++
 		return true, nil

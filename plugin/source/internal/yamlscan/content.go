@@ -5,27 +5,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 )
 
-// holds reports a part of a named file to the record of coverage.
-func (f *File) holds(content coverage.Content) {
+// recordContent records what sort of content a named file has. The highest value wins.
+func (f *File) recordContent(content coverage.Content) {
 	if f.Input != nil {
 		f.Input.Content = max(f.Input.Content, content)
 	}
 }
 
-// noteContent reports the documents of a text, including those that were left out.
-func (f *File) noteContent(text *outcome) {
+// recordDocuments calls recordContent for the documents of a text. Dropped documents are objects.
+func (f *File) recordDocuments(result *result) {
 	if f.Input == nil || f.Input.Content == coverage.Objects {
 		return
 	}
 
-	if text.documents > len(text.docs) {
-		f.holds(coverage.Objects)
+	if result.documents > len(result.docs) {
+		f.recordContent(coverage.Objects)
 	}
-	for _, d := range text.docs {
-		f.holds(contentOf(d))
+	for _, d := range result.docs {
+		f.recordContent(contentOf(d))
 	}
 }
 
+// contentOf classifies a document: Kubernetes objects, an empty List, other (foreign) data, or blank.
 func contentOf(d Document) coverage.Content {
 	if d.Cut || d.droppedItems {
 		return coverage.Objects

@@ -9,56 +9,55 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// portionSize is how much of a list that is too long for one piece is read at
-// once.
+// portionSize is how much of a longList is read at once.
 const portionSize = 1 << 20
 
-// longList is a list of objects that is longer than what is parsed in one piece.
-// Its items are found while it is being read, and its text is not kept.
+// longList is a Kubernetes List that is too long to parse at once. It is split into items portion by
+// portion while it is read, and its text is not kept.
 type longList struct {
 	drop input.DropFunc
-	// list has the items of the latest portion, and the first lines of all.
+	// list has the items of the latest portion, and the head of the whole list.
 	list textList
-	// begun is set from the first portion on; broken when a later one is no
-	// part of a list.
+	// begun is set from the first portion on. broken is set if a later portion does not fit a list.
 	begun, broken bool
-	// line is where the document begins; group collects its items.
-	line  int
-	group *group
+	// line is where the document begins. splitList collects its items.
+	line      int
+	splitList *splitList
 }
 
-// portion looks at the text of a document so far and returns how much of it are
-// items that can be taken; 0 if that is not known, or it is no list.
-func (l *longList) portion(data []byte) int {
-	if l.broken || !l.begun && looksLikeJSON(data) || !l.find(data) {
+// completeItemBytes returns how many leading bytes of data hold complete items, or 0 if data is not
+// known to be a list. The last item may be incomplete, so it is left for the next portion.
+func (l *longList) completeItemBytes(data []byte) int {
+	if l.broken || !l.begun && looksLikeJSON(data) || !l.splitPortion(data) {
 		return 0
 	}
-	rest := len(data)
+	end := len(data)
 	if len(l.list.tail) > 0 {
-		rest = l.list.tail[0].at
+		end = l.list.tail[0].offset
 		l.list.tail = nil
 	} else if n := len(l.list.items); n > 0 {
-		rest = l.list.items[n-1].at
+		end = l.list.items[n-1].offset
 		l.list.items = l.list.items[:n-1]
 	}
 	if len(l.list.items) == 0 {
 		return 0
 	}
 	l.begun = true
-	return rest
+	return end
 }
 
-// find sorts the lines of a portion.
-func (l *longList) find(data []byte) bool {
+// splitPortion splits data into items, and reports whether it fits a list.
+func (l *longList) splitPortion(data []byte) bool {
 	f := itemFinder{data: data}
+	// Continue within the items, with the head and indentation of the first portion.
 	if l.begun {
-		f.inside, f.some, f.level = true, true, l.list.indent
+		f.inItems, f.sawItem, f.itemIndent = true, true, l.list.indent
 		f.list.indent, f.list.head = l.list.indent, l.list.head
-		f.run = new(textItem) // until the first item begins
+		f.current = new(lineRange) // until the first item begins
 	} else {
-		f.begin(&f.list.head)
+		f.startRange(&f.list.head)
 	}
-	if !f.lines() || hasRareBreak(data) {
+	if !f.scanLines() || hasRareBreak(data) {
 		l.broken = l.begun
 		return false
 	}
@@ -69,22 +68,21 @@ func (l *longList) find(data []byte) bool {
 	return true
 }
 
-// keep selects the items that have to be parsed. Of those without a kind of
-// their own the end of the list will tell.
-func (l *longList) keep() []textItem {
-	return slices.DeleteFunc(l.list.items, func(t textItem) bool {
-		return l.drop != nil && t.identity(l.list.indent).dropped(l.drop, t.data) && t.closed()
+// wantedItems returns the items that have to be parsed. Items without a kind are kept, since the list's
+// kind may follow them.
+func (l *longList) wantedItems() []lineRange {
+	return slices.DeleteFunc(l.list.items, func(t lineRange) bool {
+		return l.drop != nil && t.typeMeta(l.list.indent).isUnwanted(l.drop, t.data) && t.hasClosedQuotes()
 	})
 }
 
-// refused is the error about a long text that is no such list.
-func refused(limit int64) error {
+func tooLongToParseError(limit int64) error {
 	return tree.LimitError("a YAML document of more than " + strconv.FormatInt(limit, 10) + " bytes that is not a plain list")
 }
 
-// inLongList is an error about an item of such a list, or its frame.
-func inLongList(err error, limit int64) error {
-	problem := refused(limit)
+// longListError wraps an error in a part of a long list, which cannot be parsed as a whole instead.
+func longListError(err error, limit int64) error {
+	problem := tooLongToParseError(limit)
 	var e *input.Error
 	if !errors.As(err, &e) {
 		return problem

@@ -13,11 +13,10 @@ import (
 
 // Parse returns all documents of a text, or its first error.
 func Parse(name string, text []byte, limits input.Limits) ([]Document, error) {
-	return parser{limits: input.WithDefaults(limits)}.all(name, bytes.NewReader(text))
+	return parser{limits: input.WithDefaults(limits)}.parseAll(name, bytes.NewReader(text))
 }
 
-// all are the documents of a text that are not dropped.
-func (p parser) all(name string, text io.Reader) ([]Document, error) {
+func (p parser) parseAll(name string, text io.Reader) ([]Document, error) {
 	s := newSplitter(text, p.limits.DocumentBytes)
 	var out []Document
 	for {
@@ -26,9 +25,9 @@ func (p parser) all(name string, text io.Reader) ([]Document, error) {
 			return out, nil
 		}
 		if err != nil {
-			return nil, s.error(name, err)
+			return nil, s.wrapError(name, err)
 		}
-		if _, drop := identify(c.data, p.drop); drop {
+		if _, drop := scanTypeMeta(c.data, p.drop); drop {
 			continue
 		}
 		trees, _, err := p.parse(c, name)
@@ -44,8 +43,8 @@ func (p parser) all(name string, text io.Reader) ([]Document, error) {
 type Scanner struct {
 	in   *bufio.Reader
 	scan *tree.Scanner
-	// text holds one document after the other. A parsed one has its own copy.
-	text []byte
+	// buffer is reused for each document. A parsed document has its own copy.
+	buffer []byte
 
 	limits input.Limits
 }
@@ -55,13 +54,13 @@ func NewScanner(limits input.Limits) *Scanner {
 	return &Scanner{in: bufio.NewReaderSize(nil, ReadSize), scan: tree.NewScanner(), limits: limits}
 }
 
-// Scan hands the documents of a text to take. The text begins at a line of its file, which is 0
-// if it is rendered. Fail gets each error with the text that it is about, and the documents
-// after a broken one are still read.
+// Scan passes each document of a text to take. The text begins at the given line of its file; 0 means
+// rendered text. Scan passes each error to fail, with the text that caused it, and continues with the
+// next document.
 func (w *Scanner) Scan(name string, text []byte, line int, take func(Document), fail func(err error, text []byte)) {
 	w.in.Reset(bytes.NewReader(text))
 	s := newSplitter(w.in, w.limits.DocumentBytes)
-	s.fresh = func() []byte { return w.text }
+	s.newBuffer = func() []byte { return w.buffer }
 	p := parser{limits: w.limits, scan: w.scan, excess: trim.Excess}
 
 	for {
@@ -70,11 +69,11 @@ func (w *Scanner) Scan(name string, text []byte, line int, take func(Document), 
 			return
 		}
 		if err != nil {
-			fail(s.error(name, err), text)
+			fail(s.wrapError(name, err), text)
 			return
 		}
 
-		w.text = c.data
+		w.buffer = c.data
 		c.line += max(line-1, 0)
 		c.rendered = line == 0
 		docs, _, err := p.parse(c, name)

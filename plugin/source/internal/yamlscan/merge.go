@@ -10,49 +10,47 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// Merger takes what a stream yields, in the order of the input, and hands the
-// documents on.
+// Merger receives the parse results of a Stream in input order, and passes on the documents.
 type Merger struct {
-	// Document takes one document after the other.
+	// Document is called for each document.
 	Document func(file string, index int, d Document) error
-	// Problem takes what is wrong with a tolerated file.
+	// Problem is called with the first error of a Tolerated file.
 	Problem func(*input.Error)
 
-	// Beside is the first error about a text that mentions nothing wanted.
-	Beside error
-	Stats  model.ReadStats
+	// IgnoredError is the first parse error in a text that mentions no wanted kind.
+	IgnoredError error
+	Stats        model.ReadStats
 
 	parser    parser
 	documents int
 }
 
-// take returns an error when the run has to end.
-func (m *Merger) take(j *part) (err error) {
-	f := j.file
-	f.documents += j.dropped
-	m.Stats.Documents += j.dropped
-	if j.dropped > 0 {
-		f.holds(coverage.Objects)
+// add handles one result. It returns an error if the run has to end.
+func (m *Merger) add(task *task) (err error) {
+	f := task.file
+	f.documents += task.dropped
+	m.Stats.Documents += task.dropped
+	if task.dropped > 0 {
+		f.recordContent(coverage.Objects)
 	}
 	switch {
-	case j.unread != nil:
-		err = m.failed(f, j.unread)
-	case j.group != nil:
-		err = m.part(j)
-	case j.chunk.line > 0:
-		err = m.text(j)
+	case task.readErr != nil:
+		err = m.handleError(f, task.readErr)
+	case task.splitList != nil:
+		err = m.addListPart(task)
+	case task.chunk.line > 0:
+		err = m.addDocuments(task)
 	}
-	if err != nil || !j.end {
+	if err != nil || !task.endOfFile {
 		return err
 	}
-	return m.end(f)
+	return m.endFile(f)
 }
 
-// end takes the end of a file.
-func (m *Merger) end(f *File) error {
+func (m *Merger) endFile(f *File) error {
 	switch {
 	case f.Name == input.Stdin && f.documents == 0 && !f.broken:
-		return m.failed(f, errors.New("no data: did the command before the pipe fail?"))
+		return m.handleError(f, errors.New("no data: did the command before the pipe fail?"))
 	case f.broken:
 		m.Stats.SkippedFiles++
 	default:
@@ -61,62 +59,65 @@ func (m *Merger) end(f *File) error {
 	return nil
 }
 
-// text takes the outcome of one text.
-func (m *Merger) text(j *part) error {
-	j.file.noteContent(&j.outcome)
-	for _, d := range j.docs {
-		if err := m.Document(j.file.Name, j.file.documents+d.index, d); err != nil {
-			if err := m.failed(j.file, err); err != nil {
+// addDocuments passes on the documents of one text.
+func (m *Merger) addDocuments(task *task) error {
+	task.file.recordDocuments(&task.result)
+	for _, d := range task.docs {
+		if err := m.Document(task.file.Name, task.file.documents+d.index, d); err != nil {
+			if err := m.handleError(task.file, err); err != nil {
 				return err
 			}
 		}
 	}
-	m.Stats.Documents += j.documents - len(j.docs)
-	if j.beside {
-		m.Beside = cmp.Or(m.Beside, input.FileError(j.file.Name, j.err))
-		j.file.broken, j.err = true, nil
+	m.Stats.Documents += task.documents - len(task.docs)
+	if task.isErrIgnorable {
+		m.IgnoredError = cmp.Or(m.IgnoredError, input.FileError(task.file.Name, task.err))
+		task.file.broken = true
+		task.err = nil
 	}
-	return m.count(j.file, j.documents, j.err)
+	return m.countDocuments(task.file, task.documents, task.err)
 }
 
-// count adds documents, and ends the file or the run on an error.
-func (m *Merger) count(f *File, documents int, err error) error {
+// countDocuments checks the limit on documents, and handles the text's error, if any.
+func (m *Merger) countDocuments(f *File, documents int, err error) error {
 	f.documents += documents
 	m.documents += documents
 	if err == nil && m.documents > m.parser.limits.Documents {
 		return input.FileError(f.Name, input.TooMany(m.parser.limits.Documents, "documents"))
 	}
 	if err != nil {
-		return m.failed(f, err)
+		return m.handleError(f, err)
 	}
 	return nil
 }
 
-// part takes some items of a list, or at its end what stands around them.
-func (m *Merger) part(j *part) error {
-	g := j.group
-	if !j.frame {
-		g.items = append(g.items, j.outcome.items...)
-		g.err = cmp.Or(g.err, j.err)
+// addListPart collects the items of a split list. The frame (the list without its items) comes last,
+// and completes the document. If a part failed, the list is parsed again as a whole.
+func (m *Merger) addListPart(task *task) error {
+	g := task.splitList
+	if !task.isFrame {
+		g.items = append(g.items, task.result.items...)
+		g.err = cmp.Or(g.err, task.err)
 		return nil
 	}
-	switch err := cmp.Or(g.err, j.err); {
-	case err == nil && len(j.docs) == 1:
-		j.docs[0].CutItems, j.docs[0].Cut = g.items, true
+	switch err := cmp.Or(g.err, task.err); {
+	case err == nil && len(task.docs) == 1:
+		task.docs[0].CutItems, task.docs[0].Cut = g.items, true
 	case g.whole.data != nil:
-		j.docs, j.documents, j.err = m.parser.parse(g.whole, j.file.Name)
+		task.docs, task.documents, task.err = m.parser.parse(g.whole, task.file.Name)
 	default:
-		return m.failed(j.file, inLongList(err, m.parser.limits.ParseBytes))
+		return m.handleError(task.file, longListError(err, m.parser.limits.ParseBytes))
 	}
-	return m.text(j)
+	return m.addDocuments(task)
 }
 
-// failed records the first problem of a tolerated file; one of any other file
-// ends the run, unless its archive may yet be rendered.
-func (m *Merger) failed(f *File, err error) error {
+// handleError returns err if it ends the run. It only records the first error of a Tolerated file, or
+// of an archive that may still be rendered.
+func (m *Merger) handleError(f *File, err error) error {
 	err = input.FileError(f.Name, err)
 	if f.Archive != nil && !f.Tolerated && !errors.Is(err, tree.ErrLimit) {
-		f.Archive.Fault, f.broken = cmp.Or(f.Archive.Fault, err), true
+		f.Archive.Fault = cmp.Or(f.Archive.Fault, err)
+		f.broken = true
 		return nil
 	}
 	var e *input.Error

@@ -6,16 +6,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 )
 
-// Messages says what becomes of the lines that commands wrote to standard error, between and below their output.
+// Messages says how to treat warnings and errors that a command such as kubectl wrote into its
+// redirected output.
 type Messages int
 
 // The treatments of messages.
 const (
-	// KeepMessages reads them as any other text, as in a render.
+	// KeepMessages reads them as ordinary text, as for rendered output.
 	KeepMessages Messages = iota
-	// SkipWarnings is for a file that need not be the output of a command.
+	// SkipWarnings skips warnings, and reads errors as ordinary text.
 	SkipWarnings
-	// RefuseErrors also skips warnings.
+	// RefuseErrors skips warnings, and fails on errors.
 	RefuseErrors
 )
 
@@ -31,32 +32,35 @@ func (s *splitter) isError(line []byte) bool {
 	return s.messages == RefuseErrors && inputfile.IsError(line)
 }
 
-// followsOutput is false within a document that does not begin as kubectl's do. Values may have any key.
+// followsOutput reports whether a message may stand here: between documents, or in one that begins as
+// kubectl's output does. Elsewhere, as in Helm values, "Warning:" may be a key.
 func (s *splitter) followsOutput() bool {
-	if !s.content || s.cut {
+	if !s.hasContent || s.isPortioned {
 		return true
 	}
 	return bytes.HasPrefix(s.buf, []byte("apiVersion:")) || bytes.HasPrefix(s.buf, []byte("{"))
 }
 
-// withoutMessage puts an empty line in the place of a warning, so that lines keep their numbers.
+// withoutMessage replaces a warning by an empty line, which keeps the line numbers. It fails on an
+// error message.
 func (s *splitter) withoutMessage(line []byte) ([]byte, error) {
 	switch {
 	case len(line) == 0 || !s.isMessage(line):
 		return line, nil
-	case !s.content && inputfile.IsErrorKey(line, s.buffered()):
+	case !s.hasContent && inputfile.IsErrorKey(line, s.buffered()):
 		return line, nil
 	case s.isError(line):
-		s.start = s.line + 1
+		s.startLine = s.line + 1
 		return nil, inputfile.ErrErrorMessage
-	case !complete(line) && len(line) >= ReadSize:
+	case !endsWithNewline(line) && len(line) >= ReadSize:
 		return line, nil // no warning is that long
 	}
 	return []byte("\n"), nil
 }
 
-// buffered is what follows the latest line. It reads nothing, which would overwrite that line.
+// buffered returns the buffered bytes after the latest line. It must not read, which would overwrite
+// that line.
 func (s *splitter) buffered() []byte {
-	data, _ := s.r.Peek(s.r.Buffered()) // as much is there
+	data, _ := s.r.Peek(s.r.Buffered()) // cannot fail
 	return data
 }

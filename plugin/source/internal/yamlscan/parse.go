@@ -19,14 +19,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 )
 
-// parser makes prepared trees of the text of documents.
+// parser turns the text of documents into trees, without aliases and with positions.
 type parser struct {
 	limits input.Limits
 	// drop names objects that need not be parsed; nil if all are wanted.
 	drop input.DropFunc
 	// scan is used by one goroutine; nil makes one for each text.
 	scan *tree.Scanner
-	// excess is left out of documents; nil keeps everything.
+	// excess selects the fields to leave out. If nil, all are kept.
 	excess tree.Excess
 }
 
@@ -35,20 +35,21 @@ type Document struct {
 	model.Value
 	// index counts the documents of its text.
 	index int
-	// CutItems are those of a list that was cut; they are not in the value.
+	// Cut is true for a List whose items were parsed separately. They are then in CutItems, not in
+	// Value.
 	CutItems []model.Value
 	Cut      bool
 	// droppedItems is true for a list in JSON from which unwanted items were left out.
 	droppedItems bool
-	// Template is where Helm says that the text came from.
+	// Template is the chart template from Helm's "# Source:" comment.
 	Template string
 	// FirstLine is a line such as #cloud-config above the text.
 	FirstLine string
 }
 
-// parse also returns how many documents the text has: some may be left out.
+// parse returns the documents of a chunk, and their count including the dropped ones.
 func (p parser) parse(c chunk, file string) (docs []Document, documents int, err error) {
-	docs, documents, err = p.text(c, file)
+	docs, documents, err = p.parseText(c, file)
 	if cause := pasteError(c, file, err); cause != nil {
 		docs, err = nil, cause
 	}
@@ -62,34 +63,36 @@ func (p parser) parse(c chunk, file string) (docs []Document, documents int, err
 	return docs, documents, err
 }
 
-func (p parser) text(c chunk, file string) (docs []Document, documents int, err error) {
-	if err := validText(c, file); err != nil {
+// parseText tries the JSON scanner if the text looks like JSON, and else the fast YAML scanner. The
+// full YAML parser is the fallback for both.
+func (p parser) parseText(c chunk, file string) (docs []Document, documents int, err error) {
+	if err := checkUTF8(c, file); err != nil {
 		return nil, 0, err
 	}
 	if err := docsize.CheckObjects(c.data); err != nil {
 		return nil, 0, sizeError(err, c, file)
 	}
 	if looksLikeJSON(c.data) {
-		docs, documents, err = p.json(c, file)
+		docs, documents, err = p.parseJSON(c, file)
 		if err == nil || documents > 0 || input.JSONName(file) {
 			return docs, documents, err
 		}
-		docs, yamlErr := p.yaml(c, file)
+		docs, yamlErr := p.parseYAML(c, file)
 		if yamlErr != nil && !input.YAMLName(file) {
-			yamlErr = further(err, yamlErr)
+			yamlErr = laterError(err, yamlErr)
 		}
 		return docs, len(docs), yamlErr
 	}
-	if doc, ok := p.plain(c, 0); ok {
+	if doc, ok := p.parsePlainYAML(c, 0); ok {
 		return []Document{doc}, 1, nil
 	}
-	docs, err = p.yaml(c, file)
+	docs, err = p.parseYAML(c, file)
 	return docs, len(docs), err
 }
 
-// plain reads the style of nearly all manifests, at many times the speed of
-// the YAML parser. The document begins at a column of the first line.
-func (p parser) plain(c chunk, column int) (doc Document, ok bool) {
+// parsePlainYAML reads the simple style of nearly all manifests, many times faster than the YAML
+// parser. The document begins at the given column of the first line.
+func (p parser) parsePlainYAML(c chunk, column int) (doc Document, ok bool) {
 	if int64(len(c.data)) > p.limits.ParseBytes || len(c.jumps) > 0 {
 		return doc, false
 	}
@@ -101,15 +104,15 @@ func (p parser) plain(c chunk, column int) (doc Document, ok bool) {
 	if c.rendered {
 		line = 0
 	}
-	t, ok := scan.Scan(c.data, tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagers, Excess: p.excess})
+	t, ok := scan.Scan(c.data, tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagedFields, Excess: p.excess})
 	if !ok {
 		return doc, false
 	}
 	return Document{Value: model.ValueOf(t)}, true
 }
 
-// further returns the error of the reader that understood more of the text.
-func further(a, b error) error {
+// laterError returns the error at the later line, from the parser that understood more.
+func laterError(a, b error) error {
 	var x, y *input.Error
 	if errors.As(a, &x) && errors.As(b, &y) && x.Line >= y.Line {
 		return a
@@ -117,7 +120,7 @@ func further(a, b error) error {
 	return b
 }
 
-func (p parser) json(c chunk, file string) (out []Document, documents int, err error) {
+func (p parser) parseJSON(c chunk, file string) (out []Document, documents int, err error) {
 	reader := jsonscan.NewReader(c.data, jsonscan.Options{File: file, Line: c.line, Rendered: c.rendered, Depth: p.limits.Depth, Drop: p.drop})
 	checkSize := sync.OnceValue(func() error { return docsize.Check(c.data) })
 	for {
@@ -134,7 +137,7 @@ func (p parser) json(c chunk, file string) (out []Document, documents int, err e
 			if err := checkSize(); err != nil {
 				return out, len(out) + reader.Dropped(), sizeError(err, c, file)
 			}
-			if v, err = p.prepare(v.Node(), file, tree.Preparer{}); err != nil {
+			if v, err = p.toTree(v.Node(), file, tree.Preparer{}); err != nil {
 				return out, len(out) + reader.Dropped(), err
 			}
 		}
@@ -142,9 +145,9 @@ func (p parser) json(c chunk, file string) (out []Document, documents int, err e
 	}
 }
 
-// yaml reads what is not of the plain style. In a list or map in brackets the braces
-// of a placeholder mean something else to the parser, so they are hidden from it.
-func (p parser) yaml(c chunk, file string) ([]Document, error) {
+// parseYAML runs the full parser. If that fails, it retries with the braces of ${VARIABLES} hidden,
+// since they are syntax inside a flow-style list or map.
+func (p parser) parseYAML(c chunk, file string) ([]Document, error) {
 	out, err := p.decode(c, file, nil)
 	if err == nil || errors.Is(err, tree.ErrLimit) || !anyVariable.Match(c.data) {
 		return out, err
@@ -157,21 +160,20 @@ func (p parser) yaml(c chunk, file string) ([]Document, error) {
 	return out, err
 }
 
-// hide and unhide exchange what has a meaning in YAML for characters that no text
-// has, one for one: columns stay.
+// hide and unhide swap YAML syntax for private-use characters, one for one, so that columns stay.
 var (
 	anyVariable = regexp.MustCompile(`\$\{[A-Za-z_][^}\n]*\}`)
 	hide        = strings.NewReplacer("{", "\uF8A0", "}", "\uF8A1", ",", "\uF8A2", "[", "\uF8A3", "]", "\uF8A4")
 	unhide      = strings.NewReplacer("\uF8A0", "{", "\uF8A1", "}", "\uF8A2", ",", "\uF8A3", "[", "\uF8A4", "]")
 )
 
-// decode runs the YAML parser; restore, unless nil, is applied to every text.
+// decode runs the YAML parser. restore, if not nil, is applied to every string.
 func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []Document, err error) {
 	fail := func(problem error) error {
 		return &input.Error{Position: model.Position{File: file, Line: c.line}, Problem: problem.Error(), Err: problem}
 	}
 	if limit := p.limits.ParseBytes; int64(len(c.data)) > limit {
-		return nil, fail(refused(limit))
+		return nil, fail(tooLongToParseError(limit))
 	}
 	if err := docsize.Check(c.data); err != nil {
 		return nil, sizeError(err, c, file)
@@ -192,10 +194,10 @@ func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []D
 		if err != nil {
 			return nil, yamlError(err, c, file)
 		}
-		if empty(&doc) {
+		if isEmptyDocument(&doc) {
 			continue
 		}
-		v, err := p.prepare(doc.Content[0], file, tree.Preparer{Position: lines.position, Restore: restore})
+		v, err := p.toTree(doc.Content[0], file, tree.Preparer{Position: lines.position, Restore: restore})
 		if err != nil {
 			return nil, err
 		}
@@ -203,8 +205,8 @@ func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []D
 	}
 }
 
-// prepare makes what the YAML parser read fit for rules.
-func (p parser) prepare(root *yaml.Node, file string, prep tree.Preparer) (model.Value, error) {
+// toTree converts a parsed node to a tree without aliases, within the limits.
+func (p parser) toTree(root *yaml.Node, file string, prep tree.Preparer) (model.Value, error) {
 	prep.Bounds = p.limits.Bounds
 	t, err := prep.Tree(root)
 	var fault *tree.Fault
@@ -215,15 +217,14 @@ func (p parser) prepare(root *yaml.Node, file string, prep tree.Preparer) (model
 	return model.ValueOf(t), nil
 }
 
-// empty reports whether a document has no content, or null.
-func empty(doc *yaml.Node) bool {
+// isEmptyDocument reports whether a document has no content, or null.
+func isEmptyDocument(doc *yaml.Node) bool {
 	return len(doc.Content) == 0 || doc.Content[0].Kind == yaml.ScalarNode && doc.Content[0].ShortTag() == "!!null"
 }
 
-// validText refuses what no YAML or JSON text holds; the parser would refuse it
-// too, but without a position.
-func validText(c chunk, file string) error {
-	at := badByte(c.data)
+// checkUTF8 rejects NUL and invalid UTF-8. The parser would too, but without a position.
+func checkUTF8(c chunk, file string) error {
+	at := firstInvalidByte(c.data)
 	if at < 0 {
 		return nil
 	}
@@ -237,7 +238,7 @@ func validText(c chunk, file string) error {
 	}
 }
 
-func badByte(data []byte) int {
+func firstInvalidByte(data []byte) int {
 	if i := bytes.IndexByte(data, 0); i >= 0 {
 		return i
 	}

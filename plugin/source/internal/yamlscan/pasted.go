@@ -15,8 +15,8 @@ import (
 )
 
 var (
-	// misplacedSpace matches up to a false space where YAML's syntax needs a real one: in
-	// the indentation, after a dash, or next to the colon of a key.
+	// misplacedSpace matches up to a false space (such as a no-break space) where YAML needs a real
+	// one: in the indentation, after a dash, or next to the colon of a key.
 	misplacedSpace = regexp.MustCompile(`(?m)^[ -]*(?:[\w./-]+(?:: *)?)?[` + falsespace.Characters + `]`)
 	damagedKey     = regexp.MustCompile(`^-?[` + falsespace.Characters + `]|[` + falsespace.Characters + `]$`)
 	damagedEntry   = regexp.MustCompile(`^(?:[\w./-]+:|-)[` + falsespace.Characters + `]`)
@@ -41,24 +41,24 @@ func pasteError(c chunk, file string, parseErr error) error {
 	if errors.Is(parseErr, tree.ErrLimit) || !errors.As(parseErr, &failed) {
 		return nil
 	}
-	if line, _ := culprit(c, failed.Line, codeFence, func([]byte) []byte { return nil }); line > 0 {
+	if line, _ := findDamagedLine(c, failed.Line, codeFence, func([]byte) []byte { return nil }); line > 0 {
 		return at(line, 1, "not valid YAML: this line is a Markdown code fence; remove the opening and closing fences")
 	}
-	if line, text := culprit(c, failed.Line, misplacedSpace, falsespace.Repair); line > 0 {
+	if line, text := findDamagedLine(c, failed.Line, misplacedSpace, falsespace.Repair); line > 0 {
 		return at(line, utf8.RuneCount(misplacedSpace.Find(text)), "not valid YAML: "+falsespace.Problem(text))
 	}
 	return nil
 }
 
-// culprit finds the last suspicious line at or before the one where parsing failed,
-// provided that repairing such lines changes the parser's result. It is 0 otherwise.
-func culprit(c chunk, failed int, suspicious *regexp.Regexp, repair func([]byte) []byte) (line int, text []byte) {
+// findDamagedLine returns the last suspicious line at or before failedLine, or else the first after it.
+// It returns 0 if repairing the suspicious lines does not change the parser's result.
+func findDamagedLine(c chunk, failedLine int, suspicious *regexp.Regexp, repair func([]byte) []byte) (line int, text []byte) {
 	lines, positions := bytes.Split(c.data, []byte{'\n'}), newLineMap(c)
 	for i, l := range lines {
 		if !suspicious.Match(l) {
 			continue
 		}
-		if inFile, _ := positions.position(i+1, 1); line == 0 || inFile <= failed {
+		if inFile, _ := positions.position(i+1, 1); line == 0 || inFile <= failedLine {
 			line, text = i+1, l
 		}
 		lines[i] = repair(l)

@@ -12,38 +12,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// problem is what a complaint of the YAML parser means. Of some complaints the
-// parser tells the line of the value around; late ones are about the place where
-// it gave up. Others are one line short: it counts from 0.
-type problem struct {
-	text        string
-	late, short bool
+// parserProblem is the plain text for an error of the YAML parser, and says how to correct its line
+// number.
+type parserProblem struct {
+	text                                 string
+	reportsParentLine, reportsLineBefore bool
 }
 
-// yamlProblems says in plain words what the parser complains about. Its own
-// words stay out, since some quote the text; a complaint that is not listed is
-// told as "not valid YAML".
-var yamlProblems = map[string]problem{
+// yamlProblems translates the parser's messages. Those are never printed, since some quote the input.
+// An unlisted one becomes "not valid YAML".
+var yamlProblems = map[string]parserProblem{
 	"block sequence entries are not allowed in this context":       {text: "unexpected list item"},
-	"control characters are not allowed":                           {text: "a control character", late: true},
+	"control characters are not allowed":                           {text: "a control character", reportsParentLine: true},
 	"could not find expected ':'":                                  {text: "a key without a colon"},
-	"did not find expected ',' or ']'":                             {text: "missing ',' or ']'", late: true},
-	"did not find expected ',' or '}'":                             {text: "missing ',' or '}'", late: true},
-	"did not find expected '-' indicator":                          {text: "a list item is expected: check the indentation", late: true},
+	"did not find expected ',' or ']'":                             {text: "missing ',' or ']'", reportsParentLine: true},
+	"did not find expected ',' or '}'":                             {text: "missing ',' or '}'", reportsParentLine: true},
+	"did not find expected '-' indicator":                          {text: "a list item is expected: check the indentation", reportsParentLine: true},
 	"did not find expected alphabetic or numeric character":        {text: "an anchor or alias without a name"},
 	"did not find expected comment or line break":                  {text: "text after the indicator of a block scalar"},
 	"did not find expected hexdecimal number":                      {text: "an escape without its hexadecimal digits"},
-	"did not find expected key":                                    {text: "a key is expected: check the indentation", late: true},
-	"did not find expected node content":                           {text: "a value is missing", short: true},
+	"did not find expected key":                                    {text: "a key is expected: check the indentation", reportsParentLine: true},
+	"did not find expected node content":                           {text: "a value is missing", reportsLineBefore: true},
 	"did not find expected whitespace or line break":               {text: "a space is missing"},
 	"exceeded max depth of 10000":                                  {text: "nested too deep"},
 	"found a tab character that violates indentation":              {text: "indent with spaces, not tabs"},
 	"found a tab character where an indentation space is expected": {text: "indent with spaces, not tabs"},
 	"found an indentation indicator equal to 0":                    {text: "an indentation indicator of zero"},
 	"found character that cannot start any token":                  {text: "a character that cannot begin a value; quote it, or indent with spaces"},
-	"found incompatible YAML document":                             {text: "a YAML version that is not known", late: true},
+	"found incompatible YAML document":                             {text: "a YAML version that is not known", reportsParentLine: true},
 	"found invalid Unicode character escape code":                  {text: "invalid Unicode escape"},
-	"found undefined tag handle":                                   {text: "a tag that is not declared", late: true},
+	"found undefined tag handle":                                   {text: "a tag that is not declared", reportsParentLine: true},
 	"found unexpected document indicator":                          {text: "the document ends inside a quoted string"},
 	"found unexpected end of stream":                               {text: "unterminated quoted string"},
 	"found unknown directive name":                                 {text: "an unknown directive"},
@@ -54,12 +52,12 @@ var yamlProblems = map[string]problem{
 
 var (
 	yamlLine = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
-	// loneVariable is a placeholder for a part of the document, which only text can be
-	// put into.
-	loneVariable = regexp.MustCompile(`(?m)^[ \t]*(\$\{[A-Za-z_][A-Za-z0-9_]*)[^}\n]*\}[ \t]*\r?$`)
-	description  = regexp.MustCompile(`(?m)^API Version: +\S+\r?\nKind: `)
-	shellPrompt  = regexp.MustCompile(`^\s*(?:\S*[$%>❯] +)?(?:kubectl|oc|k) +\S`)
-	anchorName   = regexp.MustCompile(`^unknown anchor '(.*)' referenced$`)
+	// loneVariable matches a placeholder on a line of its own, which must be substituted before
+	// parsing.
+	loneVariable   = regexp.MustCompile(`(?m)^[ \t]*(\$\{[A-Za-z_][A-Za-z0-9_]*)[^}\n]*\}[ \t]*\r?$`)
+	describeOutput = regexp.MustCompile(`(?m)^API Version: +\S+\r?\nKind: `)
+	shellPrompt    = regexp.MustCompile(`^\s*(?:\S*[$%>❯] +)?(?:kubectl|oc|k) +\S`)
+	anchorName     = regexp.MustCompile(`^unknown anchor '(.*)' referenced$`)
 )
 
 // HasLoneVariable reports whether a placeholder stands for whole lines of a text.
@@ -69,7 +67,7 @@ func HasLoneVariable(text []byte) bool { return loneVariable.Match(text) }
 func yamlError(err error, c chunk, file string) error {
 	e := &input.Error{Position: model.Position{File: file}, Problem: "not valid YAML", Err: err}
 	m := yamlLine.FindStringSubmatch(err.Error())
-	text := lineless(err)
+	text := messageWithoutLine(err)
 	line := 1
 	if n, err := strconv.Atoi(m[1]); err == nil {
 		line = n
@@ -77,9 +75,9 @@ func yamlError(err error, c chunk, file string) error {
 	if known, ok := yamlProblems[text]; ok {
 		e.Problem += ": " + known.text
 		switch {
-		case known.late:
-			line = gaveUp(c.data)
-		case known.short && m[1] != "":
+		case known.reportsParentLine:
+			line = lineWhereParserStops(c.data)
+		case known.reportsLineBefore && m[1] != "":
 			line++
 		}
 	}
@@ -94,11 +92,11 @@ func yamlError(err error, c chunk, file string) error {
 	return e
 }
 
-// likelyCause continues the message about a text that is no YAML, if it looks like something else.
+// likelyCause returns a hint to append to the error, if the text looks like something other than YAML.
 func likelyCause(text []byte) string {
 	lone := loneVariable.FindSubmatch(text)
 	switch {
-	case description.Match(text):
+	case describeOutput.Match(text):
 		return "; this is the output of kubectl describe: save that of kubectl get -o yaml"
 	case shellPrompt.Match(text):
 		return "; it begins with a shell command: remove that line"
@@ -110,23 +108,22 @@ func likelyCause(text []byte) string {
 	return ""
 }
 
-// gaveUp is the line where the parser stops reading a text, which it gets byte
-// by byte. It reads a little ahead: if the text fails without the last line in
-// the same way, the line before it was the one.
-func gaveUp(data []byte) int {
+// lineWhereParserStops finds the line of an error by feeding the parser byte by byte. The parser reads
+// ahead, so if the text fails in the same way without the last line, the line before is returned.
+func lineWhereParserStops(data []byte) int {
 	read, problem := tryYAML(data)
 	text := bytes.TrimRight(data[:read], " \t\r\n")
 	line := bytes.Count(text, []byte{'\n'}) + 1
 	if line > 1 {
 		_, before := tryYAML(text[:bytes.LastIndexByte(text, '\n')+1])
-		if lineless(before) == lineless(problem) {
+		if messageWithoutLine(before) == messageWithoutLine(problem) {
 			line--
 		}
 	}
 	return line
 }
 
-// tryYAML parses a text up to its error, and tells how many bytes were read.
+// tryYAML parses a text up to its error, and returns how many bytes were read.
 func tryYAML(data []byte) (read int, err error) {
 	r := byteReader{bytes.NewReader(data)}
 	dec := yaml.NewDecoder(r)
@@ -137,7 +134,7 @@ func tryYAML(data []byte) (read int, err error) {
 	return len(data) - r.Len(), err
 }
 
-func lineless(err error) string { return yamlLine.ReplaceAllString(err.Error(), "") }
+func messageWithoutLine(err error) string { return yamlLine.ReplaceAllString(err.Error(), "") }
 
 // byteReader gives one byte at a time.
 type byteReader struct{ *bytes.Reader }

@@ -1,5 +1,6 @@
-// Package yamlscan makes documents with positions of text in YAML or, with jsonscan, in JSON. It
-// skips the kinds that are not wanted, and reads long lists item by item.
+// Package yamlscan parses YAML and, with jsonscan, JSON into documents with positions. It skips
+// unwanted kinds, and reads long lists item by item. A splitter cuts the text into chunks, workers
+// parse them, and a Merger receives the results in order.
 package yamlscan
 
 import (
@@ -19,75 +20,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 )
 
-// inFlight bounds the bytes of text between the reader and the snapshot.
-const inFlight = 32 << 20
+// maxBytesInFlight limits the text that is read but not yet merged.
+const maxBytesInFlight = 32 << 20
 
-// File is one file, or one member of an archive, on its way.
+// File describes a file, or a member of an archive, that is being read.
 type File struct {
 	Name string
-	// Tolerated files become problems of the snapshot when they are broken.
+	// Tolerated makes an error in the file a recorded problem instead of ending the run.
 	Tolerated bool
-	// Found files of manifests were not named: broken text in them matters only if
-	// it is about something that is wanted. Of a dump every broken file is told.
+	// Found marks a manifest that was found in a folder, rather than named. A parse error in it matters
+	// only if the text mentions a wanted kind. It is false for the files of a cluster dump.
 	Found bool
 	// Rendered text has no lines in any file.
 	Rendered bool
 	// Archive is set for a member of a named archive that may be rendered.
 	Archive  *pipeline.Source
 	Messages Messages
-	// Input is told what a named file holds, and is nil for any other.
+	// Input receives what sort of content a named file has. It is nil for other files.
 	Input *coverage.Input
-	// The rest belongs to the merger: the documents so far, and whether a
-	// problem is recorded.
+	// Only the Merger uses these: the documents so far, and whether an error was recorded.
 	documents int
 	broken    bool
 }
 
-// piece is a part of the input: text to parse, or news about a file.
-type piece struct {
+// request is one message from the reader: text to parse, or the failure or end of a file.
+type request struct {
 	file  *File
 	chunk chunk
 	// dropped counts the documents before this one that are left out.
 	dropped int
-	// group is set for a list that was cut: for some of its items, and for its
-	// frame, which comes last.
-	group *group
-	items []textItem
-	frame bool
-	// unread is why the file could not be read, end that it is at its end.
-	unread error
-	end    bool
+	// splitList is set for the parts of a list: batches of items, and last the frame (the list without
+	// its items).
+	splitList *splitList
+	items     []lineRange
+	isFrame   bool
+	readErr   error
+	endOfFile bool
 }
 
-// group is a list whose items are parsed one by one. If one cannot be parsed by
-// itself, the whole decides; there is none if the list is too long for that.
-type group struct {
+// splitList collects the items of a list that are parsed one by one. If one fails, whole is parsed
+// instead. whole is empty if the list is too long for that.
+type splitList struct {
 	whole chunk
 	items []model.Value
 	err   error
 }
 
-// outcome is what the text of a piece yields.
-type outcome struct {
+// result is the outcome of parsing a request. documents also counts the dropped ones.
+type result struct {
 	docs      []Document
 	documents int
 	items     []model.Value
 	err       error
-	// beside is set when the text that cannot be parsed mentions nothing wanted.
-	beside bool
+	// isErrIgnorable is set if the text that failed to parse mentions no wanted kind.
+	isErrIgnorable bool
 }
 
-// part is a piece with its outcome.
-type part struct {
-	piece
-	outcome
+type task struct {
+	request
+	result
 }
 
-// job is some pieces that follow each other: many documents are short, and handing
-// each over alone would cost as much as parsing it. The outcomes are there once done
-// is closed.
+// job is a batch of consecutive tasks, because handing over each short document would cost as much as
+// parsing it. The results are valid once done is closed.
 type job struct {
-	parts []part
+	tasks []task
 	bytes int
 	done  chan struct{}
 }
@@ -95,18 +92,17 @@ type job struct {
 // jobSize is how much text goes into one job, if documents are shorter.
 const jobSize = 64 << 10
 
-// weight counts what stands around the texts, too.
-func (j *job) weight() int64 { return min(int64(j.bytes+512*len(j.parts)), inFlight) }
+// weight estimates the job's memory, with an overhead for each task.
+func (j *job) weight() int64 { return min(int64(j.bytes+512*len(j.tasks)), maxBytesInFlight) }
 
-// Stream is the way from the reader to the merger: many parse at once, and the
-// results come out in the order of the input.
+// Stream connects a reader to a Merger. It parses in parallel, and delivers the results in input order.
 type Stream struct {
 	parser   parser
 	workers  int
 	cutLists bool
-	order    chan *job
-	work     chan *job
-	bytes    *semaphore.Weighted
+	order    chan *job // to the Merger
+	work     chan *job // to the workers
+	inFlight *semaphore.Weighted
 	buffers  sync.Pool
 	// next is the job that is being filled.
 	next job
@@ -117,10 +113,10 @@ type Options struct {
 	Limits input.Limits
 	// Workers bounds parallel parsing; 0 means GOMAXPROCS.
 	Workers int
-	// Objects says that documents matter only as objects: then long lists come in parts, and
+	// Objects reads documents as Kubernetes objects. Long lists are then parsed item by item, and
 	// fields that no rule reads are left out.
 	Objects bool
-	// Drop names objects that need not be parsed; nil if all are wanted.
+	// Drop selects the objects that need not be parsed. It is nil if all are wanted.
 	Drop input.DropFunc
 }
 
@@ -136,30 +132,30 @@ func NewStream(o Options) *Stream {
 	return &Stream{
 		parser: p, workers: o.Workers, cutLists: o.Objects,
 		order: make(chan *job, 64), work: make(chan *job, 64),
-		bytes: semaphore.NewWeighted(inFlight),
+		inFlight: semaphore.NewWeighted(maxBytesInFlight),
 	}
 }
 
-// Run calls read, which sends the files, and parses and merges them. The error is the first one
-// in input order.
-func (l *Stream) Run(ctx context.Context, read func(context.Context) error, m *Merger) error {
-	m.parser = l.parser
+// Run calls read, which must send the files, and parses and merges them concurrently. It returns the
+// first error in input order.
+func (s *Stream) Run(ctx context.Context, read func(context.Context) error, m *Merger) error {
+	m.parser = s.parser
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
-		defer close(l.order)
-		defer close(l.work)
+		defer close(s.order)
+		defer close(s.work)
 		if err := read(ctx); err != nil {
 			return err
 		}
-		return l.flush(ctx)
+		return s.flush(ctx)
 	})
-	for range l.workers {
+	for range s.workers {
 		group.Go(func() error {
-			p := l.parser
+			p := s.parser
 			p.scan = tree.NewScanner()
-			for j := range l.work {
-				for i := range j.parts {
-					l.parse(p, &j.parts[i])
+			for j := range s.work {
+				for i := range j.tasks {
+					s.parse(p, &j.tasks[i])
 				}
 				close(j.done)
 			}
@@ -167,11 +163,11 @@ func (l *Stream) Run(ctx context.Context, read func(context.Context) error, m *M
 		})
 	}
 	group.Go(func() error {
-		for j := range l.order {
+		for j := range s.order {
 			<-j.done
-			l.bytes.Release(j.weight())
-			for i := range j.parts {
-				if err := m.take(&j.parts[i]); err != nil {
+			s.inFlight.Release(j.weight())
+			for i := range j.tasks {
+				if err := m.add(&j.tasks[i]); err != nil {
 					return err
 				}
 			}
@@ -181,34 +177,34 @@ func (l *Stream) Run(ctx context.Context, read func(context.Context) error, m *M
 	return group.Wait()
 }
 
-// send puts a piece into the stream, in order.
-func (l *Stream) send(ctx context.Context, p piece) error {
-	l.next.parts = append(l.next.parts, part{piece: p})
-	l.next.bytes += len(p.chunk.data)
+// send adds a request to the next job, and starts the job when it is full.
+func (s *Stream) send(ctx context.Context, p request) error {
+	s.next.tasks = append(s.next.tasks, task{request: p})
+	s.next.bytes += len(p.chunk.data)
 	for _, item := range p.items {
-		l.next.bytes += len(item.data)
+		s.next.bytes += len(item.data)
 	}
-	if l.next.weight() < jobSize {
+	if s.next.weight() < jobSize {
 		return nil
 	}
-	return l.flush(ctx)
+	return s.flush(ctx)
 }
 
-// flush hands over what was sent.
-func (l *Stream) flush(ctx context.Context) error {
-	j := l.next
-	l.next = job{parts: make([]part, 0, len(j.parts))}
+// flush queues the next job for the workers and, in order, for the Merger.
+func (s *Stream) flush(ctx context.Context) error {
+	j := s.next
+	s.next = job{tasks: make([]task, 0, len(j.tasks))}
 	j.done = make(chan struct{})
-	if err := l.bytes.Acquire(ctx, j.weight()); err != nil {
+	if err := s.inFlight.Acquire(ctx, j.weight()); err != nil {
 		return err
 	}
 	select {
-	case l.order <- &j:
+	case s.order <- &j:
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 	select {
-	case l.work <- &j:
+	case s.work <- &j:
 		return nil
 	case <-ctx.Done():
 		close(j.done)
@@ -216,29 +212,29 @@ func (l *Stream) flush(ctx context.Context) error {
 	}
 }
 
-func (l *Stream) parse(p parser, j *part) {
+func (s *Stream) parse(p parser, t *task) {
 	switch {
-	case j.piece.items != nil:
-		j.outcome.items, j.err = p.items(j.piece.items, j.chunk, j.file.Name)
-		j.piece.items = nil
-	case len(j.chunk.data) > 0:
-		j.docs, j.documents, j.err = p.parse(j.chunk, j.file.Name)
-		j.beside = j.err != nil && j.file.Found && !errors.Is(j.err, tree.ErrLimit) && !input.Mentions(j.chunk.data, p.drop)
-		l.giveBack(j.chunk.data)
-		j.chunk.data = nil
+	case t.request.items != nil:
+		t.result.items, t.err = p.parseItems(t.request.items, t.chunk, t.file.Name)
+		t.request.items = nil
+	case len(t.chunk.data) > 0:
+		t.docs, t.documents, t.err = p.parse(t.chunk, t.file.Name)
+		t.isErrIgnorable = t.err != nil && t.file.Found && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)
+		s.putBuffer(t.chunk.data)
+		t.chunk.data = nil
 	}
 }
 
-// buffer and giveBack recycle the text of documents: trees do not refer to it.
-func (l *Stream) buffer() []byte {
-	if b, ok := l.buffers.Get().(*[]byte); ok {
+// getBuffer and putBuffer recycle the text buffers. Parsed trees do not refer to them.
+func (s *Stream) getBuffer() []byte {
+	if b, ok := s.buffers.Get().(*[]byte); ok {
 		return (*b)[:0]
 	}
 	return nil
 }
 
-func (l *Stream) giveBack(b []byte) {
+func (s *Stream) putBuffer(b []byte) {
 	if 0 < cap(b) && cap(b) <= 1<<20 {
-		l.buffers.Put(&b)
+		s.buffers.Put(&b)
 	}
 }

@@ -16,56 +16,55 @@ import (
 // chunk is the text of one document of a stream.
 type chunk struct {
 	data []byte
-	// line of the first byte of data in the file, from 1.
+	// line is the file's line at which data begins, counted from 1.
 	line int
-	// jumps correct lines where lines of the document are left out.
+	// jumps correct the line numbers if parts of the document were cut out.
 	jumps []jump
-	// more is set when the document goes on after the text.
+	// more is set for a portion of a long document that continues in the next chunk.
 	more bool
 	// rendered text has no lines in any file: its positions are zero.
 	rendered bool
-	// template is where Helm says that the text came from.
+	// template is the chart template from Helm's "# Source:" comment.
 	template string
 	// firstLine is a line such as #cloud-config above the text.
 	firstLine string
 }
 
-// splitter cuts a stream of YAML or JSON into documents without parsing it. In
-// YAML a line that begins with "---" or "..." is a document marker wherever it
-// stands, also inside of a scalar, so this is exact. JSON objects are cut where
-// one ends and the next begins on a line of its own.
+// splitter cuts a stream of YAML or JSON into documents without parsing it. This is exact for YAML,
+// where "---" or "..." at the start of a line is always a marker, even inside a scalar. JSON objects
+// are cut where the next one begins on a new line.
 type splitter struct {
-	r    *bufio.Reader
-	line int // lines read so far
-	max  int64
-	// fileMax, unless 0, bounds the bytes of all documents; bytes counts them.
-	fileMax, bytes int64
-	messages       Messages
+	r                *bufio.Reader
+	line             int // lines read so far
+	maxDocumentBytes int64
+	// maxFileBytes is 0 for no limit.
+	maxFileBytes, bytesRead int64
+	messages                Messages
 
 	// The document that is being collected.
-	buf       []byte
-	start     int
-	content   bool // something that is no comment was seen
-	directive bool // a %TAG line was seen
-	template  string
-	// top is the beginning of what stands above the content.
-	top []byte
+	buf          []byte
+	startLine    int
+	hasContent   bool // something that is no comment was seen
+	hasDirective bool // a %TAG line was seen
+	template     string
+	// preamble is the start of the comments above the content.
+	preamble []byte
 
-	// portion is asked about a document of more than ask bytes how many at its
-	// beginning can be taken before the rest is read; nil if none can.
-	portion func([]byte) int
-	ask     int
-	// partly is set when the beginning of the document was taken.
-	partly bool
-	// cut stays set until that document ends.
-	cut bool
+	// portionLength, if set, is called once a document exceeds portionThreshold. It returns how many
+	// leading bytes can be handed out before the rest is read.
+	portionLength    func([]byte) int
+	portionThreshold int
+	// resumesDocument is set if the previous chunk was a portion, so that next keeps buf.
+	resumesDocument bool
+	// isPortioned is set from the first portion to the end of that document.
+	isPortioned bool
 
-	// again is the first piece of a line to be read once more.
-	again []byte
-	err   error
+	// pushedBack is the start of a line that belongs to the next document.
+	pushedBack []byte
+	err        error
 
-	// fresh returns a buffer for the next document; nil allocates one.
-	fresh func() []byte
+	// newBuffer returns a buffer for the next document; nil allocates one.
+	newBuffer func() []byte
 }
 
 var (
@@ -74,24 +73,24 @@ var (
 	errNoText     = errors.New("not a text")
 )
 
-// ReadSize is the size of a buffered reader that is used as it is, without a second buffer.
+// ReadSize is the splitter's buffer size. A bufio.Reader of this size is used directly.
 const ReadSize = 64 << 10
 
 const (
-	hugeSize = 32 << 20
-	topSize  = 512
+	hugeBufferSize  = 32 << 20
+	maxPreambleSize = 512
 )
 
 func newSplitter(r io.Reader, limit int64) *splitter {
-	return &splitter{r: bufio.NewReaderSize(r, ReadSize), max: limit}
+	return &splitter{r: bufio.NewReaderSize(r, ReadSize), maxDocumentBytes: limit}
 }
 
-// error says where and why next failed.
-func (s *splitter) error(file string, err error) error {
-	at := model.Position{File: file, Line: s.start}
+// wrapError adds the position to an error of next.
+func (s *splitter) wrapError(file string, err error) error {
+	at := model.Position{File: file, Line: s.startLine}
 	switch {
 	case errors.Is(err, errTooLong):
-		err = input.TooLong(s.max)
+		err = input.TooLong(s.maxDocumentBytes)
 		return &input.Error{Position: at, Problem: "a document of " + err.Error(), Err: err}
 	case errors.Is(err, inputfile.ErrErrorMessage):
 		return &input.Error{Position: at, Problem: err.Error(), Err: err}
@@ -101,55 +100,55 @@ func (s *splitter) error(file string, err error) error {
 	return input.FileError(file, err)
 }
 
-// next returns the next document that has content, io.EOF after the last one.
-// After errTooLong, start is the line where the long document begins.
+// next returns the next document that has content, or a portion of a long one. It returns io.EOF after
+// the last.
 func (s *splitter) next() (chunk, error) {
-	if !s.partly {
+	if !s.resumesDocument {
 		s.reset()
 	}
-	s.partly = false
+	s.resumesDocument = false
 	for {
-		s.advance()
-		if err := s.tooLong(); err != nil {
+		s.collectBufferedLines()
+		if err := s.checkSize(); err != nil {
 			return chunk{}, err
 		}
-		piece, err := s.read()
+		piece, err := s.readLineStart()
 		piece, refusal := s.withoutMessage(piece)
 		if refusal != nil {
 			return chunk{}, refusal
 		}
 		if len(piece) > 0 {
-			if s.add(piece) {
-				return s.take(), nil
+			if s.addLine(piece) {
+				return s.takeDocument(), nil
 			}
 			if err == nil {
-				err = s.rest(piece)
+				err = s.finishLine(piece)
 			}
 		}
-		if err := s.tooLong(); err != nil {
+		if err := s.checkSize(); err != nil {
 			return chunk{}, err
 		}
 		if err == nil {
-			if c := s.begin(); c.more {
+			if c := s.takePortion(); c.more {
 				return c, nil
 			}
 			continue
 		}
 		s.err = err
-		if (s.content || s.directive) && errors.Is(err, io.EOF) {
-			return s.take(), nil
+		if (s.hasContent || s.hasDirective) && errors.Is(err, io.EOF) {
+			return s.takeDocument(), nil
 		}
 		return chunk{}, err
 	}
 }
 
-// ended reports whether no document follows: the end was read with the last one.
-func (s *splitter) ended() bool { return s.again == nil && errors.Is(s.err, io.EOF) }
+// atEOF reports whether the end of the input was read with the last document.
+func (s *splitter) atEOF() bool { return s.pushedBack == nil && errors.Is(s.err, io.EOF) }
 
-// advance takes the lines at once that are in the read buffer already and certainly
-// go on with the document.
-func (s *splitter) advance() {
-	if !s.content || s.again != nil {
+// collectBufferedLines is the fast path: it takes all buffered lines at once that certainly continue
+// the document.
+func (s *splitter) collectBufferedLines() {
+	if !s.hasContent || s.pushedBack != nil {
 		return
 	}
 	data := s.buffered()
@@ -160,11 +159,11 @@ func (s *splitter) advance() {
 	}
 	s.line += bytes.Count(data[:n], []byte{'\n'})
 	s.collect(data[:n])
-	s.bytes += int64(n)
-	_, _ = s.r.Discard(n) // as much is there
+	s.bytesRead += int64(n)
+	_, _ = s.r.Discard(n) // cannot fail
 }
 
-// mayEndDocument looks at the beginning of a line that has its line break.
+// mayEndDocument reports whether a complete line may be a marker, or begin another JSON object.
 func mayEndDocument(line []byte) bool {
 	switch line[0] {
 	case '{', byteOrderMark[0]:
@@ -175,25 +174,26 @@ func mayEndDocument(line []byte) bool {
 	return false
 }
 
-// read returns the beginning of the next line: all of it, unless it is longer
+// readLineStart returns the beginning of the next line: all of it, unless it is longer
 // than the read buffer.
-func (s *splitter) read() ([]byte, error) {
-	if s.again != nil {
-		piece := s.again
-		s.again = nil
+func (s *splitter) readLineStart() ([]byte, error) {
+	if s.pushedBack != nil {
+		piece := s.pushedBack
+		s.pushedBack = nil
 		return piece, nil
 	}
 	if s.err != nil {
 		return nil, s.err
 	}
-	return s.slice()
+	return s.readSlice()
 }
 
-// slice reads up to the end of a line or of the buffer.
-func (s *splitter) slice() ([]byte, error) {
+// readSlice reads up to the end of a line or of the buffer.
+func (s *splitter) readSlice() ([]byte, error) {
 	piece, err := s.r.ReadSlice('\n')
-	if s.bytes += int64(len(piece)); s.fileMax > 0 && s.bytes > s.fileMax {
-		return nil, input.TooLong(s.fileMax)
+	s.bytesRead += int64(len(piece))
+	if s.maxFileBytes > 0 && s.bytesRead > s.maxFileBytes {
+		return nil, input.TooLong(s.maxFileBytes)
 	}
 	if errors.Is(err, bufio.ErrBufferFull) {
 		err = nil
@@ -201,18 +201,18 @@ func (s *splitter) slice() ([]byte, error) {
 	return piece, err
 }
 
-// rest copies what is left of a line that did not fit into the read buffer.
-func (s *splitter) rest(piece []byte) error {
-	for !complete(piece) {
-		more, err := s.slice()
+// finishLine reads the rest of a line that did not fit into the read buffer, and counts the line.
+func (s *splitter) finishLine(piece []byte) error {
+	for !endsWithNewline(piece) {
+		more, err := s.readSlice()
 		if len(more) == 0 {
 			return err
 		}
-		if s.content {
+		if s.hasContent {
 			s.collect(more)
 		}
 		if err == nil {
-			err = s.tooLong()
+			err = s.checkSize()
 		}
 		if err != nil {
 			return err
@@ -223,11 +223,11 @@ func (s *splitter) rest(piece []byte) error {
 	return nil
 }
 
-// tooLong looks at the length of the document, and in time whether what is long
-// is a text at all: a device may have no end.
-func (s *splitter) tooLong() error {
+// checkSize enforces the document limit. It also rejects long binary data early, since a device may
+// never end.
+func (s *splitter) checkSize() error {
 	switch n := len(s.buf); {
-	case int64(n) > s.max:
+	case int64(n) > s.maxDocumentBytes:
 		return errTooLong
 	case n > portionSize && n <= portionSize+ReadSize && bytes.IndexByte(s.buf, 0) >= 0:
 		return errNoText
@@ -235,124 +235,125 @@ func (s *splitter) tooLong() error {
 	return nil
 }
 
-// begin takes the beginning of a long document, if that is possible.
-func (s *splitter) begin() (c chunk) {
-	if s.portion == nil || len(s.buf) <= s.ask {
+// takePortion hands out the beginning of a long document. If that is not possible, it returns the zero
+// chunk.
+func (s *splitter) takePortion() (c chunk) {
+	if s.portionLength == nil || len(s.buf) <= s.portionThreshold {
 		return c
 	}
-	n := s.portion(s.buf)
+	n := s.portionLength(s.buf)
 	if n == 0 {
-		s.ask *= 2
+		s.portionThreshold *= 2
 		return c
 	}
-	c = chunk{data: s.buf[:n:n], line: s.start, more: true}
+	c = chunk{data: s.buf[:n:n], line: s.startLine, more: true}
 	s.buf = append(make([]byte, 0, 2*portionSize), s.buf[n:]...)
-	s.start += bytes.Count(c.data, []byte{'\n'})
-	s.ask, s.partly = portionSize, true
-	s.cut = true
+	s.startLine += bytes.Count(c.data, []byte{'\n'})
+	s.portionThreshold = portionSize
+	s.resumesDocument = true
+	s.isPortioned = true
 	return c
 }
 
-// add takes the beginning of a line and reports whether the document before it
-// is finished.
-func (s *splitter) add(line []byte) (done bool) {
-	if !s.content {
-		s.lead(line)
+// addLine handles the start of a line, and reports whether that ends the current document.
+func (s *splitter) addLine(line []byte) (done bool) {
+	if !s.hasContent {
+		s.addLeadingLine(line)
 		return false
 	}
 	switch {
 	case isMarker(line, '-'), line[0] == byteOrderMark[0] && isMarker(bytes.TrimPrefix(line, byteOrderMark), '-'):
-		s.again = bytes.Clone(line)
+		s.pushedBack = bytes.Clone(line)
 		return true
 	case isMarker(line, '.'):
 		// The marker belongs to no document: go on as if it were a comment.
-		s.again = []byte("#\n")
-		if !complete(line) {
-			s.again = s.again[:1]
+		s.pushedBack = []byte("#\n")
+		if !endsWithNewline(line) {
+			s.pushedBack = s.pushedBack[:1]
 		}
 		return true
 	}
-	if line[0] == '{' && s.buf[0] == '{' && lastByte(s.buf) == '}' {
-		// One JSON object after the other: in YAML a comma would be missing.
-		s.again = bytes.Clone(line)
+	if line[0] == '{' && s.buf[0] == '{' && lastNonSpaceByte(s.buf) == '}' {
+		// Consecutive JSON objects. As YAML, this would be invalid.
+		s.pushedBack = bytes.Clone(line)
 		return true
 	}
 	s.collect(line)
 	return false
 }
 
-// collect adds text to the document. The buffer of a very long one is freed as
-// soon as it was copied into a larger one: left to the collector, all the
-// buffers before would still be there.
+// collect appends text to the document. It frees a huge buffer right after growing it, since the
+// garbage collector would keep all earlier buffers for too long.
 func (s *splitter) collect(text []byte) {
-	if size := cap(s.buf); size >= hugeSize && len(s.buf)+len(text) > size {
+	if size := cap(s.buf); size >= hugeBufferSize && len(s.buf)+len(text) > size {
 		s.buf = append(make([]byte, 0, size+size/2), s.buf...)
 		debug.FreeOSMemory()
 	}
 	s.buf = append(s.buf, text...)
 }
 
-// lead handles a line before the content of a document.
-func (s *splitter) lead(line []byte) {
-	if len(s.top) < topSize {
-		s.top = append(s.top, line[:min(len(line), topSize)]...)
+// addLeadingLine handles a line before the content of a document.
+func (s *splitter) addLeadingLine(line []byte) {
+	if len(s.preamble) < maxPreambleSize {
+		s.preamble = append(s.preamble, line[:min(len(line), maxPreambleSize)]...)
 	}
 	line = bytes.TrimPrefix(line, byteOrderMark)
 	switch {
 	case len(line) == 0: // a byte order mark and nothing else
 	case isMarker(line, '-'):
-		s.open(line)
+		s.addStartMarker(line)
 	case isMarker(line, '.'), isBlank(line):
 		// Helm says above each manifest which of its templates made it.
 		if name, found := bytes.CutPrefix(line, []byte("# Source: ")); found {
 			s.template = string(bytes.TrimSpace(name))
 		}
-		if !s.directive {
+		if !s.hasDirective {
 			s.reset()
-			s.start++
+			s.startLine++
 		} else {
 			s.buf = append(s.buf, '\n')
 		}
 	case bytes.HasPrefix(line, []byte("%YAML")):
 		// The version changes nothing here, and the parser refuses 1.2.
-		s.directive = true
+		s.hasDirective = true
 		s.buf = append(s.buf, '#')
 		s.buf = append(s.buf, line...)
 	default:
-		s.directive = s.directive || line[0] == '%'
-		s.content = line[0] != '%'
+		s.hasDirective = s.hasDirective || line[0] == '%'
+		s.hasContent = line[0] != '%'
 		s.buf = append(s.buf, line...)
 	}
 }
 
-// open handles a "---" line. Without content on it the document begins on the
-// next line, so that JSON after it is seen as such.
-func (s *splitter) open(line []byte) {
+// addStartMarker handles a "---" line. If it has no content, the document begins on the next line, so
+// that JSON after it is recognized.
+func (s *splitter) addStartMarker(line []byte) {
 	s.template = ""
-	if rest := line[3:]; !s.directive && (len(rest) == 0 || isBlank(rest)) {
+	if rest := line[3:]; !s.hasDirective && (len(rest) == 0 || isBlank(rest)) {
 		s.reset()
-		s.start++
+		s.startLine++
 		return
 	}
-	if !s.directive {
+	if !s.hasDirective {
 		s.reset()
 	}
-	s.content = true
+	s.hasContent = true
 	s.buf = append(s.buf, line...)
 }
 
 func (s *splitter) reset() {
-	if s.buf == nil && s.fresh != nil {
-		s.buf = s.fresh()
+	if s.buf == nil && s.newBuffer != nil {
+		s.buf = s.newBuffer()
 	}
-	s.buf, s.content, s.directive = s.buf[:0], false, false
-	s.cut = false
-	s.start = s.line + 1
+	s.buf = s.buf[:0]
+	s.hasContent, s.hasDirective = false, false
+	s.isPortioned = false
+	s.startLine = s.line + 1
 }
 
-// take hands the document out; the next one gets a buffer of its own.
-func (s *splitter) take() chunk {
-	c := chunk{data: s.buf, line: s.start, template: s.template, firstLine: firstline.Of(s.top)}
-	s.buf, s.template, s.top = nil, "", s.top[:0]
+// takeDocument returns the finished document. The next one gets a new buffer.
+func (s *splitter) takeDocument() chunk {
+	c := chunk{data: s.buf, line: s.startLine, template: s.template, firstLine: firstline.Of(s.preamble)}
+	s.buf, s.template, s.preamble = nil, "", s.preamble[:0]
 	return c
 }

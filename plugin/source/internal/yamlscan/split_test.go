@@ -79,15 +79,15 @@ func TestSplitStopsAtLimits(t *testing.T) {
 	require.NoError(t, err)
 	_, err = s.next()
 	require.ErrorIs(t, err, errTooLong)
-	require.EqualError(t, s.error("x.yaml", err), "x.yaml:3: a document of more than 50 bytes")
-	require.ErrorIs(t, s.error("x.yaml", err), tree.ErrLimit)
+	require.EqualError(t, s.wrapError("x.yaml", err), "x.yaml:3: a document of more than 50 bytes")
+	require.ErrorIs(t, s.wrapError("x.yaml", err), tree.ErrLimit)
 
 	s = newSplitter(strings.NewReader(strings.Repeat("a: b\n---\n", 100)), 50)
-	s.fileMax = 200
+	s.maxFileBytes = 200
 	for err = nil; err == nil; {
 		_, err = s.next()
 	}
-	require.EqualError(t, s.error("x.yaml", err), "x.yaml: more than 200 bytes")
+	require.EqualError(t, s.wrapError("x.yaml", err), "x.yaml: more than 200 bytes")
 }
 
 func TestSplitTellsReadErrors(t *testing.T) {
@@ -127,7 +127,7 @@ func BenchmarkSplit(b *testing.B) {
 	for b.Loop() {
 		s := newSplitter(bytes.NewReader(text), 1<<30)
 		var buf []byte
-		s.fresh = func() []byte { return buf }
+		s.newBuffer = func() []byte { return buf }
 		for {
 			c, err := s.next()
 			if errors.Is(err, io.EOF) {

@@ -10,114 +10,129 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// Send cuts a file into documents and sends them. Its error is about reading the file.
-func (l *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
-	s := newSplitter(in, l.parser.limits.DocumentBytes)
-	s.fileMax, s.fresh = l.parser.limits.FileBytes, l.buffer
-	s.messages = f.Messages
-	long := &longList{drop: l.parser.drop}
-	if l.cutLists {
-		s.portion, s.ask = long.portion, int(l.parser.limits.ParseBytes)
+// Send splits a file into documents, and sends the wanted ones to the workers. It returns only errors
+// of reading; parse errors reach the Merger. A list that is too long to parse at once is sent in
+// portions.
+func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
+	splitter := newSplitter(in, s.parser.limits.DocumentBytes)
+	splitter.maxFileBytes = s.parser.limits.FileBytes
+	splitter.newBuffer = s.getBuffer
+	splitter.messages = f.Messages
+	long := &longList{drop: s.parser.drop}
+	if s.cutLists {
+		splitter.portionLength, splitter.portionThreshold = long.completeItemBytes, int(s.parser.limits.ParseBytes)
 	}
+
 	dropped := 0
 	for {
-		c, err := s.next()
+		c, err := splitter.next()
 		if errors.Is(err, io.EOF) {
-			l.giveBack(s.buf)
-			return l.send(ctx, piece{file: f, dropped: dropped, end: true})
+			s.putBuffer(splitter.buf)
+			return s.send(ctx, request{file: f, dropped: dropped, endOfFile: true})
 		}
 		if err != nil {
-			return s.error(f.Name, err)
+			return splitter.wrapError(f.Name, err)
 		}
-		id, drop := identify(c.data, l.parser.drop)
+
+		id, drop := scanTypeMeta(c.data, s.parser.drop)
 		if drop && !long.begun {
 			dropped++
-			l.giveBack(c.data)
+			s.putBuffer(c.data)
 			continue
 		}
+
 		c.rendered = f.Rendered
-		p := piece{file: f, chunk: c, dropped: dropped, end: s.ended()}
+		p := request{file: f, chunk: c, dropped: dropped, endOfFile: splitter.atEOF()}
 		dropped = 0
 		if long.begun {
-			err = l.long(ctx, p, long)
-		} else if sent, failed := l.document(ctx, p, id); failed != nil || !sent {
-			dropped, err, p.end = p.dropped+1, failed, false
+			err = s.sendPortion(ctx, p, long)
+		} else if sent, sendErr := s.sendDocument(ctx, p, id); sendErr != nil || !sent {
+			// A list without wanted items counts as dropped, and the end of the file is sent later.
+			dropped = p.dropped + 1
+			p.endOfFile = false
+			err = sendErr
 		}
-		if err != nil || p.end {
+		if err != nil || p.endOfFile {
 			return err
 		}
+
 		if !c.more {
 			*long = longList{drop: long.drop}
-			s.ask = int(l.parser.limits.ParseBytes)
+			splitter.portionThreshold = int(s.parser.limits.ParseBytes)
 		}
 	}
 }
 
-// document sends one document, of a list only what is wanted. A list of which
-// nothing is wanted is not sent at all.
-func (l *Stream) document(ctx context.Context, p piece, id identity) (sent bool, err error) {
-	if !l.cutLists || id.known() && !bytes.HasSuffix(id.kind, []byte("List")) {
-		return true, l.send(ctx, p)
+// sendDocument sends one document. Of a list it sends only the wanted items, or nothing if there are
+// none.
+func (s *Stream) sendDocument(ctx context.Context, p request, id typeMeta) (sent bool, err error) {
+	if !s.cutLists || id.isCertain() && !bytes.HasSuffix(id.kind, []byte("List")) {
+		return true, s.send(ctx, p)
 	}
-	list, cut := cutList(p.chunk.data, l.parser.drop)
+	list, cut := cutList(p.chunk.data, s.parser.drop)
 	switch {
 	case !cut:
-		return true, l.send(ctx, p)
+		return true, s.send(ctx, p)
 	case len(list.items) == 0:
 		return false, nil
 	}
-	p.group = &group{whole: p.chunk}
-	return true, l.list(ctx, p, list)
+	p.splitList = &splitList{whole: p.chunk}
+	return true, s.sendList(ctx, p, list)
 }
 
-// list sends the items of a list in groups, and then its frame.
-func (l *Stream) list(ctx context.Context, p piece, list textList) error {
-	frame, end := list.frame(p.chunk), p.end
-	p.end = false
-	if err := l.items(ctx, &p, list.items); err != nil {
+// sendList sends the items of a list in batches, and then its frame (the list without its items).
+func (s *Stream) sendList(ctx context.Context, p request, list textList) error {
+	frame, end := list.withoutItems(p.chunk), p.endOfFile
+	p.endOfFile = false
+	if err := s.sendItems(ctx, &p, list.items); err != nil {
 		return err
 	}
-	p.chunk, p.items, p.frame, p.end = frame, nil, true, end
-	return l.send(ctx, p)
+	p.chunk = frame
+	p.items = nil
+	p.isFrame = true
+	p.endOfFile = end
+	return s.send(ctx, p)
 }
 
-// items sends items of a list; positions are counted from the piece's chunk.
-func (l *Stream) items(ctx context.Context, p *piece, items []textItem) error {
+// sendItems sends list items in batches. Their positions are relative to the request's chunk.
+func (s *Stream) sendItems(ctx context.Context, p *request, items []lineRange) error {
 	p.chunk.data = nil
 	for len(items) > 0 {
 		n, size := 0, 0
-		for n < len(items) && size < groupSize {
+		for n < len(items) && size < itemBatchSize {
 			size += len(items[n].data)
 			n++
 		}
 		p.items = items[:n]
-		if err := l.send(ctx, *p); err != nil {
+		if err := s.send(ctx, *p); err != nil {
 			return err
 		}
-		items, p.dropped = items[n:], 0
+		items = items[n:]
+		p.dropped = 0 // counted with the first batch
 	}
 	return nil
 }
 
-// long sends a portion of a long list.
-func (l *Stream) long(ctx context.Context, p piece, long *longList) error {
-	if long.group == nil {
-		long.group, long.line = new(group), p.chunk.line
+// sendPortion sends the items of one portion of a long list and, after the last portion, the frame.
+func (s *Stream) sendPortion(ctx context.Context, p request, long *longList) error {
+	if long.splitList == nil {
+		long.splitList, long.line = new(splitList), p.chunk.line
 	}
-	p.group = long.group
+	p.splitList = long.splitList
 	if p.chunk.more {
-		return l.items(ctx, &p, long.keep())
+		return s.sendItems(ctx, &p, long.wantedItems())
 	}
-	if !long.find(p.chunk.data) || long.list.identity().doubt {
-		err := refused(l.parser.limits.ParseBytes)
+	if !long.splitPortion(p.chunk.data) || long.list.itemTypeMeta().uncertain {
+		err := tooLongToParseError(s.parser.limits.ParseBytes)
 		return &input.Error{Position: model.Position{File: p.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
 	}
-	long.list.items = long.keep()
+	long.list.items = long.wantedItems()
+	// The head was read with the first portion, so its line is before this chunk.
 	long.list.head[0].line = long.line - p.chunk.line
-	return l.list(ctx, p, long.list)
+	return s.sendList(ctx, p, long.list)
 }
 
-// Fail sends why a file cannot be read, or not to its end.
-func (l *Stream) Fail(ctx context.Context, f *File, err error) error {
-	return l.send(ctx, piece{file: f, unread: err, end: true})
+// Fail sends the error that stopped the reading of a file.
+func (s *Stream) Fail(ctx context.Context, f *File, err error) error {
+	return s.send(ctx, request{file: f, readErr: err, endOfFile: true})
 }

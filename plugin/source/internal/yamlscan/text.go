@@ -2,7 +2,7 @@ package yamlscan
 
 import "bytes"
 
-// isMarker reports whether a line is a document marker made of the byte.
+// isMarker reports whether a line is a document marker: "---" or "...", as mark says.
 func isMarker(line []byte, mark byte) bool {
 	if len(line) < 3 || line[0] != mark || line[1] != mark || line[2] != mark {
 		return false
@@ -10,20 +10,19 @@ func isMarker(line []byte, mark byte) bool {
 	return len(line) == 3 || line[3] == ' ' || line[3] == '\t' || line[3] == '\n' || line[3] == '\r'
 }
 
-// isBlank reports whether a line holds nothing but spaces or a comment. Of a
-// line that goes on after the read buffer only a comment is known to be blank.
+// isBlank reports whether a line has only spaces or a comment. An incomplete line of spaces does not
+// count.
 func isBlank(line []byte) bool {
 	text := bytes.TrimLeft(line, " \t\r\n")
 	if len(text) == 0 {
-		return complete(line)
+		return endsWithNewline(line)
 	}
 	return text[0] == '#'
 }
 
-func complete(line []byte) bool { return len(line) > 0 && line[len(line)-1] == '\n' }
+func endsWithNewline(line []byte) bool { return len(line) > 0 && line[len(line)-1] == '\n' }
 
-// lastByte is the last one that is no white space, 0 if there is none.
-func lastByte(text []byte) byte {
+func lastNonSpaceByte(text []byte) byte {
 	for i := len(text) - 1; i >= 0; i-- {
 		if b := text[i]; b != ' ' && b != '\t' && b != '\r' && b != '\n' {
 			return b
@@ -32,8 +31,7 @@ func lastByte(text []byte) byte {
 	return 0
 }
 
-// indentation counts the spaces before the text of a line; blank lines and
-// comments have none, -1.
+// indentation counts the leading spaces of a line. It returns -1 for a blank line or a comment.
 func indentation(line []byte) int {
 	for i, b := range line {
 		switch b {
@@ -51,8 +49,7 @@ func isDigit(b byte) bool { return '0' <= b && b <= '9' }
 
 func isLetter(b byte) bool { return 'a' <= b|0x20 && b|0x20 <= 'z' }
 
-// isKeyByte reports whether a key goes on with the text.
-func isKeyByte(text []byte) bool {
+func startsWithKeyByte(text []byte) bool {
 	return len(text) > 0 && (isLetter(text[0]) || isDigit(text[0]) || text[0] == '_' || text[0] == '-' || text[0] == '.' || text[0] == '/')
 }
 
@@ -63,16 +60,15 @@ func isWord(value []byte) bool {
 		return false
 	}
 	for i := range value {
-		if !isKeyByte(value[i:]) {
+		if !startsWithKeyByte(value[i:]) {
 			return false
 		}
 	}
 	return true
 }
 
-// looksLikeJSON reports whether a document begins as JSON objects and lists do.
-// YAML in flow style does so too; the reader of JSON then fails and YAML is
-// tried.
+// looksLikeJSON reports whether a document begins with "{" or "[". Flow-style YAML does too, and is
+// tried if JSON fails.
 func looksLikeJSON(data []byte) bool {
 	data = bytes.TrimLeft(data, " \t\r\n")
 	return len(data) > 0 && (data[0] == '{' || data[0] == '[')

@@ -5,9 +5,9 @@ import (
 	"math/bits"
 )
 
-// nextUnindented returns where the first line after a line break begins that does not begin
-// with a space, or the length of the text. Most lines of a dump are short and indented, so
-// testing eight bytes at once is faster than searching for each line break.
+// nextUnindented returns the offset of the next line that does not begin with a space, or len(text).
+// Most lines are short and indented, so testing eight bytes at once is faster than searching for each
+// line break.
 func nextUnindented(text []byte) int {
 	rest := text
 	for ; len(rest) > 8; rest = rest[8:] {

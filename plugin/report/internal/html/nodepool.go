@@ -15,36 +15,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
 )
 
-// htmlCard is what the page shows of one pool.
-type htmlCard struct {
+// nodePoolCard is the card of a NodePool. The template card.html calls its methods. The decision is the
+// series of questions by which the operator picks the pool's state, and so the ignition Secrets to
+// keep.
+type nodePoolCard struct {
 	*nodepool.Pool
 	Row    htmlRow
 	Charts []flowchart.Marks
-	Line   *timeLine
+	Line   *timeline
 }
 
 // Layout names the template of the card.
-func (c htmlCard) Layout() string { return "card" }
+func (c nodePoolCard) Layout() string { return "card" }
 
 // SecretSummary is what all possible states say about the Secrets.
-func (c htmlCard) SecretSummary() string { return display.Clean(secretstate.Of(c.Pool).String()) }
+func (c nodePoolCard) SecretSummary() string { return display.Clean(secretstate.Of(c.Pool).String()) }
 
-// Hazards are the findings; the card itself says what is undetermined.
-func (c htmlCard) Hazards() []model.Finding {
+// Hazards returns the findings, except that the state is undetermined, which the card says itself.
+func (c nodePoolCard) Hazards() []model.Finding {
 	return slices.DeleteFunc(slices.Clone(c.Findings), func(f model.Finding) bool { return f.Rule == hazards.UndeterminedRule })
 }
 
-// Outside is set for pools that the state machine says nothing about.
-func (c htmlCard) Outside() string {
+// Outside says why the pool is in no decision chart, or returns "".
+func (c nodePoolCard) Outside() string {
 	if len(c.Routes) > 0 {
 		return ""
 	}
-	question, answer := flowchart.Outside(c.State)
+	question, answer := flowchart.ExitQuestion(c.State)
 	return question + " " + answer + "."
 }
 
 // Causes are the edits behind a rollout.
-func (c htmlCard) Causes() []string { return explain.NodePoolCauses(c.Pool) }
+func (c nodePoolCard) Causes() []string { return explain.NodePoolCauses(c.Pool) }
 
 // cardStep is a question as the page words it.
 type cardStep struct {
@@ -53,10 +55,10 @@ type cardStep struct {
 }
 
 // Steps are the questions of the decision.
-func (c htmlCard) Steps() []cardStep {
+func (c nodePoolCard) Steps() []cardStep {
 	var out []cardStep
 	for _, s := range c.Decision {
-		step := cardStep{flowchart.QuestionText[nodepool.Question(s.Question)], string(s.Answer), explain.Plain(s.Because), s.Answer == nodepool.Unknown}
+		step := cardStep{flowchart.QuestionText[nodepool.Question(s.Question)], string(s.Answer), explain.ShortenAndClean(s.Because), s.Answer == nodepool.Unknown}
 		if step.Unknown {
 			step.Answer = "unknown"
 		}
@@ -65,11 +67,11 @@ func (c htmlCard) Steps() []cardStep {
 	return out
 }
 
-// Outcome is where the decision ends.
-func (c htmlCard) Outcome() string { return explain.DecisionOutcome(c.Pool) }
+// Outcome returns the result of the decision.
+func (c nodePoolCard) Outcome() string { return explain.DecisionOutcome(c.Pool) }
 
-// Described is the decision in one paragraph, for those who do not see the chart.
-func (c htmlCard) Described() string {
+// Described returns the decision in one paragraph, as a text alternative to the chart.
+func (c nodePoolCard) Described() string {
 	var b strings.Builder
 	for _, s := range c.Steps() {
 		b.WriteString(s.Question + " " + s.Answer + ". ")
@@ -77,19 +79,19 @@ func (c htmlCard) Described() string {
 	return b.String() + "Outcome: " + c.Outcome() + "."
 }
 
-// Moving tells whether the card says how far a rollout is.
-func (c htmlCard) Moving() bool {
+// Moving reports whether the card shows the progress of a rollout.
+func (c nodePoolCard) Moving() bool {
 	return c.State != nodepool.Deleting && c.State != nodepool.Unsupported
 }
 
-// Counters, Writes and Progress say how far the workload is.
-func (c htmlCard) Counters() string { return explain.Counters(c.Pool) }
+// Counters returns the replica counts of the pool's workload (its MachineDeployment or MachineSet).
+func (c nodePoolCard) Counters() string { return explain.ReplicasText(c.Pool) }
 
-// Writes says whether the next pass writes the workload.
-func (c htmlCard) Writes() string { return explain.Gates(c.Pool) }
+// Writes says whether the next reconcile updates the workload.
+func (c nodePoolCard) Writes() string { return explain.WorkloadUpdateText(c.Pool) }
 
 // Progress is the share of updated machines in percent, -1 when not reported.
-func (c htmlCard) Progress() int {
+func (c nodePoolCard) Progress() int {
 	r := c.Rollout
 	if r.Updated == nil || r.Desired == nil || *r.Desired <= 0 {
 		return -1
@@ -97,14 +99,14 @@ func (c htmlCard) Progress() int {
 	return max(0, min(100, *r.Updated*100 / *r.Desired))
 }
 
-// ShowPayload tells whether payloads were compared.
-func (c htmlCard) ShowPayload() bool {
+// ShowPayload reports whether payloads were compared.
+func (c nodePoolCard) ShowPayload() bool {
 	p := c.Payload
 	return c.Recomputed() || len(p.Difference)+len(p.Notes) > 0
 }
 
-// Recomputed tells whether a payload was hashed again.
-func (c htmlCard) Recomputed() bool {
+// Recomputed reports whether the hash of a payload was verified.
+func (c nodePoolCard) Recomputed() bool {
 	return c.Payload.Verified == nodepool.Yes || c.Payload.Verified == nodepool.No
 }
 
@@ -118,7 +120,7 @@ type cardSecret struct {
 type cardTime struct{ What, At, Ago string }
 
 // SecretList lists the secrets, those of the effective hash first.
-func (c htmlCard) SecretList() []cardSecret {
+func (c nodePoolCard) SecretList() []cardSecret {
 	var out []cardSecret
 	for _, v := range explain.SortedVerdicts(c.Pool) {
 		s := cardSecret{Verdict: v}
@@ -133,11 +135,11 @@ func (c htmlCard) SecretList() []cardSecret {
 
 func (s *cardSecret) add(what string, t, now time.Time) {
 	if !t.IsZero() {
-		s.Times = append(s.Times, cardTime{what, t.UTC().Format(time.RFC3339), distance(now, t)})
+		s.Times = append(s.Times, cardTime{what, t.UTC().Format(time.RFC3339), relativeTimeText(now, t)})
 	}
 }
 
-// observedSecret is the secret of a name, empty when the input lacks it.
+// observedSecret returns the named Secret, or the zero value if the input lacks it.
 func observedSecret(p *nodepool.Pool, name string) nodepool.Secret {
 	if s, ok := p.SecretNamed(name); ok {
 		return *s
@@ -145,14 +147,14 @@ func observedSecret(p *nodepool.Pool, name string) nodepool.Secret {
 	return nodepool.Secret{}
 }
 
-// expiry is the time of a verdict, zero when it has none.
+// expiry returns when a Secret expires, or the zero time.
 func expiry(v nodepool.Verdict) time.Time {
 	t, _ := time.Parse(time.RFC3339, v.At)
 	return t
 }
 
-// distance words how far a time is from now.
-func distance(now, t time.Time) string {
+// relativeTimeText returns a text such as "5 min ago" or "in 3 days".
+func relativeTimeText(now, t time.Time) string {
 	d := t.Sub(now)
 	if d < 0 {
 		return display.DurationText(-d) + " ago"
@@ -160,26 +162,26 @@ func distance(now, t time.Time) string {
 	return "in " + display.DurationText(d)
 }
 
-// cardFact is a piece of evidence as the page shows it.
+// cardFact is a hash or version, and in Basis where it was read.
 type cardFact struct {
 	Name, Value, Basis string
 	Known, Present     bool
 }
 
 // Facts lists what the decision compares.
-func (c htmlCard) Facts() []cardFact {
+func (c nodePoolCard) Facts() []cardFact {
 	var out []cardFact
 	for _, f := range explain.NamedFacts(c.Pool) {
 		value := cmp.Or(f.Fact.Value, "none")
 		if !f.Fact.Known {
 			value = "unknown"
 		}
-		out = append(out, cardFact{f.Name, display.Clean(value), explain.Plain(f.Fact.Basis), f.Fact.Known, f.Fact.Set()})
+		out = append(out, cardFact{f.Name, display.Clean(value), explain.ShortenAndClean(f.Fact.Basis), f.Fact.Known, f.Fact.Set()})
 	}
 	return out
 }
 
-// fateTone is the colour family of a fate, as the text page has it.
+// fateTone returns the CSS color class for what the operator does with a Secret.
 func fateTone(f nodepool.Fate) string {
 	switch f {
 	case nodepool.Kept, nodepool.Created:

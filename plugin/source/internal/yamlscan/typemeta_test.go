@@ -50,9 +50,9 @@ func TestIdentify(t *testing.T) {
 		"end of the text":             {"apiVersion: v1\nkind", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, dropped := identify([]byte(test.text), drop)
+			_, dropped := scanTypeMeta([]byte(test.text), drop)
 			require.Equal(t, test.want, dropped)
-			_, dropped = identify([]byte(test.text), nil)
+			_, dropped = scanTypeMeta([]byte(test.text), nil)
 			require.False(t, dropped)
 		})
 	}
@@ -67,7 +67,7 @@ func FuzzIdentify(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		kinds := func(gk model.GroupKind) bool { return gk.Kind == "NodePool" }
 		data := []byte(text)
-		if _, dropped := identify(data, input.Unwanted(kinds)); !dropped {
+		if _, dropped := scanTypeMeta(data, input.Unwanted(kinds)); !dropped {
 			return
 		}
 		trees, _, err := parser{limits: input.WithDefaults(input.Limits{})}.parse(chunk{data: data, line: 1}, "x.yaml")

@@ -18,35 +18,36 @@ type htmlRow struct {
 	Anchor string
 }
 
-// manifestCard is what the page shows of a pool that no cluster has seen.
+// manifestCard is the card of a pool that is known only from a manifest.
 type manifestCard struct{ Row htmlRow }
 
 // Layout names the template of the card.
 func (c manifestCard) Layout() string { return "manifest" }
 
-// Findings are those about the manifest.
+// Findings returns the pool's findings, except that its state is undetermined, which is true of every
+// manifest.
 func (c manifestCard) Findings() []model.Finding {
 	return lists.Filter(c.Row.Findings(), func(f model.Finding) bool { return f.Rule != hazards.UndeterminedRule })
 }
 
-// IssueTone is the colour family of the worst finding.
+// IssueTone returns the CSS color class of the worst finding.
 func (r htmlRow) IssueTone() string {
 	errors, warnings, _ := model.Count(r.Findings())
 	return issueTone(errors, warnings)
 }
 
-// ownCard is what the page shows of a pool of Cluster API.
-type ownCard struct {
+// clusterPoolCard is the card of a Cluster API pool.
+type clusterPoolCard struct {
 	*pools.Pool
 	Row  htmlRow
-	Line *timeLine
+	Line *timeline
 }
 
 // Layout names the template of the card.
-func (c ownCard) Layout() string { return "own" }
+func (c clusterPoolCard) Layout() string { return "own" }
 
 // Progress is the share of machines that are up to date in percent, -1 when not known.
-func (c ownCard) Progress() int {
+func (c clusterPoolCard) Progress() int {
 	r := c.Rollout
 	if r.UpToDate == nil || r.Desired == nil || *r.Desired <= 0 {
 		return -1
@@ -54,36 +55,41 @@ func (c ownCard) Progress() int {
 	return max(0, min(100, *r.UpToDate*100 / *r.Desired))
 }
 
-// newPastLine draws since when there are machines that were made alike; nil where no
-// time is recorded.
-func newPastLine(id string, p *pools.Pool) *timeLine {
+// newMachineTimeline returns a bar for each revision of the pool's machines, from its creation. It
+// returns nil if no time is recorded.
+func newMachineTimeline(id string, p *pools.Pool) *timeline {
 	var times []time.Time
-	var list []pools.Revision
+	var revisions []pools.Revision
 	for _, r := range p.History {
 		if t, err := time.Parse(time.RFC3339, r.At); err == nil && (r.Replicas > 0 || len(p.History) <= openCards) {
-			times, list = append(times, t), append(list, r)
+			times = append(times, t)
+			revisions = append(revisions, r)
 		}
 	}
-	if len(list) == 0 {
+	if len(revisions) == 0 {
 		return nil
 	}
 	a := newAxis(p.Now(), times)
-	l := &timeLine{ID: id, Title: "Machines of " + p.Name + " over time"}
-	for i, r := range list {
-		tone, x := "gone", a.at(times[i])
-		row := lineOf{
-			Name: display.Clean(r.Object + ", " + r.Version + ", " + display.Count(r.Replicas, "machine")), Y: lineHead + i*lineRow + 20, Text: lineHead + i*lineRow + 14,
+	l := &timeline{ID: id, Title: "Machines of " + p.Name + " over time"}
+	for i, r := range revisions {
+		// A revision without machines is only a mark. The bar of an outdated one is colored as
+		// changing.
+		tone, x := "gone", a.xOf(times[i])
+		row := timelineRow{
+			Name: display.Clean(r.Object + ", " + r.Version + ", " + display.Count(r.Replicas, "machine")), Y: headerHeight + i*rowHeight + 20, Text: headerHeight + i*rowHeight + 14,
 			Created: x, X: x, Width: 2,
 		}
 		if r.Replicas > 0 {
-			tone, row.Width = "move", max(a.at(a.now)-x, 2)
-			if i == len(list)-1 || p.State == pools.Settled {
+			tone = "move"
+			row.Width = max(a.xOf(a.now)-x, 2)
+			if i == len(revisions)-1 || p.State == pools.Settled {
 				tone = "rest"
 			}
 		}
-		row.Tone, row.Told = tone, row.Name+", created "+distance(a.now, times[i])
+		row.Tone = tone
+		row.Description = row.Name + ", created " + relativeTimeText(a.now, times[i])
 		l.Rows = append(l.Rows, row)
 	}
-	l.frame(a)
+	l.addAxis(a)
 	return l
 }

@@ -69,7 +69,7 @@ func TestItemsInDoubtAreKept(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l, ok := findItems([]byte("apiVersion: v1\nkind: List\nitems:\n" + item))
 			require.True(t, ok)
-			require.Len(t, l.keep(drop), 1)
+			require.Len(t, l.wantedItems(drop), 1)
 		})
 	}
 }
@@ -77,8 +77,8 @@ func TestItemsInDoubtAreKept(t *testing.T) {
 func TestItemsOfATypedListNeedNoKind(t *testing.T) {
 	l, ok := findItems([]byte("apiVersion: v1\nkind: ConfigMapList\nitems:\n- metadata: {name: a}\n- metadata: {name: b}\n"))
 	require.True(t, ok)
-	require.Empty(t, l.keep(input.Unwanted(inputtest.OnlyNodePools)))
-	require.Len(t, l.keep(input.Unwanted(func(gk model.GroupKind) bool { return gk.Kind == "ConfigMap" })), 2)
+	require.Empty(t, l.wantedItems(input.Unwanted(inputtest.OnlyNodePools)))
+	require.Len(t, l.wantedItems(input.Unwanted(func(gk model.GroupKind) bool { return gk.Kind == "ConfigMap" })), 2)
 }
 
 func FuzzCutList(f *testing.F) {
@@ -91,7 +91,7 @@ func FuzzCutList(f *testing.F) {
 		// Without kinds to drop, the parts hold what the whole holds.
 		data := []byte(text)
 		l, ok := findItems(data)
-		if !ok || l.identity().doubt || hasRareBreak(data) {
+		if !ok || l.itemTypeMeta().uncertain || hasRareBreak(data) {
 			return
 		}
 		p := parser{limits: input.WithDefaults(input.Limits{})}
@@ -102,7 +102,7 @@ func FuzzCutList(f *testing.F) {
 		want := whole[0].Get("items").Items()
 		var got []model.Value
 		for i := range l.items {
-			part, err := p.items(l.items[i:i+1], chunk{line: 1}, "x.yaml")
+			part, err := p.parseItems(l.items[i:i+1], chunk{line: 1}, "x.yaml")
 			if err != nil {
 				return // the whole list is parsed then
 			}

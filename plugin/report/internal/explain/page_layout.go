@@ -11,15 +11,15 @@ import (
 
 // pageSection is a titled part of a pool's page.
 type pageSection struct {
-	// title is painted already, and empty for the head of the page.
+	// title may contain color codes. It is empty for the head of the page.
 	title string
 	// lead is a sentence on the line of the title, whose width on the screen is titleWidth.
 	lead       string
 	titleWidth int
 	entries    []paragraph
-	// keep is its importance: the section with the lowest gives way first.
-	keep int
-	// omitted counts the entries that gave way.
+	// priority decides which section loses entries first if the page is too long: the lowest.
+	priority int
+	// omitted counts the entries that were dropped.
 	omitted int
 }
 
@@ -34,39 +34,40 @@ func (x pageSection) heading(s display.Style) string {
 
 // paragraph is an entry of a section.
 type paragraph struct {
-	// label is painted already, and labelWidth is its width on the screen.
+	// label may contain color codes, so labelWidth gives its width on the screen.
 	label      string
 	labelWidth int
 	text       string
-	// lines is how many the text may take without -o wide.
-	lines int
+	// maxLines limits the text, unless the style is wide.
+	maxLines int
 }
 
 // plainParagraphs makes entries without labels.
-func plainParagraphs(lines int, texts ...string) []paragraph {
-	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, lines: lines} })
+func plainParagraphs(maxLines int, texts ...string) []paragraph {
+	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, maxLines: maxLines} })
 }
 
-// sheet lays out sections in at most so many lines of a screen. With -o wide, all is shown.
-func sheet(s display.Style, sections []pageSection, lines int) string {
+// layOutPage returns the sections as text. It drops entries until the text fits into maxLines, but
+// keeps one in each section. With -o wide, it drops nothing.
+func layOutPage(s display.Style, sections []pageSection, maxLines int) string {
 	sections = slices.DeleteFunc(sections, func(x pageSection) bool { return x.title != "" && len(x.entries) == 0 })
-	for !s.Wide && sheetHeight(s, sections) > lines {
-		weakest := -1
+	for !s.Wide && pageHeight(s, sections) > maxLines {
+		lowest := -1
 		for i, x := range sections {
-			if len(x.entries) > 1 && (weakest < 0 || x.keep < sections[weakest].keep) {
-				weakest = i
+			if len(x.entries) > 1 && (lowest < 0 || x.priority < sections[lowest].priority) {
+				lowest = i
 			}
 		}
-		if weakest < 0 {
+		if lowest < 0 {
 			break
 		}
-		x := &sections[weakest]
+		x := &sections[lowest]
 		x.entries = x.entries[:len(x.entries)-1]
 		x.omitted++
 	}
 	p := &display.Page{Style: s}
 	for _, x := range sections {
-		p.Gap()
+		p.BlankLine()
 		indent := ""
 		if x.title != "" {
 			indent = "  "
@@ -82,21 +83,21 @@ func sheet(s display.Style, sections []pageSection, lines int) string {
 	return p.String()
 }
 
-// onScreen is the style with the width at which a terminal folds the text.
-func onScreen(s display.Style) display.Style {
+// withScreenWidth sets the width at which lines are counted, even if the output is not a terminal.
+func withScreenWidth(s display.Style) display.Style {
 	s.Width = min(cmp.Or(s.Width, display.MaxWidth), display.MaxWidth)
 	return s
 }
 
-func sheetHeight(s display.Style, sections []pageSection) int {
+func pageHeight(s display.Style, sections []pageSection) int {
 	n := len(sections) - 1
 	for _, x := range sections {
 		if x.title != "" {
-			n += 1 + strings.Count(x.heading(onScreen(s)), "\n")
+			n += 1 + strings.Count(x.heading(withScreenWidth(s)), "\n")
 		}
 		n += min(x.omitted, 1)
 		for _, e := range x.entries {
-			n += 1 + strings.Count(paragraphText(onScreen(s), e, "  "), "\n")
+			n += 1 + strings.Count(paragraphText(withScreenWidth(s), e, "  "), "\n")
 		}
 	}
 	return n
@@ -107,12 +108,13 @@ func paragraphText(s display.Style, e paragraph, indent string) string {
 	text := display.Clean(e.text)
 	hanging := indent + indent
 	if !s.Wide {
-		room := e.lines*onScreen(s).Width - e.labelWidth
-		for room > 0 && strings.Count(onScreen(s).Wrap(text, first, hanging), "\n") >= e.lines {
+		// Shorten the text a few characters at a time, until it wraps to at most maxLines.
+		room := e.maxLines*withScreenWidth(s).Width - e.labelWidth
+		for room > 0 && strings.Count(withScreenWidth(s).Wrap(text, first, hanging), "\n") >= e.maxLines {
 			text = display.WithoutMiddle(display.Clean(e.text), room)
 			room -= 8
 		}
-		text = display.WithoutMiddle(text, e.lines*onScreen(s).Width) // a long word is not wrapped
+		text = display.WithoutMiddle(text, e.maxLines*withScreenWidth(s).Width) // a long word is not wrapped
 	}
 	return strings.TrimRight(indent+e.label+strings.TrimPrefix(s.Wrap(text, first, hanging), first), " ")
 }

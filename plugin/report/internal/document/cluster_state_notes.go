@@ -1,0 +1,66 @@
+package document
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// baseAppliedNoteID is the id of the note that a run has whenever it compares the change with manifests
+// instead of a live cluster.
+const baseAppliedNoteID = "persisted-is-live"
+
+type question struct{ id, text string }
+
+// clusterStateQuestions are the facts that only a live cluster can supply, by the id of their "not
+// evaluated" note.
+var clusterStateQuestions = []question{
+	{baseAppliedNoteID, "whether the base is applied"},
+	{"control-plane-version", "which version the control plane runs"},
+	{"running-worker-version", "which versions the pools run"},
+	{"cluster-stability", "whether a rollout under way refuses a new version"},
+	{"class-kubernetes-versions", "which versions the ClusterClass allows"},
+	{"crd-serves-pin", "whether its CRD keeps pins"},
+	{"bootstrap-kind", "how Machines of pinned pools are bootstrapped"},
+}
+
+// mergeClusterStateNotes replaces an object's notes about clusterStateQuestions by one note, if it has
+// several and the change was compared with manifests.
+func mergeClusterStateNotes(list []model.NotEvaluated) []model.NotEvaluated {
+	idsByObject := map[model.ObjectRef][]string{}
+	for _, n := range list {
+		if isClusterStateNote(n) {
+			idsByObject[*n.Object] = append(idsByObject[*n.Object], n.ID)
+		}
+	}
+	out := make([]model.NotEvaluated, 0, len(list))
+	for _, n := range list {
+		if !isClusterStateNote(n) || len(idsByObject[*n.Object]) < 2 || !slices.Contains(idsByObject[*n.Object], baseAppliedNoteID) {
+			out = append(out, n)
+		} else if n.ID == baseAppliedNoteID {
+			out = append(out, clusterStateNote(n, idsByObject[*n.Object]))
+		}
+	}
+	return out
+}
+
+// isClusterStateNote reports whether a live cluster would answer the note. A note about an invalid base
+// does not count.
+func isClusterStateNote(n model.NotEvaluated) bool {
+	return n.Object != nil && !n.InvalidBase &&
+		slices.ContainsFunc(clusterStateQuestions, func(k question) bool { return k.id == n.ID })
+}
+
+func clusterStateNote(n model.NotEvaluated, ids []string) model.NotEvaluated {
+	questions := lists.Filter(clusterStateQuestions, func(k question) bool { return slices.Contains(ids, k.id) })
+	texts := lists.Map(questions, func(k question) string { return k.text })
+	last := len(texts) - 1
+	return model.NotEvaluated{
+		ID: "cluster-state", Object: n.Object,
+		Because: "manifests were compared with manifests, and only the cluster knows " + strings.Join(texts[:last], ", ") + " and " + texts[last],
+		How:     "use --base live; -o wide lists these " + display.Thousands(len(ids)) + " notes apart",
+	}
+}
