@@ -15,34 +15,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// mark begins the checksum of a text that is left out.
-const mark = format.ChecksumPrefix
+const checksumPrefix = format.ChecksumPrefix
 
-// checksum tells whether a text is still the same. It is so short that many texts have it:
-// nobody learns from it which one it was.
+// checksum returns the stand-in for a value that may be secret. It shows whether the value changed, but
+// at two bytes is too short to reveal it.
 func checksum(path, text string) string {
 	sum := sha256.Sum256([]byte(path + "\x00" + text))
-	return mark + hex.EncodeToString(sum[:2])
+	return checksumPrefix + hex.EncodeToString(sum[:2])
 }
 
-// part is a node with its place.
-type part struct {
+// pathNode is a YAML node with its path.
+type pathNode struct {
 	*yaml.Node
 	path string
-	// keys lead to it, without the indexes of lists. The name of a pair such as {name: a, value: b}
-	// precedes "value".
+	// keys are the keys of the path, without list indexes. In a pair such as {name: a, value: b}, "a"
+	// comes before "value".
 	keys []string
 }
 
-// private reports whether a scalar of an object is left out.
-func (p part) private(o *model.Object) bool {
+// isPrivate reports whether a scalar of o may be secret, and so must be replaced by a checksum.
+func (p pathNode) isPrivate(o *model.Object) bool {
 	switch tag := p.ShortTag(); {
-	case strings.HasPrefix(p.Value, mark):
+	case strings.HasPrefix(p.Value, checksumPrefix):
 		return false
 	case tag == "!!binary":
 		return true
 	case isNumber(tag):
-		parent, name := p.names()
+		parent, name := p.parentAndName()
 		return mask.CredentialNumber(parent, name, p.Value)
 	case tag != "!!str":
 		return false
@@ -54,8 +53,8 @@ func (p part) private(o *model.Object) bool {
 
 func isNumber(tag string) bool { return tag == "!!int" || tag == "!!float" }
 
-// names are those of the map around the scalar, and of the scalar: its key, or the name beside it.
-func (p part) names() (parent, name string) {
+// parentAndName returns the last two keys other than "value".
+func (p pathNode) parentAndName() (parent, name string) {
 	for _, key := range p.keys {
 		if key != "value" {
 			parent = name
@@ -65,28 +64,26 @@ func (p part) names() (parent, name string) {
 	return parent, name
 }
 
-// leaveOut puts a checksum in the place of the scalar.
-func (p part) leaveOut() { p.SetString(checksum(p.path, p.Value)) }
+func (p pathNode) replaceWithChecksum() { p.SetString(checksum(p.path, p.Value)) }
 
-// each visits the scalars of a tree.
-func (p part) each(visit func(part)) {
+func (p pathNode) forEachScalar(visit func(pathNode)) {
 	switch p.Kind {
 	case yaml.ScalarNode:
 		visit(p)
 	case yaml.SequenceNode:
 		for i, item := range p.Content {
-			part{item, p.path + "[" + strconv.Itoa(i) + "]", p.keys}.each(visit)
+			pathNode{item, p.path + "[" + strconv.Itoa(i) + "]", p.keys}.forEachScalar(visit)
 		}
 	case yaml.MappingNode:
 		for field := range slices.Chunk(p.Content, 2) {
 			key := field[0].Value
-			part{field[1], tree.Join(p.path, key), slices.Concat(p.keys, p.namesOf(key), []string{key})}.each(visit)
+			pathNode{field[1], tree.Join(p.path, key), slices.Concat(p.keys, p.siblingNames(key), []string{key})}.forEachScalar(visit)
 		}
 	}
 }
 
-// namesOf lists the texts of a map that say what one of its fields holds.
-func (p part) namesOf(key string) []string {
+// siblingNames returns the name, key or path fields beside a map's "value" or "values" field.
+func (p pathNode) siblingNames(key string) []string {
 	if key != "value" && key != "values" {
 		return nil
 	}
@@ -99,13 +96,15 @@ func (p part) namesOf(key string) []string {
 	return names
 }
 
-// LeaveOut puts checksums in the place of the texts for which secret is true. It is for
-// secrets that only other objects give away, and comes before Reduce.
+// LeaveOut replaces the strings in spec for which secret returns true by checksums. It is for secrets
+// that only other objects reveal, and must run before Reduce.
 func LeaveOut(o *model.Object, secret func(text string) bool) *model.Object {
-	root, edited := o.Node(), false
-	part{Node: root}.each(func(p part) {
-		if strings.HasPrefix(p.path, "spec.") && p.ShortTag() == "!!str" && !strings.HasPrefix(p.Value, mark) && secret(p.Value) {
-			p.leaveOut()
+	root := o.Node()
+	edited := false
+	pathNode{Node: root}.forEachScalar(func(p pathNode) {
+		isSpecString := strings.HasPrefix(p.path, "spec.") && p.ShortTag() == "!!str"
+		if isSpecString && !strings.HasPrefix(p.Value, checksumPrefix) && secret(p.Value) {
+			p.replaceWithChecksum()
 			edited = true
 		}
 	})

@@ -1,6 +1,5 @@
-// Package desired carries manifests to where they are checked (a hook of a sync, for
-// example) without what could be secret: no Secret, and short checksums in the place of
-// scripts, files and credentials.
+// Package desired prepares manifests to be stored where they are checked later, such as for a sync
+// hook. It leaves out Secrets, and replaces scripts, files and credentials by short checksums.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package desired
@@ -22,8 +21,7 @@ func Reads(gk model.GroupKind) bool {
 	return rollout.Reads(gk) || gk.Group == nodepool.NodePoolKind.Group || gk == nodepool.ConfigMapKind
 }
 
-// Objects are those that a check of the manifests needs: of ConfigMaps the ones that
-// NodePools name.
+// Objects returns the objects of s, without the ConfigMaps that no NodePool references.
 func Objects(s *model.Snapshot) []*model.Object {
 	named := map[[2]string]bool{}
 	for _, pool := range s.List(nodepool.NodePoolKind, "") {
@@ -39,48 +37,52 @@ func Objects(s *model.Snapshot) []*model.Object {
 // annotationDomains are those whose annotations rules read.
 var annotationDomains = []string{"cluster.x-k8s.io", "hypershift.openshift.io", "rollout-pin.dev"}
 
-// Reduce returns a copy of an object as people write it, without what could be secret.
+// Reduce returns a copy of an object without status and server fields, in which values that may be
+// secret are replaced by checksums.
 func Reduce(o *model.Object) *yaml.Node {
-	out, meta := mapping(), mapping()
-	set(out, "apiVersion", text(o.APIVersion))
-	set(out, "kind", text(o.Kind))
-	set(out, "metadata", meta)
-	set(meta, "name", text(o.Name))
+	out := mapping()
+	meta := mapping()
+	appendField(out, "apiVersion", stringNode(o.APIVersion))
+	appendField(out, "kind", stringNode(o.Kind))
+	appendField(out, "metadata", meta)
+	appendField(meta, "name", stringNode(o.Name))
 	if o.Namespace != "" {
-		set(meta, "namespace", text(o.Namespace))
+		appendField(meta, "namespace", stringNode(o.Namespace))
 	}
 	if labels := o.Get("metadata", "labels"); labels.IsMap() {
-		set(meta, "labels", labels.Node())
+		appendField(meta, "labels", labels.Node())
 	}
-	if a := annotations(o); len(a.Content) > 0 {
-		// Rules read these, so only a credential that shows itself is left out.
-		part{Node: a, path: "metadata.annotations"}.each(func(p part) {
+
+	if a := relevantAnnotations(o); len(a.Content) > 0 {
+		// Rules read these annotations, so only values that look like credentials are replaced.
+		pathNode{Node: a, path: "metadata.annotations"}.forEachScalar(func(p pathNode) {
 			if mask.Report(p.Value) != p.Value {
-				p.leaveOut()
+				p.replaceWithChecksum()
 			}
 		})
-		set(meta, "annotations", a)
+		appendField(meta, "annotations", a)
 	}
+
 	for _, field := range []string{"spec", "data"} {
 		if v := o.Get(field); v.Present() {
 			n := v.Node()
-			part{Node: n, path: field, keys: []string{field}}.each(func(p part) {
-				if p.private(o) {
-					p.leaveOut()
+			pathNode{Node: n, path: field, keys: []string{field}}.forEachScalar(func(p pathNode) {
+				if p.isPrivate(o) {
+					p.replaceWithChecksum()
 				}
 			})
-			set(out, field, n)
+			appendField(out, field, n)
 		}
 	}
 	return out
 }
 
-func annotations(o *model.Object) *yaml.Node {
+func relevantAnnotations(o *model.Object) *yaml.Node {
 	out := mapping()
 	for key, v := range o.Get("metadata", "annotations").Fields() {
 		domain, _, _ := strings.Cut(key, "/")
 		if slices.ContainsFunc(annotationDomains, func(d string) bool { return domain == d || strings.HasSuffix(domain, "."+d) }) {
-			set(out, key, v.Node())
+			appendField(out, key, v.Node())
 		}
 	}
 	return out
@@ -88,12 +90,12 @@ func annotations(o *model.Object) *yaml.Node {
 
 func mapping() *yaml.Node { return &yaml.Node{Kind: yaml.MappingNode, Tag: "!!map"} }
 
-func text(s string) *yaml.Node {
+func stringNode(s string) *yaml.Node {
 	n := &yaml.Node{}
 	n.SetString(s)
 	return n
 }
 
-func set(n *yaml.Node, key string, value *yaml.Node) {
-	n.Content = append(n.Content, text(key), value)
+func appendField(n *yaml.Node, key string, value *yaml.Node) {
+	n.Content = append(n.Content, stringNode(key), value)
 }

@@ -55,7 +55,7 @@ func TestTextsThatAreLeftOut(t *testing.T) {
 
 	changed := reduced(t, snapshot(t, strings.Replace(template, "content: hunter2", "content: hunter3", 1)))
 	content := Restore(snapshot(t, changed), base).All()[0].Follow("spec.template.spec.files[0].content").Text()
-	assert.True(t, strings.HasPrefix(content, mark), content)
+	assert.True(t, strings.HasPrefix(content, checksumPrefix), content)
 }
 
 func manifest(apiVersion, kind, spec string) string {
@@ -132,6 +132,6 @@ func TestWhatRulesNeedStays(t *testing.T) {
 		class(`{variables: [{name: a, schema: {openAPIV3Schema: {properties: {credentials: {type: object, required: [user]}}}}}]}`),
 		class(`{patches: [{definitions: [{jsonPatches: [{path: /spec/ami, valueFrom: {template: "id: {{ .a | default \"ami-0123456789abcdef0\" }}"}}]}]}]}`),
 	} {
-		assert.NotContains(t, reduced(t, snapshot(t, text)), mark)
+		assert.NotContains(t, reduced(t, snapshot(t, text)), checksumPrefix)
 	}
 }

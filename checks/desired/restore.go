@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
-// Restore puts the texts that were left out back where the base still has them. What it
-// has no longer stays a checksum, which differs from everything.
+// Restore undoes Reduce, which replaced possibly secret values by checksums. It takes the values from
+// base, the existing objects. A checksum without a match stays, and so compares as changed.
 func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 	restored, _ := RestoreMatching(wanted, base)
 	return restored
@@ -20,130 +20,131 @@ func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 // checksum is too short to prove that their texts are unchanged.
 func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
 	var copies []*editedCopy
-	elsewhere := map[kindIn]gaps{}
+	unresolvedByKind := map[kindInNamespace]checksumIndex{}
 	for _, o := range wanted.All() {
-		if !o.Mentions(mark) {
+		if !o.Mentions(checksumPrefix) {
 			continue
 		}
-		c := &editedCopy{of: o, root: o.Node()}
+		c := &editedCopy{original: o, root: o.Node()}
 		copies = append(copies, c)
 
-		open := c.gaps()
+		unresolved := c.checksumFields()
 		if same, found := base.Get(o.GroupKind(), o.Namespace, o.Name); found {
-			open.fillFrom(same)
+			unresolved.fillFrom(same)
 		}
-		siblings := kindIn{o.GroupKind(), o.Namespace}
-		if elsewhere[siblings] == nil {
-			elsewhere[siblings] = gaps{}
+		siblings := kindInNamespace{o.GroupKind(), o.Namespace}
+		if unresolvedByKind[siblings] == nil {
+			unresolvedByKind[siblings] = checksumIndex{}
 		}
-		elsewhere[siblings].addAll(open)
+		unresolvedByKind[siblings].addAll(unresolved)
 	}
 	if len(copies) == 0 {
 		return wanted, nil
 	}
 
-	// A template may have another name now. Each object of the base is read once for all of them.
-	for siblings, open := range elsewhere {
+	// A template may have been renamed, so try the other objects of its kind too. Each is read only
+	// once.
+	for siblings, unresolved := range unresolvedByKind {
 		others := base.List(siblings.kind, siblings.namespace)
 		if len(others) > 0 {
-			open.fillEmpty()
+			unresolved.fillEmpty()
 		}
 		for _, other := range others {
-			open.fillFrom(other)
+			unresolved.fillFrom(other)
 		}
 	}
 
-	var whole []*model.Object
+	var restoredObjects []*model.Object
 	var matched []*model.ObjectRef
 	for _, c := range copies {
-		whole = append(whole, model.NewObject(c.root, c.of.Origin))
+		restoredObjects = append(restoredObjects, model.NewObject(c.root, c.original.Origin))
 		if c.restored {
-			matched = append(matched, c.of.Ref())
+			matched = append(matched, c.original.Ref())
 		}
 	}
-	return wanted.With(whole...), matched
+	return wanted.With(restoredObjects...), matched
 }
 
-type kindIn struct {
+type kindInNamespace struct {
 	kind      model.GroupKind
 	namespace string
 }
 
 // editedCopy is an object whose checksums are being replaced.
 type editedCopy struct {
-	of       *model.Object
+	original *model.Object
 	root     *yaml.Node
 	restored bool
 }
 
-// gap is a scalar that holds a checksum.
-type gap struct {
-	node *yaml.Node
-	in   *editedCopy
+// checksumField is a scalar that has a checksum instead of its value.
+type checksumField struct {
+	node  *yaml.Node
+	owner *editedCopy
 }
 
-// gaps are listed by their path, and then by their checksum.
-type gaps map[string]map[string][]gap
+// checksumIndex has the unresolved fields by path and then by checksum.
+type checksumIndex map[string]map[string][]checksumField
 
-func (c *editedCopy) gaps() gaps {
-	found := gaps{}
+func (c *editedCopy) checksumFields() checksumIndex {
+	found := checksumIndex{}
 	format.Scalars(c.root, func(path string, n *yaml.Node) {
-		if strings.HasPrefix(n.Value, mark) {
-			found.add(path, gap{n, c})
+		if strings.HasPrefix(n.Value, checksumPrefix) {
+			found.add(path, checksumField{n, c})
 		}
 	})
 	return found
 }
 
-func (g gaps) add(path string, one gap) {
-	if g[path] == nil {
-		g[path] = map[string][]gap{}
+func (index checksumIndex) add(path string, field checksumField) {
+	if index[path] == nil {
+		index[path] = map[string][]checksumField{}
 	}
-	g[path][one.node.Value] = append(g[path][one.node.Value], one)
+	index[path][field.node.Value] = append(index[path][field.node.Value], field)
 }
 
-func (g gaps) addAll(more gaps) {
+func (index checksumIndex) addAll(more checksumIndex) {
 	for path, sums := range more {
 		for _, list := range sums {
-			for _, one := range list {
-				g.add(path, one)
+			for _, field := range list {
+				index.add(path, field)
 			}
 		}
 	}
 }
 
-// fillFrom closes the gaps whose texts an object has at the same paths.
-func (g gaps) fillFrom(o *model.Object) {
-	if len(g) == 0 {
+// fillFrom restores the fields for which o has a value with the same path and checksum.
+func (index checksumIndex) fillFrom(o *model.Object) {
+	if len(index) == 0 {
 		return
 	}
 	format.Scalars(o.Node(), func(path string, original *yaml.Node) {
-		if g[path] != nil && original.ShortTag() != "!!null" {
-			g.fill(path, original)
+		if index[path] != nil && original.ShortTag() != "!!null" {
+			index.fill(path, original)
 		}
 	})
 }
 
-// fillEmpty closes the gaps of empty texts, which the base may not store.
-func (g gaps) fillEmpty() {
-	for path := range g {
-		g.fill(path, text(""))
+// fillEmpty restores empty strings, which the base may not store.
+func (index checksumIndex) fillEmpty() {
+	for path := range index {
+		index.fill(path, stringNode(""))
 	}
 }
 
-func (g gaps) fill(path string, original *yaml.Node) {
+func (index checksumIndex) fill(path string, original *yaml.Node) {
 	sum := checksum(path, original.Value)
-	for _, one := range g[path][sum] {
-		one.node.Value = original.Value
+	for _, field := range index[path][sum] {
+		field.node.Value = original.Value
 		if tag := original.ShortTag(); isNumber(tag) {
-			one.node.Tag = tag
-			one.node.Style = 0
+			field.node.Tag = tag
+			field.node.Style = 0
 		}
-		one.in.restored = true
+		field.owner.restored = true
 	}
 
-	delete(g[path], sum)
-	if len(g[path]) == 0 {
-		delete(g, path)
+	delete(index[path], sum)
+	if len(index[path]) == 0 {
+		delete(index, path)
 	}
 }

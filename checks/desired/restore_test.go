@@ -43,7 +43,7 @@ func TestRenamedTemplatesGetTheirOwnTexts(t *testing.T) {
 	var got []string
 	for _, o := range restored.All() {
 		for _, patch := range o.Get("spec", "template", "spec", "strategicPatches").Items() {
-			if strings.HasPrefix(patch.Text(), mark) {
+			if strings.HasPrefix(patch.Text(), checksumPrefix) {
 				got = append(got, "left out")
 			} else {
 				got = append(got, patch.Text())

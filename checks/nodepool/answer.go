@@ -1,6 +1,6 @@
 package nodepool
 
-// Answer is yes, no or unknown: evidence may be missing.
+// Answer is a boolean that can be unknown, because evidence may be missing.
 type Answer string
 
 // The answers. The zero Answer counts as Unknown.
@@ -10,7 +10,7 @@ const (
 	Unknown Answer = "unknown"
 )
 
-// AnswerOf turns a known truth into an Answer.
+// AnswerOf returns Yes for true and No for false.
 func AnswerOf(b bool) Answer {
 	if b {
 		return Yes
@@ -18,8 +18,8 @@ func AnswerOf(b bool) Answer {
 	return No
 }
 
-// join keeps what both agree on; the empty Answer agrees with everything.
-func (a Answer) join(b Answer) Answer {
+// merge returns the common value of two answers, or Unknown if they differ. An empty Answer is ignored.
+func (a Answer) merge(b Answer) Answer {
 	switch {
 	case a == "":
 		return b
@@ -29,23 +29,22 @@ func (a Answer) join(b Answer) Answer {
 	return Unknown
 }
 
-// Fact is one value with where it comes from. An unknown fact has no value and
-// its Basis says why. A known fact with an empty value says that the thing is
-// known to be absent.
+// Fact is a value that may be unknown. Basis names its source, or says why it is unknown. A known fact
+// with an empty Value means that the field or object is known to be absent.
 type Fact struct {
 	Value string `json:"value"`
 	Known bool   `json:"known"`
 	Basis string `json:"basis"`
 }
 
-func known(value, basis string) Fact { return Fact{Value: value, Known: true, Basis: basis} }
+func knownFact(value, basis string) Fact { return Fact{Value: value, Known: true, Basis: basis} }
 
-func unknown(because string) Fact { return Fact{Basis: because} }
+func unknownFact(reason string) Fact { return Fact{Basis: reason} }
 
 // Is reports whether the fact is known to have the value.
 func (f Fact) Is(value string) bool { return f.Known && f.Value == value }
 
-// Absent reports whether the thing is known not to be there.
+// Absent reports whether the value is known to be empty.
 func (f Fact) Absent() bool { return f.Known && f.Value == "" }
 
 // Set reports whether the fact is known and not empty.

@@ -5,22 +5,23 @@ import (
 	"strings"
 )
 
-// Block is a condition at which passes of the operator end.
+// Block is a NodePool condition whose failure stops the operator's reconcile.
 type Block struct {
 	Condition
-	// Over: the last pass ended there, and the pool was edited since.
+	// Over is true if the last reconcile stopped at the condition, but the pool was edited since.
 	Over bool
-	// Ahead: the operator has not said so yet, but the next pass ends there.
+	// Ahead is true if the operator has not set the condition yet, but the next reconcile will stop at
+	// it.
 	Ahead bool
 }
 
-// Blocked finds where passes end. That a release is refused is known before the
-// operator says so.
+// Blocked returns the condition that stops the operator's reconcile, if any. It predicts the refusal of
+// a release before the operator reports it.
 func (p *Pool) Blocked() (Block, bool) {
-	if p.Deleting() || unread(p.Object) {
+	if p.Deleting() || hasDuplicateKeys(p.Object) {
 		return Block{}, false
 	}
-	if text := p.refusal(); text != "" {
+	if text := p.predictRefusal(); text != "" {
 		at := p.Object.Get("spec", "release", "image")
 		return Block{Condition: Condition{Type: validRelease, Reason: "ValidationFailed", Message: text, Value: at}, Ahead: true}, true
 	}
@@ -32,20 +33,20 @@ func (p *Pool) Blocked() (Block, bool) {
 	return Block{Condition: list[0], Over: !p.Fresh(list[0])}, true
 }
 
-// Holds reports whether the next pass ends there too, as far as the spec tells.
+// Holds reports whether the block is expected to stop the next reconcile too.
 func (b Block) Holds() bool { return b.Type != "" && !b.Over }
 
-// String names the pass, the condition and what the operator says of it.
+// String says which reconcile stops at which condition, and quotes the condition's message.
 func (b Block) String() string {
-	pass := "the operator's reconcile stops"
+	prefix := "the operator's reconcile stops"
 	switch {
 	case b.Over:
-		pass = "the operator's last reconcile stopped"
+		prefix = "the operator's last reconcile stopped"
 	case b.Ahead:
-		pass = "the operator's next reconcile stops"
+		prefix = "the operator's next reconcile stops"
 	}
-	return fmt.Sprintf("%s at condition %s (%s: %s)", pass, b.Type, b.Reason, Quoted(b.Message))
+	return fmt.Sprintf("%s at condition %s (%s: %s)", prefix, b.Type, b.Reason, Quoted(b.Message))
 }
 
-// Quoted puts the operator's own words in a message, on one line.
+// Quoted returns a message of the operator in quotes and on one line.
 func Quoted(text string) string { return "\"" + strings.Join(strings.Fields(text), " ") + "\"" }

@@ -5,7 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// blockedBy words what holds the pool, by design or not.
+// blockedBy describes everything that keeps the pool's rollout from advancing, including waits by
+// design such as a pause.
 func blockedBy(r *health.Report) []string {
 	out := []string{}
 	for _, hold := range r.Holds {
@@ -44,9 +45,10 @@ func (p *Pool) InPlaceFailure() (Condition, bool) {
 	return Condition{}, false
 }
 
-// Describe words a blocker as the rest of a sentence that begins with its object's name.
+// Describe returns what is wrong with a blocker (an object that holds up the pool), as the rest of a
+// sentence that begins with the object's name.
 func Describe(b health.Blocker) string {
-	machine := b.Object.GroupKind() == machineKind
+	isMachine := b.Object.GroupKind() == machineKind
 	switch {
 	case b.Reason == health.ByPause && b.Remedy == "":
 		return "is paused: remove its annotation " + conditions.PausedAnnotation
@@ -56,7 +58,7 @@ func Describe(b health.Blocker) string {
 		return "is waiting for its node to drain: " + b.Message
 	case b.Reason == health.ByRemediation:
 		return "is waiting for remediation: " + b.Message
-	case !machine:
+	case !isMachine:
 		return "blocks the pool (" + b.Reason + "): " + b.Message
 	case b.Step == health.DeletionHooks:
 		return "is waiting for a deletion hook: " + b.Message

@@ -9,31 +9,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// bootFaults keep new machines from booting. Each has a rule in package hazards.
+// bootFaults returns the faults that keep new machines from booting. Package hazards has a rule for
+// each.
 func bootFaults(p *Pool) []health.Fault {
 	if p.Ended() {
 		return nil
 	}
-	return slices.Concat(payloadFaults(p), userDataFaults(p), tokenFaults(p), bearerFaults(p))
+	return slices.Concat(payloadFaults(p), missingUserDataFaults(p), missingTokenFaults(p), staleBearerFaults(p))
 }
 
-func (p *Pool) bootFault(rule, reason, remedy string, f model.Finding) health.Fault {
+func (p *Pool) bootFault(rule, reason, remedy string, finding model.Finding) health.Fault {
 	return health.Fault{
 		Step:      health.ServePayload,
 		Object:    p.Object,
-		Condition: health.Condition{Reason: reason, Message: f.Message},
+		Condition: health.Condition{Reason: reason, Message: finding.Message},
 		Remedy:    remedy,
 		Rule:      rule,
-		Finding:   &f,
+		Finding:   &finding,
 	}
 }
 
-// unprovenFault is one that the input can neither prove nor exclude.
+// unprovenFault returns an advisory fault without a finding, for a problem that the input can neither
+// prove nor exclude.
 func (p *Pool) unprovenFault(rule string) health.Fault {
 	return health.Fault{Step: health.ServePayload, Object: p.Object, Rule: rule, Advisory: true}
 }
 
-// findingAt is a finding about the pool that points at a place in one of its objects.
+// findingAt returns a finding about the pool, positioned at a value in one of its objects.
 func (p *Pool) findingAt(o *model.Object, at model.Value, subject, message string) model.Finding {
 	f := model.Finding{Object: p.Object.Ref(), Subject: subject, Message: message, Position: o.At(at)}
 	if o == p.Object {
@@ -42,16 +44,17 @@ func (p *Pool) findingAt(o *model.Object, at model.Value, subject, message strin
 	return f
 }
 
-// tokenFaults are the token secrets that are needed, and do not exist.
-func tokenFaults(p *Pool) []health.Fault {
+// missingTokenFaults returns a fault for each token Secret that machines need and that does not exist.
+func missingTokenFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/token-missing"
 
 	var faults []health.Fault
-	for _, hash := range tokensNeeded(p) {
+	for _, hash := range neededTokenHashes(p) {
 		name := SecretName(TokenSecret, p.Name, hash)
 		if _, exists := p.Snapshot.Get(SecretKind, p.ControlPlaneNamespace, name); exists {
 			continue
 		}
+		// Without a complete list of Secrets, the token may exist although the input lacks it.
 		if !p.Has.Secrets {
 			return []health.Fault{p.unprovenFault(rule)}
 		}
@@ -67,9 +70,9 @@ func tokenFaults(p *Pool) []health.Fault {
 	return faults
 }
 
-// tokensNeeded lists the deployed hash, and the effective one where no pass
-// would make its token.
-func tokensNeeded(p *Pool) []string {
+// neededTokenHashes returns the payload hashes that need a token Secret: the one that the workload
+// references and, if no reconcile will create its token, the one that the operator maintains.
+func neededTokenHashes(p *Pool) []string {
 	var out []string
 	if d := p.Evidence.Hashes.Deployed; d.Set() {
 		out = append(out, d.Value)
@@ -90,8 +93,9 @@ func tokensNeeded(p *Pool) []string {
 	return out
 }
 
-// bearerFaults are the user-data secrets whose token the ignition server no longer accepts.
-func bearerFaults(p *Pool) []health.Fault {
+// staleBearerFaults returns a fault for each user-data Secret whose token the ignition server no longer
+// accepts.
+func staleBearerFaults(p *Pool) []health.Fault {
 	var faults []health.Fault
 	for _, u := range p.UserData() {
 		if u.State != payload.Readable || u.Bearer != payload.BearerStale {

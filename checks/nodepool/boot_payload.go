@@ -12,19 +12,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// payloadFaults say that the ignition server has not generated the payload.
+// payloadFaults returns a fault if the ignition server has not generated the payload that new machines
+// boot with.
 func payloadFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/payload-not-generated"
 
-	found, unknown := ungeneratedPayload(p)
+	failure, unknown := findPayloadFailure(p)
 	if unknown {
 		return []health.Fault{p.unprovenFault(rule)}
 	}
-	if found == nil {
+	if failure == nil {
 		return nil
 	}
 
-	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(found.object, found.at, found.secret, found.message()))
+	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
+	// Prefer the pool's own condition if it shows a problem.
 	if c := conditions.Of(p.Object).Get(ValidPayload); c.Open() {
 		fault.Condition = c
 	} else {
@@ -32,70 +34,72 @@ func payloadFaults(p *Pool) []health.Fault {
 	}
 
 	// Waiting does not repair an invalid configuration.
-	if found.reason != "InvalidConfig" {
+	if failure.reason != "InvalidConfig" {
 		fault.Limit = health.PayloadLimit
 	}
 	return []health.Fault{fault}
 }
 
-// payloadFault says why the ignition server has not generated a payload.
-type payloadFault struct {
+// payloadFailure says why the ignition server has not generated a payload.
+type payloadFailure struct {
 	object *model.Object
 	at     model.Value
-	// secret names the token secret, "" when the hash is not certain.
-	hash, secret  string
-	reason, words string
+	// secretName names the token Secret. It is empty if the hash is not certain.
+	hash, secretName string
+	reason, detail   string
 }
 
-func (f *payloadFault) message() string {
-	return fmt.Sprintf("payload %s is not generated (%s: %s): machines cannot boot with it", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.words))
+func (f *payloadFailure) message() string {
+	return fmt.Sprintf("payload %s is not generated (%s: %s): machines cannot boot with it", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
 }
 
-// ungeneratedPayload asks the token secret, and else the condition. It is nil if neither has a fault.
-func ungeneratedPayload(p *Pool) (fault *payloadFault, unknown bool) {
+// findPayloadFailure looks for a failure in the status of the token Secret, and then in the pool's
+// ValidGeneratedPayload condition. unknown is true if the pool's conditions are stale or missing.
+func findPayloadFailure(p *Pool) (failure *payloadFailure, unknown bool) {
 	if p.EffectiveHash == "" {
-		return invalidPayload(p), false
+		return invalidPayloadFailure(p), false
 	}
 
-	token, there := p.Secret(TokenSecret, p.EffectiveHash)
-	if there {
+	token, tokenExists := p.Secret(TokenSecret, p.EffectiveHash)
+	if tokenExists {
 		switch reason, _ := payload.Text(token.Object, "reason"); reason {
 		case "InvalidConfig", "CloudConfigPending":
-			words, _ := payload.Text(token.Object, "message")
-			return &payloadFault{token.Object, token.Object.Get("data", "reason"), p.EffectiveHash, token.Name, reason, mask.Message(words)}, false
+			detail, _ := payload.Text(token.Object, "message")
+			return &payloadFailure{token.Object, token.Object.Get("data", "reason"), p.EffectiveHash, token.Name, reason, mask.Message(detail)}, false
 		case "AsExpected":
 			return nil, false
 		}
 	}
 
-	// While the operator keeps an older payload than it would make now, the condition may speak of
-	// one that is never made; the same goes for a token secret that is still to come.
+	// While the operator maintains an older payload than it would generate now, the condition may refer
+	// to a payload that is never generated, or whose token Secret does not exist yet.
 	switch p.State {
 	case ManagementDrift, CompletedDrift:
 		return nil, false
 	case ContinuedRollout, AdoptedRollout, Undetermined:
-		return invalidPayload(p), false
+		return invalidPayloadFailure(p), false
 	}
 
-	c, ok := p.Current(ValidPayload)
-	absent := c.Reason == "NotFound" || c.Reason == "FailedToGet"
+	c, isCurrent := p.Current(ValidPayload)
+	tokenNotFound := c.Reason == "NotFound" || c.Reason == "FailedToGet"
 	// Older ignition servers record no status, so a ready pool proves more than the condition.
-	unrecorded := !c.False() && c.Reason == ""
-	served := unrecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
+	noStatusRecorded := !c.False() && c.Reason == ""
+	served := noStatusRecorded && conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available)
 	switch {
-	case !ok:
-		_, old := p.Conditions.Get(ValidPayload)
-		return nil, old || len(p.Conditions) == 0
-	case c.True(), absent && !there, served:
+	case !isCurrent:
+		_, isStale := p.Conditions.Get(ValidPayload)
+		return nil, isStale || len(p.Conditions) == 0
+	case c.True(), tokenNotFound && !tokenExists, served:
 		return nil, false
 	}
-	return &payloadFault{p.Object, c.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), c.Reason, c.Message}, false
+	return &payloadFailure{p.Object, c.Value, p.EffectiveHash, SecretName(TokenSecret, p.Name, p.EffectiveHash), c.Reason, c.Message}, false
 }
 
-// invalidPayload finds a rejected payload whose hash is not certain.
-func invalidPayload(p *Pool) *payloadFault {
+// invalidPayloadFailure returns the failure of a payload that was rejected as invalid and whose hash is
+// not certain, or nil.
+func invalidPayloadFailure(p *Pool) *payloadFailure {
 	if c, invalid := p.InvalidPayload(); invalid {
-		return &payloadFault{p.Object, c.Value, "for the current configuration", "", c.Reason, c.Message}
+		return &payloadFailure{p.Object, c.Value, "for the current configuration", "", c.Reason, c.Message}
 	}
 	return nil
 }

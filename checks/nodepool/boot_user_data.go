@@ -11,29 +11,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// userDataFaults are the bootstrap secrets that are needed, and do not exist.
-func userDataFaults(p *Pool) []health.Fault {
+// missingUserDataFaults returns a fault for each bootstrap Secret that machines need and that does not
+// exist.
+func missingUserDataFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/user-data-missing"
 
 	remedy := fix.UserDataMissing
-	if p.held() {
+	if p.isPausedOrBlocked() {
 		remedy = "end the pause, or correct what stops the operator: only a whole reconcile writes the Secrets again"
 	}
 
 	var faults []health.Fault
-	for _, r := range bootReferences(p) {
-		if r.exists(p) {
+	for _, secret := range referencedBootstrapSecrets(p) {
+		if secret.exists(p) {
 			continue
 		}
+		// Without a complete list of Secrets, this one may exist although the input lacks it.
 		if !p.Has.Secrets {
 			return []health.Fault{p.unprovenFault(rule)}
 		}
-		if r.cleanedUp(p) {
+		if secret.isExpectedlyGone(p) {
 			continue
 		}
 
-		f := p.findingAt(r.users[0].object, r.users[0].at, r.name, r.message(p))
-		for _, u := range r.users {
+		f := p.findingAt(secret.users[0].object, secret.users[0].at, secret.name, secret.missingMessage(p))
+		for _, u := range secret.users {
 			subject := u.object.Kind + "/" + u.object.Name
 			f.Related = append(f.Related, model.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the secret"})
 		}
@@ -42,89 +44,89 @@ func userDataFaults(p *Pool) []health.Fault {
 	return faults
 }
 
-// bootReference is a bootstrap secret with everything that names it.
-type bootReference struct {
+// bootstrapSecret is the name of a user-data Secret, with the objects that reference it.
+type bootstrapSecret struct {
 	name  string
-	users []bootUser
+	users []secretUser
 }
 
-// bootUser is an object that names a bootstrap secret; joined tells that it needs
-// the secret no more: a machine whose node exists, or a revision that wants no
-// more machines than it has, as old ones do that are being scaled down.
-type bootUser struct {
+// secretUser is an object that references a bootstrap Secret.
+type secretUser struct {
 	object *model.Object
 	at     model.Value
-	joined bool
+	// finishedBooting is true for a Machine that has a node, and for a MachineSet that creates no more
+	// machines.
+	finishedBooting bool
 }
 
-// bootReferences collects the bootstrap secrets that the workload, revisions in
-// use and machines name, sorted by name.
-func bootReferences(p *Pool) []bootReference {
-	byName := map[string][]bootUser{}
+// referencedBootstrapSecrets returns the Secrets that the pool's workload (MachineDeployment or
+// MachineSet), its MachineSets with replicas and its Machines reference, sorted by name.
+func referencedBootstrapSecrets(p *Pool) []bootstrapSecret {
+	byName := map[string][]secretUser{}
 	if p.Workload != nil {
 		byName[p.Workload.Reference] = append(byName[p.Workload.Reference], workloadUser(p.Workload))
 	}
 
-	for _, r := range p.Revisions {
-		if n := poolspec.Text(poolspec.SizeOf(r.Object).Replicas); n != "0" {
-			u := workloadUser(r)
-			u.joined = satisfied(r)
-			byName[r.Reference] = append(byName[r.Reference], u)
+	for _, set := range p.Revisions {
+		if n := poolspec.Text(poolspec.SizeOf(set.Object).Replicas); n != "0" {
+			u := workloadUser(set)
+			u.finishedBooting = hasEnoughMachines(set)
+			byName[set.Reference] = append(byName[set.Reference], u)
 		}
 	}
 
 	for _, m := range p.Machines {
-		u := bootUser{m.Object, m.Object.Get("spec", "bootstrap", "dataSecretName"), m.Node != ""}
+		u := secretUser{m.Object, m.Object.Get("spec", "bootstrap", "dataSecretName"), m.Node != ""}
 		byName[m.Reference] = append(byName[m.Reference], u)
 	}
 
 	delete(byName, "")
-	return lists.Map(slices.Sorted(maps.Keys(byName)), func(name string) bootReference { return bootReference{name, byName[name]} })
+	return lists.Map(slices.Sorted(maps.Keys(byName)), func(name string) bootstrapSecret { return bootstrapSecret{name, byName[name]} })
 }
 
-// satisfied reports whether a revision is known to want no more machines than
-// it has.
-func satisfied(w *Workload) bool {
+func hasEnoughMachines(w *Workload) bool {
 	c := w.Counters
 	return bothCounted(c.Desired, c.Total) && *c.Desired <= *c.Total
 }
 
-func workloadUser(w *Workload) bootUser {
-	return bootUser{object: w.Object, at: w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName")}
+func workloadUser(w *Workload) secretUser {
+	return secretUser{object: w.Object, at: w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName")}
 }
 
-func (r bootReference) exists(p *Pool) bool {
-	_, ok := p.Snapshot.Get(SecretKind, p.ControlPlaneNamespace, r.name)
+func (secret bootstrapSecret) exists(p *Pool) bool {
+	_, ok := p.Snapshot.Get(SecretKind, p.ControlPlaneNamespace, secret.name)
 	return ok
 }
 
-// cleanedUp recognises the normal end of user-data: the pool has left its payload, and
-// nothing that names it boots another machine with it.
-// KubeVirt machines need it for as long as they live.
-func (r bootReference) cleanedUp(p *Pool) bool {
+// isExpectedlyGone reports whether the Secret's absence is normal cleanup: the pool has moved on from
+// its payload, and no further machine boots with it. KubeVirt machines need the Secret for as long as
+// they live.
+func (secret bootstrapSecret) isExpectedlyGone(p *Pool) bool {
 	if p.Platform == "KubeVirt" || p.ClusterPlatform == "KubeVirt" {
 		return false
 	}
-	if slices.ContainsFunc(r.users, func(u bootUser) bool { return !u.joined }) {
+	if slices.ContainsFunc(secret.users, func(u secretUser) bool { return !u.finishedBooting }) {
 		return false
 	}
 
-	// Machines that are updated in place keep the name for good, and others until they are replaced.
+	// Machines that are updated in place keep the reference forever. Others keep it until they are
+	// replaced.
 	if p.UpgradeType == "InPlace" || p.Rollout.Active == Yes {
 		return true
 	}
 
+	// A requested change (Outdated) makes the operator delete the previous user-data.
 	completed := p.Evidence.Hashes.Completed
-	ofCompleted := completed.Set() && r.name == SecretName(UserDataSecret, p.Name, completed.Value)
+	ofCompleted := completed.Set() && secret.name == SecretName(UserDataSecret, p.Name, completed.Value)
 	if ofCompleted && p.Outdated != No {
 		return true
 	}
 	return p.Outdated == Yes && p.Workload != nil
 }
 
-func (r bootReference) message(p *Pool) string {
-	first := r.users[0]
-	message := first.object.Kind + " " + first.object.Name + " boots from secret " + r.name + ", which does not exist: new machines cannot start"
+func (secret bootstrapSecret) missingMessage(p *Pool) string {
+	first := secret.users[0]
+	message := first.object.Kind + " " + first.object.Name + " boots from secret " + secret.name + ", which does not exist: new machines cannot start"
 	if p.ClusterPlatform == "KubeVirt" {
 		message += ", and existing ones fail when they restart"
 	}

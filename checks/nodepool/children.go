@@ -8,26 +8,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// linkWorkload finds the workload, its revisions and the machines.
+// linkWorkload sets the pool's workload (its MachineDeployment, or the MachineSet of an InPlace pool),
+// the MachineSets below it and the Machines.
 func (l *linker) linkWorkload(p *Pool) {
 	o, ok := l.snapshot.Get(p.workloadKind(), p.ControlPlaneNamespace, p.Name)
-	belongs := ok && ours(o, p)
+	belongs := ok && mayBelongTo(o, p)
 	if belongs && !isRevision(o) {
 		p.Workload = newWorkload(o, p.Object)
 	}
 
-	for _, ms := range l.revisions[[2]string{p.ControlPlaneNamespace, p.Name}] {
-		if ours(ms, p) && p.UpgradeType == "Replace" {
+	for _, ms := range l.machineSetsByOwner[[2]string{p.ControlPlaneNamespace, p.Name}] {
+		if mayBelongTo(ms, p) && p.UpgradeType == "Replace" {
 			p.Revisions = append(p.Revisions, newWorkload(ms, p.Object))
 		}
 	}
 	p.Machines = l.poolMachines(p)
 }
 
-// poolMachines finds machines by annotation and, where a dump lost it, by the
-// MachineSets of the pool.
+// poolMachines finds the pool's Machines by their annotation and, if a dump lacks it, by their owning
+// MachineSet.
 func (l *linker) poolMachines(p *Pool) []*Machine {
-	list := slices.Clone(l.owned[machineKind][p.ID()])
+	list := slices.Clone(l.childrenByPool[machineKind][p.ID()])
 	sets := p.Revisions
 	if p.Workload != nil {
 		sets = append(slices.Clone(sets), p.Workload)
@@ -37,8 +38,8 @@ func (l *linker) poolMachines(p *Pool) []*Machine {
 		if set.Object.Kind != "MachineSet" {
 			continue
 		}
-		for _, m := range l.machines[[2]string{p.ControlPlaneNamespace, set.Object.Name}] {
-			if ours(m, p) && !slices.Contains(list, m) {
+		for _, m := range l.machinesByOwner[[2]string{p.ControlPlaneNamespace, set.Object.Name}] {
+			if mayBelongTo(m, p) && !slices.Contains(list, m) {
 				list = append(list, m)
 			}
 		}
@@ -50,7 +51,7 @@ func (l *linker) poolMachines(p *Pool) []*Machine {
 }
 
 func (l *linker) linkSecrets(p *Pool) {
-	for _, o := range l.owned[SecretKind][p.ID()] {
+	for _, o := range l.childrenByPool[SecretKind][p.ID()] {
 		if o.Namespace != p.ControlPlaneNamespace {
 			continue
 		}
@@ -60,6 +61,8 @@ func (l *linker) linkSecrets(p *Pool) {
 	}
 }
 
+// setCompleteness records the kinds for which the input has all objects, so that a missing object is
+// known not to exist.
 func (l *linker) setCompleteness(p *Pool) {
 	ns := p.ControlPlaneNamespace
 	p.Has = Completeness{
@@ -71,10 +74,10 @@ func (l *linker) setCompleteness(p *Pool) {
 	}
 }
 
-// ListSecrets is the command that prints what explain reads of the secrets beside a pool. It prints
-// a SecretList, because the List of kubectl does not tell whether it holds all. Annotations other
-// than HyperShift's are left out, as those of kubectl and OpenShift can have a copy of the data.
-// kubectl itself still receives the data: it cannot ask for metadata alone.
+// ListSecrets returns a kubectl command that prints the metadata of the Secrets in the pool's control
+// plane namespace. It prints a SecretList, because kubectl's List does not show whether it is complete.
+// Only HyperShift's annotations are printed, as those of kubectl and OpenShift can have a copy of the
+// data. kubectl itself still receives the data: it cannot ask for metadata alone.
 func (p *Pool) ListSecrets() string {
 	const (
 		annotations = `{{range $k,$v := .annotations}}{{if eq (printf "%.11s" $k) "hypershift."}}"{{$k}}": {{printf "%q" $v}},{{end}}{{end}}`
@@ -84,30 +87,30 @@ func (p *Pool) ListSecrets() string {
 	return "kubectl get secrets -n " + p.ControlPlaneNamespace + ` -o go-template='--- {apiVersion: v1, kind: SecretList, items: [` + items + `]}'`
 }
 
-// leaveAlone takes out what has keys that stand twice, so that the pool is
-// judged as if the input did not hold it, and notes it for a finding.
-func (l *linker) leaveAlone(p *Pool) {
-	if unread(p.Object) {
+// setAsideUnreadable records the objects with duplicate YAML keys in p.Unread. Except for the NodePool
+// itself, the pool is then evaluated as if the input lacked them.
+func (l *linker) setAsideUnreadable(p *Pool) {
+	if hasDuplicateKeys(p.Object) {
 		p.Unread = append(p.Unread, p.Object)
 	}
-	if p.HostedCluster != nil && unread(p.HostedCluster) {
+	if p.HostedCluster != nil && hasDuplicateKeys(p.HostedCluster) {
 		p.Unread = append(p.Unread, p.HostedCluster)
 		p.HostedCluster = nil
 		p.Has.HostedCluster = false
 	}
 
-	if p.Workload != nil && unread(p.Workload.Object) {
+	if p.Workload != nil && hasDuplicateKeys(p.Workload.Object) {
 		p.Unread = append(p.Unread, p.Workload.Object)
 		p.Workload = nil
 		p.Has.Workload = false
 	}
 
 	p.Secrets = slices.DeleteFunc(p.Secrets, func(s *Secret) bool {
-		twice := unread(s.Object)
-		if twice {
+		unreadable := hasDuplicateKeys(s.Object)
+		if unreadable {
 			p.Unread = append(p.Unread, s.Object)
 			p.Has.Secrets = false
 		}
-		return twice
+		return unreadable
 	})
 }

@@ -18,13 +18,12 @@ const (
 	validRelease        = "ValidReleaseImage"
 )
 
-// InPlaceFailed is the reason of a False Updating* condition that does not
-// mean "done".
+// InPlaceFailed is the reason with which an Updating* condition is False because the upgrade failed,
+// not because it finished.
 const InPlaceFailed = "InplaceUpgradeFailed"
 
-// afterPause lists the conditions that a pass writes only after it has looked at a
-// pause of the pool, in every generation. The others are kept up to date in a pause.
-var afterPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
+// conditionsSkippedByPause are the conditions that no operator writes while the pool is paused.
+var conditionsSkippedByPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.
 type Condition health.Condition
@@ -56,8 +55,8 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 	return Condition{}, false
 }
 
-// Blocking lists the conditions that stop the operator's pass, in the order
-// of evaluation; the conditions after the first are stale.
+// Blocking returns the conditions that stop the operator's reconcile, in the order in which it
+// evaluates them. All but the first are stale.
 func (cs Conditions) Blocking() []Condition {
 	return lists.Pick(conditions.StopsPass, func(typ string) (Condition, bool) {
 		c, found := cs.Get(typ)

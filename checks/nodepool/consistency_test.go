@@ -122,7 +122,7 @@ func requireCoherent(t *testing.T, s *model.Snapshot, params Parameters, what st
 		params.Generation = g
 		for _, p := range NewFleet(s, params).Pools() {
 			p.Explain()
-			if !p.Ended() && !unread(p.Object) && len(p.Contradictions) == 0 {
+			if !p.Ended() && !hasDuplicateKeys(p.Object) && len(p.Contradictions) == 0 {
 				require.Empty(t, contradiction(p), "%s, generation %q: pool %s is %s %v\n%+v\n%+v", what, g, p.ID(), p.State, p.Candidates, p.Hashes, p.Versions)
 			}
 		}

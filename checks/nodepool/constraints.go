@@ -2,28 +2,34 @@ package nodepool
 
 import "slices"
 
-// constraints lists what the operator's construction, current conditions and
-// secrets imply, in order of strength.
-func constraints(p *Pool) []constraint {
-	out := []constraint{versionOfCompleted(), versionOfPayload(p)}
+// poolConstraints returns what the operator's design, the conditions and the Secrets imply about the
+// unknown inputs of its decision, strongest first. Each constraint rules out some Worlds (combinations
+// of values for those inputs).
+//
+// A payload is current (H) if the operator would generate it now, deployed if the workload references
+// it, and completed once all nodes have it. R and Rw are the rollout hash (of user-requested content
+// only) with and without the version; WT is the one on the workload. V, DV and S are the requested,
+// deployed and completed version.
+func poolConstraints(p *Pool) []constraint {
+	out := []constraint{completedPayloadHasCompletedVersion(), currentPayloadHasRequestedVersion(p)}
 	out = append(out, versionConstraints(p)...)
 	out = append(out, configConstraints(p)...)
 	out = append(out, requestConstraints(p)...)
 	out = append(out, driftConstraints(p)...)
-	out = append(out, targetOfCompleted())
-	out = append(out, wantedHash(p)...)
+	out = append(out, idleWorkloadHasCurrentTarget())
+	out = append(out, currentHashConstraints(p)...)
 	return append(out, secretConstraints(p)...)
 }
 
-// versionOfCompleted holds by construction: a workload that has the completed
-// payload has the completed release.
-func versionOfCompleted() constraint {
+// completedPayloadHasCompletedVersion requires that a workload with the completed payload also has the
+// completed release.
+func completedPayloadHasCompletedVersion() constraint {
 	return constraint{
 		source: "the workload has the completed payload, but its release is not the completed one",
-		about:  []string{"DV", "S"}, kind: structural,
-		holds: func(w *World) bool {
+		inputs: []string{"DV", "S"}, kind: byDesign,
+		allows: func(w *World) bool {
 			bothRecorded := w.DV != "" && w.S != ""
-			if w.deployedCompleted() && bothRecorded {
+			if w.deployedIsCompleted() && bothRecorded {
 				return w.DV == w.S
 			}
 			return true
@@ -31,67 +37,67 @@ func versionOfCompleted() constraint {
 	}
 }
 
-// versionOfPayload holds by construction: the release is part of the full hash,
-// so a payload that was made for another release is not the one wanted now. What
-// the workload and the pool record is the payload's release except in generation
-// B, which can adopt a payload for the next release.
-func versionOfPayload(p *Pool) constraint {
-	made := map[string]string{}
+// currentPayloadHasRequestedVersion rules out a current hash that belongs to a payload of another
+// release, since the release is part of the hash. The versions on the workload and the pool show a
+// payload's release too, except in operator generation B, which can adopt a payload for the next
+// release.
+func currentPayloadHasRequestedVersion(p *Pool) constraint {
+	releaseByHash := map[string]string{}
 	for _, s := range p.Secrets {
 		if s.Hash == "" {
 			continue
 		}
 		if v, ok := s.Data("release-version"); ok && versionPattern.Match(v) {
-			made[s.Hash] = string(v)
+			releaseByHash[s.Hash] = string(v)
 		}
 	}
 
 	return constraint{
 		source: "the current full hash belongs to a payload of a different release",
-		about:  []string{"H", "V"}, kind: structural,
-		holds: func(w *World) bool {
+		inputs: []string{"H", "V"}, kind: byDesign,
+		allows: func(w *World) bool {
 			switch {
-			case w.otherRelease(made[w.currentHash()]):
+			case w.isOtherRelease(releaseByHash[w.currentHash()]):
 				return false
 			case w.Generation == GenerationB:
 				return true
-			case w.currentDeployed() && w.otherRelease(w.DV):
+			case w.currentIsDeployed() && w.isOtherRelease(w.DV):
 				return false
 			}
-			return !w.currentCompleted() || !w.otherRelease(w.S)
+			return !w.currentIsCompleted() || !w.isOtherRelease(w.S)
 		},
 	}
 }
 
-// otherRelease reports whether a version is known, and is not the requested one.
-func (w *World) otherRelease(version string) bool { return version != "" && version != w.V }
+// isOtherRelease reports whether version is known and differs from the requested one.
+func (w *World) isOtherRelease(version string) bool { return version != "" && version != w.V }
 
-// targetOfCompleted: a workload that has the completed payload, while neither
-// release nor baseline moved, was last written for the present request.
-func targetOfCompleted() constraint {
+// idleWorkloadHasCurrentTarget requires the workload's target to be the current rollout hash if the
+// workload has the completed payload and nothing is updating.
+func idleWorkloadHasCurrentTarget() constraint {
 	return constraint{
 		source: "the deployed and completed hashes are equal, and neither the release nor the rollout baseline has changed",
-		about:  []string{"R", "WT"}, kind: circumstantial,
-		holds: func(w *World) bool {
+		inputs: []string{"R", "WT"}, kind: circumstantial,
+		allows: func(w *World) bool {
 			if w.Baseline == "" || w.Target == "" {
 				return true
 			}
 
-			settled := w.deployedCompleted() && !w.updating()
-			return !settled || w.R == w.Target
+			idle := w.deployedIsCompleted() && !w.isUpdating()
+			return !idle || w.R == w.Target
 		},
 	}
 }
 
-// updating reads a current Updating* condition. A False that stands for a
-// failed in-place upgrade is an update, too. A True says nothing when the same pass
-// has recorded its target as completed: it writes its conditions first.
-func updating(p *Pool, typ string) Answer {
+// updatingStatus returns whether a current Updating* condition shows an update. A failed in-place
+// upgrade counts, although its status is False. True proves nothing if the condition's target is
+// already recorded as completed, because a reconcile writes the conditions first.
+func updatingStatus(p *Pool, typ string) Answer {
 	c, ok := p.Current(typ)
 	switch {
 	case !ok:
 		return Unknown
-	case c.True() && p.recorded(lastWord(c.Message)):
+	case c.True() && p.isRecordedAsCompleted(lastWord(c.Message)):
 		return Unknown
 	case c.True(), c.Reason == InPlaceFailed:
 		return Yes
@@ -101,47 +107,45 @@ func updating(p *Pool, typ string) Answer {
 	return Unknown
 }
 
-// recorded reports whether a target of an update is that of the last completion.
-func (p *Pool) recorded(target string) bool {
+func (p *Pool) isRecordedAsCompleted(target string) bool {
 	return target != "" && slices.ContainsFunc([]Fact{
 		p.Versions.Completed, p.Hashes.RolloutBaseline, p.Hashes.CompletedConfig,
 	}, func(f Fact) bool { return f.Is(target) })
 }
 
 func versionConstraints(p *Pool) []constraint {
-	c := constraint{about: []string{"V", "S"}, kind: stated}
-	switch updating(p, UpdatingVersion) {
+	c := constraint{inputs: []string{"V", "S"}, kind: fromConditions}
+	switch updatingStatus(p, UpdatingVersion) {
 	case Yes:
 		c.source = "condition UpdatingVersion is True"
-		c.holds = (*World).versionPending
+		c.allows = (*World).versionPending
 	case No:
 		c.source = "condition UpdatingVersion is False"
-		c.holds = func(w *World) bool { return !w.versionPending() }
+		c.allows = func(w *World) bool { return !w.versionPending() }
 	default:
 		return nil
 	}
 	return []constraint{c}
 }
 
-// configConstraints read UpdatingConfig: a comparison of the rollout hash
-// without version with its baseline, in generation A of the full hash without
-// version, which says nothing when equal because it leaves the global
-// configuration out.
+// configConstraints interprets UpdatingConfig. The condition compares the rollout hash without version
+// with the baseline (its value at the last completion). Generation A compares the full hash without
+// version instead. That hash omits the global configuration, so False proves nothing there.
 func configConstraints(p *Pool) []constraint {
-	c := constraint{about: []string{"Rw", "H"}, kind: stated}
-	switch updating(p, UpdatingConfig) {
+	c := constraint{inputs: []string{"Rw", "H"}, kind: fromConditions}
+	switch updatingStatus(p, UpdatingConfig) {
 	case Yes:
 		c.source = "condition UpdatingConfig is True"
-		c.holds = func(w *World) bool {
-			if !w.dualHash() {
-				return !w.currentCompleted()
+		c.allows = func(w *World) bool {
+			if !w.hasRolloutHash() {
+				return !w.currentIsCompleted()
 			}
-			return w.migrating() || w.rolloutConfigChanged()
+			return w.awaitsFirstBaseline() || w.rolloutConfigChanged()
 		}
 	case No:
 		c.source = "condition UpdatingConfig is False"
-		c.holds = func(w *World) bool {
-			return !w.dualHash() || !w.rolloutConfigChanged()
+		c.allows = func(w *World) bool {
+			return !w.hasRolloutHash() || !w.rolloutConfigChanged()
 		}
 	default:
 		return nil
@@ -149,22 +153,21 @@ func configConstraints(p *Pool) []constraint {
 	return []constraint{c}
 }
 
-// updateRuns reports whether current conditions say that an update runs.
-func updateRuns(p *Pool) bool {
-	return updating(p, UpdatingConfig) == Yes || upgradeRuns(p)
+func conditionsShowUpdate(p *Pool) bool {
+	return updatingStatus(p, UpdatingConfig) == Yes || conditionsShowUpgrade(p)
 }
 
-// noUpdateRuns reports whether current conditions rule an update out.
-func noUpdateRuns(p *Pool) bool {
-	return updating(p, UpdatingConfig) == No && updating(p, UpdatingVersion) == No
+func conditionsRuleOutUpdate(p *Pool) bool {
+	return updatingStatus(p, UpdatingConfig) == No && updatingStatus(p, UpdatingVersion) == No
 }
 
-// upgradeRuns reads UpdatingVersion. If the input leaves that out, a release other than the completed
-// one says the same, once the operator has seen the spec. Equal releases cannot stand for a False:
-// the other conditions may be from the reconcile that completed an upgrade.
-func upgradeRuns(p *Pool) bool {
+// conditionsShowUpgrade reports whether UpdatingVersion shows an update. If the input lacks that
+// condition, a requested release that differs from the completed one counts, once the operator has seen
+// the spec. Equal releases do not rule out an upgrade: the other conditions may be from the reconcile
+// that completed it.
+func conditionsShowUpgrade(p *Pool) bool {
 	if _, present := p.Conditions.Get(UpdatingVersion); present {
-		return updating(p, UpdatingVersion) == Yes
+		return updatingStatus(p, UpdatingVersion) == Yes
 	}
 	if _, seen := p.Current(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
 		return false
@@ -178,25 +181,24 @@ func upgradeRuns(p *Pool) bool {
 	return requested.Value != completed.Value
 }
 
-// requestConstraints: a change was asked for while the completed payload is
-// deployed, so the payload wanted now is another one. A baseline that absorbed a
-// change during migration, and that change taken back afterwards, would be the
-// exception; nothing tells it apart.
+// requestConstraints concludes that if an update runs while the completed payload is deployed, the
+// current payload is a different one. The one exception cannot be detected: a change that became part
+// of the pool's first baseline and was then reverted.
 func requestConstraints(p *Pool) []constraint {
-	if !updateRuns(p) {
+	if !conditionsShowUpdate(p) {
 		return nil
 	}
 	return []constraint{{
 		source: "an update was requested while deployed equals completed",
-		about:  []string{"H"}, kind: stated,
-		holds: func(w *World) bool { return !w.deployedCompleted() || w.deployedDiffers() },
+		inputs: []string{"H"}, kind: fromConditions,
+		allows: func(w *World) bool { return !w.deployedIsCompleted() || w.deployedDiffers() },
 	}}
 }
 
-// driftConstraints read ConfigUpdatePending, which only dual-hash operators
-// write and which is True only while nothing updates. Generation B compares
-// the full hash with the completed one; generation C's code is not public, and may
-// compare it with the deployed one. So only what holds for both is used.
+// driftConstraints interprets ConfigUpdatePending. Only operators with a rollout hash write it, and it
+// is True only while nothing updates. Generation B compares the current hash with the completed one.
+// Generation C's code is not public and may use the deployed one, so only conclusions that are valid
+// for both are drawn.
 func driftConstraints(p *Pool) []constraint {
 	c, ok := p.Current(configUpdatePending)
 	if !ok {
@@ -204,32 +206,32 @@ func driftConstraints(p *Pool) []constraint {
 	}
 	if c.True() {
 		return []constraint{{
-			source: "condition ConfigUpdatePending is True", about: []string{"H", "V", "Rw"}, kind: stated, holds: driftReported,
+			source: "condition ConfigUpdatePending is True", inputs: []string{"H", "V", "Rw"}, kind: fromConditions, allows: fitsUpdatePending,
 		}}
 	}
 
-	if !c.False() || !noUpdateRuns(p) {
+	if !c.False() || !conditionsRuleOutUpdate(p) {
 		return nil
 	}
 
 	return []constraint{{
 		source: "nothing is updating and condition ConfigUpdatePending is False",
-		about:  []string{"H"}, kind: stated, holds: noDriftReported,
+		inputs: []string{"H"}, kind: fromConditions, allows: fitsNoUpdatePending,
 	}}
 }
 
-func driftReported(w *World) bool {
-	if !w.dualHash() {
+func fitsUpdatePending(w *World) bool {
+	if !w.hasRolloutHash() {
 		return true
 	}
 
-	drifts := w.deployedDiffers() || !w.currentCompleted()
-	return drifts && !w.updating()
+	drifts := w.deployedDiffers() || !w.currentIsCompleted()
+	return drifts && !w.isUpdating()
 }
 
-func noDriftReported(w *World) bool {
-	if !w.dualHash() {
+func fitsNoUpdatePending(w *World) bool {
+	if !w.hasRolloutHash() {
 		return true
 	}
-	return !w.completedDiffers() || w.currentDeployed()
+	return !w.completedDiffers() || w.currentIsDeployed()
 }

@@ -5,36 +5,36 @@ import (
 	"time"
 )
 
-// secretConstraints draw conclusions from the secrets. They
-// speak of the last pass, so they count while its conditions do and nothing that
-// payloads are made of was edited since.
+// secretConstraints returns what the pool's Secrets imply about the unknown hashes during an update.
+// The Secrets reflect the last reconcile, so they count only if it ran to its end and no input of the
+// payload was edited since.
 func secretConstraints(p *Pool) []constraint {
-	if !updateRuns(p) || !p.lastPassStands() {
+	if !conditionsShowUpdate(p) || !p.lastReconcileIsCurrent() {
 		return nil
 	}
 
 	newest, ok := p.newestToken()
 	if !ok || !p.hasAllTokens() {
-		return selectionConstraints(p)
+		return partialSecretConstraints(p)
 	}
 	return []constraint{newestIsEffective(newest, JanitorWorks(p) == Yes)}
 }
 
-// newestIsEffective holds for two hashes while an update runs: the newest live
-// token belongs to the effective hash, and when it is not the deployed one it
-// belongs to the hash wanted now. Where no janitor marks the token of a payload
-// that was given up, that one may be the newest for ever.
-func newestIsEffective(newest *Secret, retired bool) constraint {
+// newestIsEffective requires the newest unexpiring token to belong to the effective payload (whose
+// Secrets the operator maintains), which must be the deployed or the current one. It applies to
+// operators with a rollout hash, while the deployed payload has not completed. Without a janitor
+// (secret cleanup), the token of an abandoned payload may stay the newest forever.
+func newestIsEffective(newest *Secret, janitorWorks bool) constraint {
 	return constraint{
 		source: "token secret " + newest.Name + " is the newest one without an expiry annotation",
-		about:  []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool {
-			if !w.dualHash() || !w.deployedAhead() {
+		inputs: []string{"H"}, kind: circumstantial,
+		allows: func(w *World) bool {
+			if !w.hasRolloutHash() || !w.deployedAhead() {
 				return true
 			}
 
-			effective := outcome(w).Effective
-			if !retired && effective == w.deployedHash() {
+			effective := decideWithoutPath(w).Effective
+			if !janitorWorks && effective == w.deployedHash() {
 				return true
 			}
 
@@ -46,32 +46,32 @@ func newestIsEffective(newest *Secret, retired bool) constraint {
 	}
 }
 
-// newestToken finds the token secret without an expiry mark whose payload was
-// selected last. Two of the same time prove nothing, and neither does one that the
-// workload had already and left: an earlier payload was asked for again.
+// newestToken returns the unexpiring token Secret whose payload the operator selected last. It returns
+// false for a tie, and if the workload has since moved on from that payload, which means that an
+// earlier payload was requested again.
 func (p *Pool) newestToken() (*Secret, bool) {
 	var newest *Secret
-	var when time.Time
+	var newestAt time.Time
 	unique := false
 	for _, s := range p.Secrets {
-		selected := p.selected(s)
+		selectedAt := p.payloadSelectedAt(s)
 		switch {
-		case !s.liveToken(), selected.IsZero():
+		case !s.isUnexpiringToken(), selectedAt.IsZero():
 			continue
-		case newest == nil || selected.After(when):
+		case newest == nil || selectedAt.After(newestAt):
 			newest = s
-			when = selected
+			newestAt = selectedAt
 			unique = true
-		case selected.Equal(when):
+		case selectedAt.Equal(newestAt):
 			unique = false
 		}
 	}
-	return newest, unique && !p.left(newest.Hash, when)
+	return newest, unique && !p.workloadMovedOnFrom(newest.Hash, newestAt)
 }
 
-// left reports whether the workload got a payload after it was selected, and has
-// another one now. An in-place pool tells only which payload its nodes have reached.
-func (p *Pool) left(hash string, selected time.Time) bool {
+// workloadMovedOnFrom reports whether the workload got the payload after selectedAt, and has another
+// one now. An in-place pool shows only which payload its nodes have reached.
+func (p *Pool) workloadMovedOnFrom(hash string, selectedAt time.Time) bool {
 	w := p.Workload
 	if w == nil || w.Hash == hash {
 		return false
@@ -83,16 +83,14 @@ func (p *Pool) left(hash string, selected time.Time) bool {
 	}
 
 	return slices.ContainsFunc(p.Revisions, func(r *Workload) bool {
-		return r.Hash == hash && !r.Object.Get("metadata", "creationTimestamp").Time().Before(selected)
+		return r.Hash == hash && !r.Object.Get("metadata", "creationTimestamp").Time().Before(selectedAt)
 	})
 }
 
-// selected is when the payload of a token secret was selected: when the token
-// was made, or, for a payload that was asked for again, when its user-data was
-// made anew. What stays undetected, where no MachineSet shows it, is a return to a
-// payload that was given up before it completed and that the janitor has not looked
-// at since.
-func (p *Pool) selected(token *Secret) time.Time {
+// payloadSelectedAt returns when the operator selected a token's payload: when it created the token or,
+// if the payload was requested again, when it recreated the user-data. It cannot detect a return to an
+// abandoned payload whose user-data the janitor had not yet deleted.
+func (p *Pool) payloadSelectedAt(token *Secret) time.Time {
 	u, ok := p.Secret(UserDataSecret, token.Hash)
 	if ok && u.Created.After(token.Created) {
 		return u.Created

@@ -25,7 +25,7 @@ func TestDriftIsReported(t *testing.T) {
 		"nothing deployed, and another": {World{H: "h", C: "c"}, true, false},
 		"nothing completed":             {World{H: "h", D: "d"}, true, true},
 	} {
-		assert.Equal(t, c.drift, driftReported(&c.world), name)
-		assert.Equal(t, c.none, noDriftReported(&c.world), name)
+		assert.Equal(t, c.drift, fitsUpdatePending(&c.world), name)
+		assert.Equal(t, c.none, fitsNoUpdatePending(&c.world), name)
 	}
 }

@@ -1,6 +1,7 @@
 package nodepool
 
-// Question is a branch of the state machine.
+// Question is a branch of the state machine by which the operator chooses the payload whose Secrets it
+// maintains.
 type Question string
 
 // The questions, in an order in which every path asks them.
@@ -16,7 +17,7 @@ const (
 	AskDeployedAhead     Question = "deployedAhead"
 )
 
-// Questions lists them.
+// Questions returns all questions, in the order in which they are asked.
 func Questions() []Question {
 	return []Question{
 		AskTargetDeployed, AskOutdated, AskDeployedDiffers, AskCompletedDiffers, AskVersionDiffers,
@@ -24,10 +25,11 @@ func Questions() []Question {
 	}
 }
 
-// Decision is the outcome of the state machine in one world.
+// Decision is the outcome of the state machine for one World (one set of input values).
 type Decision struct {
 	State State
-	// Effective is the hash whose Secrets are maintained, possibly a symbol.
+	// Effective is the hash whose Secrets are maintained. If it is unknown, it is a placeholder that
+	// starts with "?".
 	Effective string
 	Outdated  bool
 	// Path has the questions asked, in order, with their answers.
@@ -44,8 +46,8 @@ type Asked struct {
 // comparison, in one world. It is pure.
 func Decide(w World) Decision { return decide(&w, w.isOutdated()) }
 
-// decide takes outdated apart from the world, because the table of states is
-// defined over all combinations, also contradictory ones.
+// decide takes outdated as a parameter instead of computing it from w, because the table of states
+// covers all combinations, even contradictory ones.
 func decide(w *World, outdated bool) Decision {
 	var path []Asked
 	state := secretState(w, outdated, func(q Question, yes bool) bool {
@@ -55,8 +57,8 @@ func decide(w *World, outdated bool) Decision {
 	return Decision{State: state, Effective: w.effectiveHash(state), Outdated: outdated, Path: path}
 }
 
-// outcome is Decide without the path, for the many worlds of little evidence.
-func outcome(w *World) Decision {
+// decideWithoutPath is a cheaper Decide, for when sparse evidence leaves many worlds to evaluate.
+func decideWithoutPath(w *World) Decision {
 	outdated := w.isOutdated()
 	state := secretState(w, outdated, func(_ Question, yes bool) bool { return yes })
 	return Decision{State: state, Effective: w.effectiveHash(state), Outdated: outdated}

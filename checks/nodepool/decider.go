@@ -8,16 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// open is a fact that is not known, with the way to get it.
-type open struct {
+// unknownInput is an input of the operator's rollout decision that the objects may not show, with a way
+// for the user to get it. valueIn reads it from a World, which is one guess at all such inputs.
+type unknownInput struct {
 	missing bool
-	// id is the notEvaluated id that stands for it.
-	id string
-	// name as in a sentence.
-	name string
-	// how makes the command or flag: few are told of the many that there are.
-	how func() string
-	get func(*World) string
+	// id is the ID of the not-evaluated note about the input.
+	id          string
+	description string
+	// howToGet returns the command or flag. It is a function because few of these texts are ever shown.
+	howToGet func() string
+	valueIn  func(*World) string
 }
 
 // The ids of the facts that no object records.
@@ -26,98 +26,99 @@ const (
 	rolloutHashID = "rollout-hash"
 )
 
-// openFacts lists the inputs that the evidence leaves open, those that are
-// easiest to get first.
-func openFacts(p *Pool) []open {
-	h := p.Hashes
-	v := p.Versions
-	text := func(format string, args ...any) func() string {
+// unknownInputs returns the inputs that the evidence lacks, those that are easiest to get first.
+func unknownInputs(p *Pool) []unknownInput {
+	hashes := p.Hashes
+	versions := p.Versions
+	lazyText := func(format string, args ...any) func() string {
 		return func() string { return fmt.Sprintf(format, args...) }
 	}
-	assume := func(k Key, value string) string { return "--assume " + p.Name + ":" + string(k) + "=" + value }
+	assumeFlag := func(k Key, value string) string { return "--assume " + p.Name + ":" + string(k) + "=" + value }
 	// No object records the hashes that the operator wants now, so ask for what shows their effect.
-	getHash := func() string {
-		d := evidenceOfHashes(p)
+	howToGetHash := func() string {
+		d := deciderForHashes(p)
 		return "add " + d.Fact + ": " + d.How
 	}
-	all := []open{
+	all := []unknownInput{
 		{
-			len(p.Operator.possible()) > 1, "conditions", "the operator's design",
-			text("kubectl get deployment operator -n hypershift -o yaml, then --operator-generation"), func(w *World) string { return string(w.Generation) },
+			len(p.Operator.possibleGenerations()) > 1, "conditions", "the operator's design",
+			lazyText("kubectl get deployment operator -n hypershift -o yaml, then --operator-generation"), func(w *World) string { return string(w.Generation) },
 		},
 		{
 			p.HostedCluster == nil && p.ControlPlane == nil, "hosted-cluster", "the version of the HostedCluster",
-			text("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName), func(w *World) string { return string(AnswerOf(w.Janitor)) },
+			lazyText("kubectl get hostedcluster -n %s %s -o yaml", p.Namespace, p.ClusterName), func(w *World) string { return string(AnswerOf(w.Janitor)) },
 		},
-		{!h.Deployed.Known, "workload", "the workload's payload, version and target", p.getWorkload, func(w *World) string { return w.D + "|" + w.DV + "|" + w.Target }},
-		{!h.Completed.Known, "conditions", "the completed hash", p.getPool, func(w *World) string { return w.C }},
-		{!h.RolloutBaseline.Known, "conditions", "the rollout baseline", p.getPool, func(w *World) string { return w.Baseline }},
-		{!v.Completed.Known, "conditions", "the completed version", p.getPool, func(w *World) string { return w.S }},
-		{!v.Requested.Known, "release-version", "the version of the release image", func() string {
-			return "oc adm release info " + p.ReleaseImage() + " -o jsonpath={.metadata.version}, then " + assume(KeyVersion, "VERSION")
+		{!hashes.Deployed.Known, "workload", "the workload's payload, version and target", p.getWorkloadCommand, func(w *World) string { return w.D + "|" + w.DV + "|" + w.Target }},
+		{!hashes.Completed.Known, "conditions", "the completed hash", p.getPoolCommand, func(w *World) string { return w.C }},
+		{!hashes.RolloutBaseline.Known, "conditions", "the rollout baseline", p.getPoolCommand, func(w *World) string { return w.Baseline }},
+		{!versions.Completed.Known, "conditions", "the completed version", p.getPoolCommand, func(w *World) string { return w.S }},
+		{!versions.Requested.Known, "release-version", "the version of the release image", func() string {
+			return "oc adm release info " + p.ReleaseImage() + " -o jsonpath={.metadata.version}, then " + assumeFlag(KeyVersion, "VERSION")
 		}, func(w *World) string { return w.V }},
-		{!h.Current.Known, currentHashID, "the current full hash", getHash, func(w *World) string { return w.H }},
-		{!h.RolloutWithoutVersion.Known, rolloutHashID, "the rollout hash without version", getHash, func(w *World) string { return w.Rw }},
-		{!h.Rollout.Known, rolloutHashID, "the rollout hash", getHash, func(w *World) string { return w.R }},
+		{!hashes.Current.Known, currentHashID, "the current full hash", howToGetHash, func(w *World) string { return w.H }},
+		{!hashes.RolloutWithoutVersion.Known, rolloutHashID, "the rollout hash without version", howToGetHash, func(w *World) string { return w.Rw }},
+		{!hashes.Rollout.Known, rolloutHashID, "the rollout hash", howToGetHash, func(w *World) string { return w.R }},
 	}
-	return lists.Filter(all, func(f open) bool { return f.missing })
+	return lists.Filter(all, func(f unknownInput) bool { return f.missing })
 }
 
-func (p *Pool) getPool() string {
+func (p *Pool) getPoolCommand() string {
 	return fmt.Sprintf("kubectl get nodepool -n %s %s -o yaml", p.Namespace, p.Name)
 }
 
-func (p *Pool) getWorkload() string {
+func (p *Pool) getWorkloadCommand() string {
 	return fmt.Sprintf("kubectl get %s.%s -n %s %s -o yaml", strings.ToLower(p.workloadKind().Kind), capiGroup, p.ControlPlaneNamespace, p.Name)
 }
 
-// findDecider names something that the user can get, and that tells the candidates apart.
-func findDecider(p *Pool, facts func() []open, possible []*possibility) *Decider {
-	if d := missingInput(p); d != nil {
+// findDecider returns what the user should get to rule out the most candidate states. It prefers
+// missing objects, and then the input that leaves the fewest states.
+func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) *Decider {
+	if d := deciderForMissingObjects(p); d != nil {
 		return d
 	}
 
-	best := evidenceOfHashes(p)
+	best := deciderForHashes(p)
 	fewest := len(p.Candidates)
-	for _, f := range facts() {
+	for _, f := range unknowns() {
 		if f.id == currentHashID || f.id == rolloutHashID {
 			continue
 		}
-		if left := worst(f, possible); left < fewest {
-			fewest = left
-			best = &Decider{Fact: f.name, How: f.how(), Left: left}
+		if remaining := maxRemainingStates(f, possible); remaining < fewest {
+			fewest = remaining
+			best = &Decider{Fact: f.description, How: f.howToGet(), Left: remaining}
 		}
 	}
 	return best
 }
 
-// missingInput asks for the workload or the conditions. It is nil if the input has both.
-func missingInput(p *Pool) *Decider {
+// deciderForMissingObjects asks for the pool's live status, workload or current conditions. It returns
+// nil if the input has them all.
+func deciderForMissingObjects(p *Pool) *Decider {
 	if p.Object.Rendered() {
-		return &Decider{Fact: "the pool's live status, which the manifest does not include", How: p.getPool()}
+		return &Decider{Fact: "the pool's live status, which the manifest does not include", How: p.getPoolCommand()}
 	}
 	if p.WorkloadExists == Unknown {
-		return &Decider{Fact: "the " + p.workloadKind().Kind, How: p.getWorkload()}
+		return &Decider{Fact: "the " + p.workloadKind().Kind, How: p.getWorkloadCommand()}
 	}
 
 	for _, typ := range decidingConditions(p) {
 		if _, present := p.Conditions.Get(typ); !present {
-			return &Decider{Fact: "the condition " + typ, How: p.getPool()}
+			return &Decider{Fact: "the condition " + typ, How: p.getPoolCommand()}
 		}
 		if _, current := p.Current(typ); !current {
-			return &Decider{Fact: "conditions of the current generation", How: p.getPool() + " after the operator's next reconcile"}
+			return &Decider{Fact: "conditions of the current generation", How: p.getPoolCommand() + " after the operator's next reconcile"}
 		}
 	}
 	return nil
 }
 
-// decidingConditions are those that can still rule out a state.
+// decidingConditions returns the condition types that can still rule out a state.
 func decidingConditions(p *Pool) []string {
 	pending, current := p.Current(configUpdatePending)
 	switch {
 	case current && pending.True():
 		return nil // it is True only while the others are False
-	case updateRuns(p):
+	case conditionsShowUpdate(p):
 		return []string{UpdatingConfig}
 	case p.Operator.DualHash():
 		return []string{UpdatingConfig, UpdatingVersion, configUpdatePending}
@@ -125,32 +126,36 @@ func decidingConditions(p *Pool) []string {
 	return []string{UpdatingConfig, UpdatingVersion}
 }
 
-// evidenceOfHashes asks for what shows the effect of the hashes that the operator wants now.
-func evidenceOfHashes(p *Pool) *Decider {
-	if d := missingInput(p); d != nil {
+// deciderForHashes asks for objects that reveal the operator's current hashes, which no object records
+// directly.
+func deciderForHashes(p *Pool) *Decider {
+	if d := deciderForMissingObjects(p); d != nil {
 		return d
 	}
 
-	tokensTell := false
+	// Token Secrets show which payload the operator chose during an update, and always if it has a
+	// single hash.
+	tokensRevealHash := false
 	if p.EffectiveHash == "" {
-		tokensTell = updateRuns(p) || !p.Operator.DualHash()
+		tokensRevealHash = conditionsShowUpdate(p) || !p.Operator.DualHash()
 	}
 
 	switch {
-	case tokensTell && !p.hasAllTokens():
+	case tokensRevealHash && !p.hasAllTokens():
 		return &Decider{Fact: "all Secrets of namespace " + p.ControlPlaneNamespace, How: p.ListSecrets()}
-	case !tokensTell && p.Operator.DualHash():
+	case !tokensRevealHash && p.Operator.DualHash():
 		return &Decider{Fact: "a later reading", How: "run explain again once the rollout has completed"}
 	}
 	return &Decider{Fact: "a later reading", How: "run explain again after the operator's next reconcile"}
 }
 
-// worst is the largest number of states that remain when the fact is known.
-func worst(f open, possible []*possibility) int {
+// maxRemainingStates returns how many candidate states remain in the worst case once the input is
+// known.
+func maxRemainingStates(f unknownInput, possible []*possibleWorld) int {
 	states := map[string][]State{}
 	most := 0
 	for _, w := range possible {
-		v := f.get(&w.World)
+		v := f.valueIn(&w.World)
 		if !slices.Contains(states[v], w.State) {
 			states[v] = append(states[v], w.State)
 		}

@@ -1,47 +1,47 @@
 package nodepool
 
-// explainDeleting answers for a pool that goes away with or without its
-// cluster: there is no rollout state any more, only clean-up.
+// explainDeleting explains a pool that is being deleted, alone or with its cluster. Such a pool has no
+// rollout state, so only the cleanup of its Secrets is predicted.
 func explainDeleting(p *Pool) {
-	p.settle(Deleting)
+	p.setFixedState(Deleting)
 	for _, s := range p.Secrets {
 		p.Verdicts = append(p.Verdicts, deletingVerdict(p, s))
 	}
 }
 
-// settle fills in the answer of a pool to which the state machine does not
-// apply.
-func (p *Pool) settle(s State) {
+// setFixedState fills in the explanation of a pool to which the state machine does not apply.
+func (p *Pool) setFixedState(s State) {
 	p.State = s
 	p.Candidates = []State{s}
 	p.Outdated = Unknown
-	p.Gates = noGates(Unknown)
+	p.Gates = uniformGates(Unknown)
 	p.Verdicts = []Verdict{}
 	p.Decision = []Step{}
 }
 
-// deletingVerdict: a pool that is deleted takes its secrets along after its
-// last machine; of a cluster that is deleted the janitor retires everything.
+// deletingVerdict predicts what happens to a Secret. A deleted pool's Secrets are deleted after its
+// last machine. If only the cluster is deleted, secret cleanup removes them all.
 func deletingVerdict(p *Pool, s *Secret) Verdict {
-	f := fate{Deleted, "", "the pool is being deleted and no machine is left"}
+	f := secretOutcome{Deleted, "", "the pool is being deleted and no machine is left"}
 	switch {
 	case p.PoolDeleting() && len(p.Machines) > 0:
-		f = fate{Kept, "", "it is deleted after the pool's last machine"}
+		f = secretOutcome{Kept, "", "it is deleted after the pool's last machine"}
 	case p.PoolDeleting() && !p.Has.Machines:
-		f = fate{Deleted, "", "it is deleted after the pool's last machine; the Machines are not in the input"}
+		f = secretOutcome{Deleted, "", "it is deleted after the pool's last machine; the Machines are not in the input"}
 	case !p.PoolDeleting():
-		f = orphaned(p, s, "the HostedCluster is being deleted")
+		f = orphanedSecretOutcome(p, s, "the HostedCluster is being deleted")
 	}
-	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: f.Fate, At: f.at, Because: []string{f.because}}
+	return Verdict{Name: s.Name, Role: s.Role, Hash: s.Hash, Observed: true, Fate: f.Fate, At: f.expiresAt, Because: []string{f.because}}
 }
 
-// orphaned is what the janitor does to a secret whose cluster goes or is gone.
-func orphaned(p *Pool, s *Secret, why string) fate {
+// orphanedSecretOutcome predicts what secret cleanup does to a Secret whose HostedCluster is being
+// deleted or is gone.
+func orphanedSecretOutcome(p *Pool, s *Secret, reason string) secretOutcome {
 	switch {
 	case s.Role == UserDataSecret:
-		return fate{Deleted, "", why + ": secret cleanup deletes it when it next runs"}
+		return secretOutcome{Deleted, "", reason + ": secret cleanup deletes it when it next runs"}
 	case s.Marked:
-		return newJudge(p).marked(slot{s.Name, s.Role, s.Hash, s})
+		return newSecretPredictor(p).outcomeOfExpiringToken(secretRef{s.Name, s.Role, s.Hash, s})
 	}
-	return fate{Expiring, "", why + ": secret cleanup sets it to expire in 2 h when it next runs"}
+	return secretOutcome{Expiring, "", reason + ": secret cleanup sets it to expire in 2 h when it next runs"}
 }

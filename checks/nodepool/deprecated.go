@@ -38,7 +38,7 @@ func ReferenceHash(name string) string { return referenceHash(name) }
 // Request is the hash that the running rollout was started for.
 //
 // Deprecated: Read the fields Target and InProgress.
-func (w World) Request() string { return w.request() }
+func (w World) Request() string { return w.recordedRequest() }
 
 // IsOutdated reports whether the operator needs new Secrets for the pool.
 //

@@ -5,15 +5,16 @@ import (
 	"strings"
 )
 
-// derived is an input whose value can follow from the others.
-type derived struct {
+// derivableInput is an input of the operator's rollout decision whose value can follow from the others.
+// name is its field in World, which is one guess at all unknown inputs.
+type derivableInput struct {
 	name string
 	fact *Fact
 	get  func(*World) string
 }
 
-func (e *Evidence) derivable() []derived {
-	return []derived{
+func (e *Evidence) derivableInputs() []derivableInput {
+	return []derivableInput{
 		{"H", &e.Hashes.Current, func(w *World) string { return w.H }},
 		{"V", &e.Versions.Requested, func(w *World) string { return w.V }},
 		{"R", &e.Hashes.Rollout, func(w *World) string { return w.R }},
@@ -25,32 +26,34 @@ func (e *Evidence) derivable() []derived {
 	}
 }
 
-// derive turns open inputs that have one value in every world into facts, so
-// that the report shows what follows from the rest.
-func (e *Evidence) derive(n narrowing) {
-	for _, d := range e.derivable() {
+// fillInDerivedFacts marks an unknown input as known if it has the same value in every possible world,
+// so that the report shows it.
+func (e *Evidence) fillInDerivedFacts(n narrowing) {
+	for _, d := range e.derivableInputs() {
 		if d.fact.Known || len(n.possible) == 0 {
 			continue
 		}
 		value := d.get(&n.possible[0].World)
-		same := !slices.ContainsFunc(n.possible, func(w *possibility) bool { return d.get(&w.World) != value })
-		if same && concrete(value) {
-			*d.fact = known(value, "follows from: "+strings.Join(sources(n.used, d.name), "; "))
+		same := !slices.ContainsFunc(n.possible, func(w *possibleWorld) bool { return d.get(&w.World) != value })
+		if same && isKnownValue(value) {
+			*d.fact = knownFact(value, "follows from: "+strings.Join(constraintSources(n.used, d.name), "; "))
 		}
 	}
 }
 
-func sources(used []constraint, about string) []string {
-	var out, rest []string
+// constraintSources returns the evidence of the constraints on the named input or, if there are none,
+// of all constraints.
+func constraintSources(used []constraint, inputName string) []string {
+	var relevant, all []string
 	for _, c := range used {
-		if slices.Contains(c.about, about) {
-			out = append(out, c.source)
+		if slices.Contains(c.inputs, inputName) {
+			relevant = append(relevant, c.source)
 		}
-		rest = append(rest, c.source)
+		all = append(all, c.source)
 	}
 
-	if len(out) == 0 {
-		return rest
+	if len(relevant) == 0 {
+		return all
 	}
-	return out
+	return relevant
 }

@@ -25,7 +25,14 @@
 // That document describes generation C of the operator. B is an earlier form of it, and A, which
 // every known release has, lacks the rollout hash (generation.go).
 //
-// A pass is one reconcile. The workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool.
+// # Terms
+//
+// The payload is the ignition configuration that nodes boot with. Each payload has a token Secret and a
+// user-data Secret, named after its full hash. The rollout hash covers only the part that users request;
+// the rest is management-side content. A payload is current if the operator would generate it now, deployed
+// if the workload references it, completed once all nodes have it, and effective if the operator maintains
+// its Secrets. The workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool.
+// The janitor is the operator's controller that removes unused Secrets. A pass is one reconcile.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 //

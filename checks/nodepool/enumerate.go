@@ -2,29 +2,30 @@ package nodepool
 
 import "slices"
 
-// variable is an input of a world that is not known, with the values that it can have.
+// variable is an unknown input of the operator's decision, with the values that it can have. A World is
+// one combination of such values.
 type variable struct {
 	values []string
 	set    func(*World, string)
 }
 
-// input is a fact on its way into a world. Optional facts may turn out to be
-// absent when they are not known.
-type input struct {
+// worldInput is a fact with the setter of its field in World. An optional input that is unknown may
+// also be absent.
+type worldInput struct {
 	name     string
 	fact     Fact
 	optional bool
 	set      func(*World, string)
 }
 
-// assign gives a world the known ones of a group of comparable values, and returns the
-// others as variables. Their domain is each known value of the group, the symbol of each
-// unknown input before it, and a symbol of its own. That covers every pattern of
-// equalities, and decisions depend on nothing else.
-func assign(w *World, extra []string, inputs ...input) []variable {
-	var constants, symbols []string
-	if slices.ContainsFunc(inputs, func(in input) bool { return !in.fact.Known }) {
-		constants = constantsOf(extra, inputs)
+// assignKnown sets the known inputs of a group of comparable values in w, and returns the unknown ones
+// as variables. A variable can equal any known value of the group, any earlier variable, or nothing
+// else (it then has its own placeholder). That covers every pattern of equalities, and decisions depend
+// on nothing else.
+func assignKnown(w *World, extraValues []string, inputs ...worldInput) []variable {
+	var constants, placeholders []string
+	if slices.ContainsFunc(inputs, func(in worldInput) bool { return !in.fact.Known }) {
+		constants = knownValues(extraValues, inputs)
 	}
 
 	var out []variable
@@ -34,8 +35,8 @@ func assign(w *World, extra []string, inputs ...input) []variable {
 			continue
 		}
 
-		symbols = append(symbols, fresh(in.name))
-		values := slices.Concat(constants, symbols)
+		placeholders = append(placeholders, placeholder(in.name))
+		values := slices.Concat(constants, placeholders)
 		if in.optional {
 			values = append(values, "")
 		}
@@ -44,8 +45,7 @@ func assign(w *World, extra []string, inputs ...input) []variable {
 	return out
 }
 
-// constantsOf are the values that unknown inputs may equal.
-func constantsOf(extra []string, inputs []input) []string {
+func knownValues(extra []string, inputs []worldInput) []string {
 	constants := slices.Clone(extra)
 	for _, in := range inputs {
 		if in.fact.Set() {
@@ -56,22 +56,21 @@ func constantsOf(extra []string, inputs []input) []string {
 	return slices.Compact(constants)
 }
 
-// worlds visits the worlds that the evidence admits before narrowing, one after
-// the other in the same place.
-func worlds(e *Evidence, janitor Answer, tokens []string, visit func(*World)) {
-	for _, g := range e.Operator.possible() {
-		for _, exists := range e.WorkloadExists.bools() {
+// forEachWorld calls visit for every World that fits the evidence, before constraints are applied. It
+// reuses the World between calls.
+func forEachWorld(e *Evidence, janitor Answer, secretHashes []string, visit func(*World)) {
+	for _, g := range e.Operator.possibleGenerations() {
+		for _, exists := range e.WorkloadExists.possibleValues() {
 			w := World{Generation: g, Workload: exists}
-			vars := e.variables(&w, tokens)
-			for _, w.Janitor = range janitor.bools() {
-				e.product(&w, vars, visit)
+			vars := e.unknownVariables(&w, secretHashes)
+			for _, w.Janitor = range janitor.possibleValues() {
+				e.forEachCombination(&w, vars, visit)
 			}
 		}
 	}
 }
 
-// bools lists the truths that an answer admits.
-func (a Answer) bools() []bool {
+func (a Answer) possibleValues() []bool {
 	switch a {
 	case Yes:
 		return []bool{true}
@@ -81,52 +80,55 @@ func (a Answer) bools() []bool {
 	return []bool{true, false}
 }
 
-// variables gives a world of some generation, with a workload or without, what is known.
-// Inputs that the generation does not read are left out, so that they cost nothing.
-func (e *Evidence) variables(w *World, tokens []string) []variable {
-	h := e.Hashes
-	v := e.Versions
-	deployed := h.Deployed
-	deployedVersion := v.Deployed
-	target := h.WorkloadTarget
+// unknownVariables sets the known inputs in w, whose Generation and Workload are already set, and
+// returns the others. It omits the inputs that this operator generation does not read.
+func (e *Evidence) unknownVariables(w *World, secretHashes []string) []variable {
+	hashes := e.Hashes
+	versions := e.Versions
+	deployed := hashes.Deployed
+	deployedVersion := versions.Deployed
+	target := hashes.WorkloadTarget
 	if !w.Workload {
-		gone := known("", "no workload")
+		gone := knownFact("", "no workload")
 		deployed = gone
 		deployedVersion = gone
 		target = gone
 	}
 
-	vars := assign(w, tokens,
-		input{"H", h.Current, false, func(w *World, s string) { w.H = s }},
-		input{"D", deployed, false, func(w *World, s string) { w.D = s }},
-		input{"C", h.Completed, true, func(w *World, s string) { w.C = s }})
-	vars = append(vars, assign(w, nil,
-		input{"V", v.Requested, false, func(w *World, s string) { w.V = s }},
-		input{"S", v.Completed, true, func(w *World, s string) { w.S = s }},
-		input{"DV", deployedVersion, false, func(w *World, s string) { w.DV = s }})...)
+	// Only values within one group are compared: full hashes, versions, rollout hashes, and rollout
+	// hashes without version. The strings only name placeholders.
+	vars := assignKnown(w, secretHashes,
+		worldInput{"H", hashes.Current, false, func(w *World, s string) { w.H = s }},
+		worldInput{"D", deployed, false, func(w *World, s string) { w.D = s }},
+		worldInput{"C", hashes.Completed, true, func(w *World, s string) { w.C = s }})
+	vars = append(vars, assignKnown(w, nil,
+		worldInput{"V", versions.Requested, false, func(w *World, s string) { w.V = s }},
+		worldInput{"S", versions.Completed, true, func(w *World, s string) { w.S = s }},
+		worldInput{"DV", deployedVersion, false, func(w *World, s string) { w.DV = s }})...)
 	if w.Generation == GenerationA {
 		return vars
 	}
 	if w.Generation == GenerationB {
-		target = known("", "this operator records no target")
+		target = knownFact("", "this operator records no target")
 	}
-	vars = append(vars, assign(w, nil,
-		input{"R", h.Rollout, false, func(w *World, s string) { w.R = s }},
-		input{"WT", target, true, func(w *World, s string) { w.Target = s }},
-		input{"ip", h.InProgress, true, func(w *World, s string) { w.InProgress = s }})...)
-	return append(vars, assign(w, nil,
-		input{"Rw", h.RolloutWithoutVersion, false, func(w *World, s string) { w.Rw = s }},
-		input{"crc", h.RolloutBaseline, true, func(w *World, s string) { w.Baseline = s }})...)
+
+	vars = append(vars, assignKnown(w, nil,
+		worldInput{"R", hashes.Rollout, false, func(w *World, s string) { w.R = s }},
+		worldInput{"WT", target, true, func(w *World, s string) { w.Target = s }},
+		worldInput{"ip", hashes.InProgress, true, func(w *World, s string) { w.InProgress = s }})...)
+	return append(vars, assignKnown(w, nil,
+		worldInput{"Rw", hashes.RolloutWithoutVersion, false, func(w *World, s string) { w.Rw = s }},
+		worldInput{"crc", hashes.RolloutBaseline, true, func(w *World, s string) { w.Baseline = s }})...)
 }
 
-// product assigns the variables in every combination. What the operator always
-// writes together is kept together: an unknown completed hash and an unknown
-// completed version are both there or both not, and so is the annotation's key.
-func (e *Evidence) product(w *World, vars []variable, visit func(*World)) {
+// forEachCombination calls visit for every combination of the variables' values. The operator writes
+// the completed hash and the completed version together, so if both are unknown, both are present or
+// both are absent.
+func (e *Evidence) forEachCombination(w *World, vars []variable, visit func(*World)) {
 	if len(vars) > 0 {
 		for _, value := range vars[0].values {
 			vars[0].set(w, value)
-			e.product(w, vars[1:], visit)
+			e.forEachCombination(w, vars[1:], visit)
 		}
 		return
 	}

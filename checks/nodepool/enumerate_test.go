@@ -14,9 +14,9 @@ import (
 func randomEvidence(r *rand.Rand) Evidence {
 	pick := func(values ...string) Fact {
 		if i := r.IntN(len(values) + 1); i < len(values) {
-			return known(values[i], "test")
+			return knownFact(values[i], "test")
 		}
-		return unknown("test")
+		return unknownFact("test")
 	}
 	e := Evidence{
 		Operator: Operator{Value: []Generation{GenerationA, GenerationB, GenerationC, GenerationBC, GenerationUnknown}[r.IntN(5)]},
@@ -30,7 +30,7 @@ func randomEvidence(r *rand.Rand) Evidence {
 		WorkloadExists: []Answer{Yes, Yes, No}[r.IntN(3)],
 	}
 	if e.WorkloadExists == No {
-		e.Hashes.Deployed, e.Hashes.WorkloadTarget, e.Versions.Deployed = known("", ""), known("", ""), known("", "")
+		e.Hashes.Deployed, e.Hashes.WorkloadTarget, e.Versions.Deployed = knownFact("", ""), knownFact("", ""), knownFact("", "")
 	}
 	if e.Hashes.Completed.Set() {
 		e.CompletedKey = Yes
@@ -69,14 +69,14 @@ func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 		{wideDomain(h.RolloutBaseline, "w", true), func(w *World, s string) { w.Baseline = s }},
 	}
 	states := map[State]bool{}
-	for _, g := range e.Operator.possible() {
+	for _, g := range e.Operator.possibleGenerations() {
 		start := World{Generation: g, Workload: e.WorkloadExists == Yes, Janitor: true}
-		e.product(&start, vars, func(w *World) {
+		e.forEachCombination(&start, vars, func(w *World) {
 			if g == GenerationB {
 				w.Target = ""
 			}
 			if satisfies(w, constraints) {
-				states[outcome(w).State] = true
+				states[decideWithoutPath(w).State] = true
 			}
 		})
 	}
@@ -84,14 +84,14 @@ func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 }
 
 func satisfies(w *World, constraints []constraint) bool {
-	return !slices.ContainsFunc(constraints, func(c constraint) bool { return !c.holds(w) })
+	return !slices.ContainsFunc(constraints, func(c constraint) bool { return !c.allows(w) })
 }
 
 // TestEnumerationIsExact compares the symbolic domain with brute force: the
 // candidates are the reachable states, no more and no fewer.
 func TestEnumerationIsExact(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	fixed := []constraint{versionOfCompleted(), targetOfCompleted(), {holds: driftReported}, {holds: noDriftReported}}
+	fixed := []constraint{completedPayloadHasCompletedVersion(), idleWorkloadHasCurrentTarget(), {allows: fitsUpdatePending}, {allows: fitsNoUpdatePending}}
 	for range 300 {
 		e := randomEvidence(r)
 		if openInputs(e) > 4 {
@@ -104,9 +104,9 @@ func TestEnumerationIsExact(t *testing.T) {
 			}
 		}
 		got := map[State]bool{}
-		worlds(&e, Yes, nil, func(w *World) {
+		forEachWorld(&e, Yes, nil, func(w *World) {
 			if satisfies(w, cs) {
-				got[outcome(w).State] = true
+				got[decideWithoutPath(w).State] = true
 			}
 		})
 		want := bruteForce(e, cs)

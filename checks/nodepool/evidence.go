@@ -2,21 +2,24 @@ package nodepool
 
 import "fmt"
 
-// Evidence is what the input says about the inputs of the decision.
+// Evidence is what the objects and the user's assumptions say about the inputs of the operator's
+// rollout decision.
 type Evidence struct {
 	Hashes   Hashes
 	Versions Versions
 	Operator Operator
-	// CompletedKey tells whether the key of the completed annotation is
-	// there, be it with an empty value: the migration test looks at the key.
+	// CompletedKey is whether AnnotationCompleted is present, even if empty. The operator uses that to
+	// tell a new pool from one that an older operator managed.
 	CompletedKey Answer
-	// WorkloadExists tells whether there is a workload.
+	// WorkloadExists is whether the pool's MachineDeployment or MachineSet exists.
 	WorkloadExists Answer
 }
 
-// Hashes are the nine hashes of a pool. Baseline and RolloutWithoutVersion
-// compare with each other; so do InProgress, WorkloadTarget and Rollout. The
-// first are hashes without, the others with version.
+// Hashes are the hashes of a pool's ignition payload. Current (what the operator would generate now),
+// Deployed (what the workload references) and Completed (what all nodes have) cover the whole payload.
+// CompletedConfig is Completed without the version. The others cover only what users request: Rollout,
+// InProgress and WorkloadTarget include the version, while RolloutWithoutVersion and RolloutBaseline do
+// not.
 type Hashes struct {
 	Current               Fact `json:"current"`
 	Deployed              Fact `json:"deployed"`
@@ -29,13 +32,15 @@ type Hashes struct {
 	RolloutWithoutVersion Fact `json:"rolloutWithoutVersion"`
 }
 
-// deployedCompleted reports whether the deployed payload is known to have completed.
-func (h Hashes) deployedCompleted() bool { return h.Deployed.Set() && h.Completed.Is(h.Deployed.Value) }
+// deployedIsCompleted reports whether the deployed payload is known to have completed.
+func (h Hashes) deployedIsCompleted() bool {
+	return h.Deployed.Set() && h.Completed.Is(h.Deployed.Value)
+}
 
 // deployedAhead reports whether a payload is deployed that is not known to have completed.
-func (h Hashes) deployedAhead() bool { return h.Deployed.Set() && !h.deployedCompleted() }
+func (h Hashes) deployedAhead() bool { return h.Deployed.Set() && !h.deployedIsCompleted() }
 
-// Versions are the release versions of a pool: V, DV and S.
+// Versions are the release versions of a pool: in its spec, on its workload and in its status.
 type Versions struct {
 	Requested Fact `json:"requested"`
 	Deployed  Fact `json:"deployed"`
@@ -44,25 +49,28 @@ type Versions struct {
 
 const notRecorded = "no object records it"
 
-// readEvidence reads everything that an object states or the user assumed.
-// What conditions and secrets imply beyond that is added by narrowing.
+// readEvidence reads what the objects state and what the user assumed. What conditions and Secrets only
+// imply is derived later.
 func readEvidence(p *Pool) Evidence {
 	keys := p.rolloutKeys()
 	e := Evidence{Operator: p.JudgeOperator()}
-	e.Hashes.Completed = p.annotation(AnnotationCompleted)
-	e.Hashes.CompletedConfig = p.annotation(AnnotationCompletedConfig)
-	e.Hashes.RolloutBaseline = p.annotation(keys.Baseline)
-	e.Hashes.InProgress = p.annotation(keys.InProgress)
+	e.Hashes.Completed = p.annotationFact(AnnotationCompleted)
+	e.Hashes.CompletedConfig = p.annotationFact(AnnotationCompletedConfig)
+	e.Hashes.RolloutBaseline = p.annotationFact(keys.Baseline)
+	e.Hashes.InProgress = p.annotationFact(keys.InProgress)
+
 	e.CompletedKey = p.completedKey()
 	e.WorkloadExists = p.workloadExists()
 	e.Hashes.Deployed = p.workloadFact("bootstrap.dataSecretName", func(w *Workload) string { return w.Hash })
 	e.Hashes.WorkloadTarget = p.workloadFact("annotation "+keys.Target, func(w *Workload) string { return w.Target })
+
 	e.Hashes.Current = p.assumption(KeyHash)
-	if edit := p.Pass.edited(); edit != "" && !e.Hashes.Current.Known {
+	if edit := p.Pass.laterEdit(); edit != "" && !e.Hashes.Current.Known {
 		e.Hashes.Current.Basis = notRecorded + ", and " + edit
 	}
 	e.Hashes.Rollout = p.assumption(KeyRollout)
 	e.Hashes.RolloutWithoutVersion = rolloutWithoutVersion(p, e.Operator)
+
 	e.Versions = Versions{
 		Requested: requestedVersion(p),
 		Deployed:  p.workloadFact("spec.template.spec.version", func(w *Workload) string { return w.Version }),
@@ -71,19 +79,19 @@ func readEvidence(p *Pool) Evidence {
 	return e
 }
 
-// annotation reads an annotation of the NodePool. A rendered manifest proves
-// nothing by lacking one.
-func (p *Pool) annotation(key string) Fact {
+// annotationFact reads an annotation of the NodePool. If a rendered manifest lacks it, the live value
+// is unknown.
+func (p *Pool) annotationFact(key string) Fact {
 	value, present := p.Object.Annotation(key)
 	switch {
 	case present && p.Object.Rendered():
-		return known(value, "annotation "+key+" of the manifest")
+		return knownFact(value, "annotation "+key+" of the manifest")
 	case present:
-		return known(value, "annotation "+key)
+		return knownFact(value, "annotation "+key)
 	case p.Object.Rendered():
-		return unknown("the manifest has no status, so the live value is unknown")
+		return unknownFact("the manifest has no status, so the live value is unknown")
 	}
-	return known("", "no annotation "+key)
+	return knownFact("", "no annotation "+key)
 }
 
 func (p *Pool) completedKey() Answer {
@@ -98,38 +106,37 @@ func (p *Pool) completedVersion() Fact {
 	v := p.Object.Get("status", "version")
 	switch {
 	case v.Text() != "":
-		return known(v.Text(), "status.version")
+		return knownFact(v.Text(), "status.version")
 	case p.Object.Rendered():
-		return unknown("the manifest has no status")
+		return unknownFact("the manifest has no status")
 	}
-	return known("", "status.version is empty: nothing completed yet")
+	return knownFact("", "status.version is empty: nothing completed yet")
 }
 
-// workloadFact reads something of the workload; where there is none, that is
-// known only when the input proves it.
-func (p *Pool) workloadFact(place string, read func(*Workload) string) Fact {
+// workloadFact reads a field of the workload. Without a workload, the field is known to be absent only
+// if the input proves that none exists.
+func (p *Pool) workloadFact(fieldName string, read func(*Workload) string) Fact {
 	switch {
 	case !p.Automated:
-		return known("", "platform "+p.Platform+" has no workload")
+		return knownFact("", "platform "+p.Platform+" has no workload")
 	case p.Workload != nil && read(p.Workload) == "":
-		return known("", fmt.Sprintf("%s has no usable %s", p.WorkloadName(), place))
+		return knownFact("", fmt.Sprintf("%s has no usable %s", p.WorkloadName(), fieldName))
 	case p.Workload != nil:
-		return known(read(p.Workload), p.WorkloadName()+" "+place)
+		return knownFact(read(p.Workload), p.WorkloadName()+" "+fieldName)
 	case p.Has.Workload:
-		return known("", p.WorkloadName()+" does not exist")
+		return knownFact("", p.WorkloadName()+" does not exist")
 	}
-	return unknown(p.WorkloadName() + " is not in the input")
+	return unknownFact(p.WorkloadName() + " is not in the input")
 }
 
 func (p *Pool) assumption(key Key) Fact {
 	if value, ok := p.Params.Assumed(p.Namespace, p.Name, key); ok {
-		return known(value, "assumed with --assume "+string(key))
+		return knownFact(value, "assumed with --assume "+string(key))
 	}
-	return unknown(notRecorded)
+	return unknownFact(notRecorded)
 }
 
-// workloadExists tells whether the pool has a workload; platforms without
-// machines never do.
+// workloadExists returns whether the pool has a workload. Platforms without machines never have one.
 func (p *Pool) workloadExists() Answer {
 	switch {
 	case p.Workload != nil:
@@ -140,8 +147,8 @@ func (p *Pool) workloadExists() Answer {
 	return Unknown
 }
 
-// rolloutWithoutVersion is Rw: assumed, or what a dual-hash operator says it is
-// updating to. In-place pools show the upgrader's text there instead.
+// rolloutWithoutVersion returns the current rollout hash without version, from an assumption or from
+// the message of UpdatingConfig. In-place pools have the upgrader's text in that message instead.
 func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 	f := p.assumption(KeyRolloutWithout)
 	if f.Known || !op.DualHash() {
@@ -153,7 +160,7 @@ func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 		return f
 	}
 	if target := lastWord(c.Message); hashPattern.MatchString(target) {
-		return known(target, "message of condition UpdatingConfig")
+		return knownFact(target, "message of condition UpdatingConfig")
 	}
 	return f
 }

@@ -8,97 +8,98 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Explain reads the evidence of a linked pool and decides. Package hazards adds
-// warnings. It fills the pool and reads nothing else, so different pools can be
-// explained at the same time.
+// Explain determines the pool's rollout state and health from its linked objects. Package hazards adds
+// the findings. It writes only to p, so different pools can be explained concurrently.
 func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
 
-// ExplainWith is Explain for package hazards, which adds the edits behind a rollout. The health is the same.
+// ExplainWith is like Explain, but lets complete amend the input of the health assessment. Package
+// hazards uses it to add the edits that caused a rollout.
 func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
-	recomputeRollout(p)
+	computeRolloutHash(p)
 	p.Rollout = readRollout(p)
 	switch {
 	case p.Operator.Value == GenerationUnsupported:
-		p.settle(Unsupported)
+		p.setFixedState(Unsupported)
 	case p.Deleting():
 		explainDeleting(p)
-	case unread(p.Object):
-		explainUnread(p)
+	case hasDuplicateKeys(p.Object):
+		explainUnreadable(p)
 	default:
 		p.explainState()
 	}
 
 	examinePayload(p)
-	if !unread(p.Object) {
+	if !hasDuplicateKeys(p.Object) {
 		in := p.healthInput()
 		complete(p, &in)
-		p.health = health.Assess(in, p.plan(in.Counts))
+		p.health = health.Assess(in, p.rolloutPlan(in.Counts))
 	}
 
 	p.Rollout.BlockedBy = blockedBy(p.Health())
 	if !p.Brief {
 		p.Next = append(nextActions(p), payloadActions(p)...)
 	}
-	p.Findings = append(p.Findings, textFindings(p)...)
+	p.Findings = append(p.Findings, yamlFindings(p)...)
 }
 
-// explainState applies the state machine to every world that the evidence
-// admits and keeps what all agree on.
+// explainState runs the operator's state machine in every possible world (combination of values for its
+// unknown inputs), and keeps the results on which all worlds agree.
 func (p *Pool) explainState() {
-	n := p.narrow(p.Evidence)
-	p.Contradictions = contradictions(p, n)
-	p.derive(n)
-	p.rests = p.restsOnLastPass(n)
+	narrowed := p.narrowWorlds(p.Evidence)
+	p.Contradictions = findContradictions(p, narrowed)
+	p.fillInDerivedFacts(narrowed)
+	p.usesLastReconcile = p.dependsOnLastReconcile(narrowed)
 
-	p.Candidates = candidates(p, n.possible)
+	p.Candidates = candidateStates(p, narrowed.possible)
 	p.State = p.Candidates[0]
-	p.EffectiveHash = agreedHash(n.possible)
-	facts := sync.OnceValue(func() []open { return openFacts(p) })
+	p.EffectiveHash = commonEffectiveHash(narrowed.possible)
+	unknowns := sync.OnceValue(func() []unknownInput { return unknownInputs(p) })
 	if len(p.Candidates) > 1 {
 		p.State = Undetermined
-		p.Decider = findDecider(p, facts, n.possible)
+		p.Decider = findDecider(p, unknowns, narrowed.possible)
 	}
 
-	for _, w := range n.possible {
-		p.Outdated = p.Outdated.join(AnswerOf(w.Decision.Outdated))
+	for _, w := range narrowed.possible {
+		p.Outdated = p.Outdated.merge(AnswerOf(w.Decision.Outdated))
 	}
 
-	p.Gates = joinGates(p, n.possible)
-	p.Verdicts = verdicts(p, n.possible)
-	p.rollsByConditions()
+	p.Gates = commonGates(p, narrowed.possible)
+	p.Verdicts = secretVerdicts(p, narrowed.possible)
+	p.inferRolloutFromConditions()
 	if !p.Brief {
-		p.Routes = routes(n.possible)
-		p.Decision = steps(p, n.possible)
+		p.Routes = distinctRoutes(narrowed.possible)
+		p.Decision = decisionSteps(p, narrowed.possible)
 	}
-	p.NotEvaluated = append(p.NotEvaluated, openEvidence(p, facts, n.possible)...)
+	p.NotEvaluated = append(p.NotEvaluated, unknownInputNotes(p, unknowns, narrowed.possible)...)
 }
 
-// restsOnLastPass reports whether the answer uses what the operator's last pass wrote.
-func (p *Pool) restsOnLastPass(n narrowing) bool {
+// dependsOnLastReconcile reports whether the explanation uses what the operator's last reconcile wrote.
+func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
 	if _, current := p.Current(UpdatingVersion); !current {
 		return false
 	}
-	return updateRuns(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != structural })
+	return conditionsShowUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != byDesign })
 }
 
-// narrow enumerates the worlds of some evidence and narrows them.
-func (p *Pool) narrow(e Evidence) narrowing {
-	tokens := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
-	if hash := p.missedToken(); hash != "" {
-		tokens = append(tokens, hash)
+// narrowWorlds enumerates the worlds that fit the evidence and drops those that the pool's constraints
+// rule out.
+func (p *Pool) narrowWorlds(e Evidence) narrowing {
+	secretHashes := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
+	if hash := p.hashOfMissingToken(); hash != "" {
+		secretHashes = append(secretHashes, hash)
 	}
 	janitor := JanitorWorks(p)
 	return narrow(func(visit func(*World)) {
-		worlds(&e, janitor, tokens, p.withMachines(visit))
-	}, constraints(p))
+		forEachWorld(&e, janitor, secretHashes, p.withMachineStates(visit))
+	}, poolConstraints(p))
 }
 
-// withMachines adds what is seen of machines, which only generation A's states
-// depend on.
-func (p *Pool) withMachines(visit func(*World)) func(*World) {
-	rewrites := p.rewrites()
-	moving := p.Rollout.Active.bools()
+// withMachineStates wraps visit so that it is called for each possible state of the machines. Only the
+// oldest operator design, generation A, depends on them.
+func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
+	rewrites := p.rewritesWorkload()
+	moving := p.Rollout.Active.possibleValues()
 	return func(w *World) {
 		if w.Generation != GenerationA {
 			visit(w)
@@ -112,9 +113,9 @@ func (p *Pool) withMachines(visit func(*World)) func(*World) {
 	}
 }
 
-// rewrites reports whether the next pass of generation A writes the workload
-// although its hash is the wanted one.
-func (p *Pool) rewrites() bool {
+// rewritesWorkload reports whether the next reconcile of generation A writes the workload even if it
+// has the current hash.
+func (p *Pool) rewritesWorkload() bool {
 	w := p.Workload
 	if w == nil {
 		return false
@@ -124,40 +125,40 @@ func (p *Pool) rewrites() bool {
 	return foreignReference || templateGate(p) == Yes
 }
 
-// contradictions finds observations that exclude each other. Assumptions are
-// left out, because they outrank what conditions say; only what no operator can
-// write is said of them too.
-func contradictions(p *Pool, n narrowing) []string {
+// findContradictions describes the observations that exclude each other. The user's assumptions
+// override conditions, so they are reported only if no operator could produce their values.
+func findContradictions(p *Pool, n narrowing) []string {
 	conflicts := n.conflicts
+	// Repeat the narrowing without assumptions, to find the conflicts among observations alone.
 	if len(p.Params.Assume) > 0 {
 		observed := *p
 		observed.Params.Assume = nil
 		observed.Evidence = readEvidence(&observed)
-		impossible := slices.DeleteFunc(slices.Clone(conflicts), func(c constraint) bool { return c.kind != structural })
-		conflicts = slices.Concat(observed.narrow(observed.Evidence).conflicts, impossible)
+		impossible := slices.DeleteFunc(slices.Clone(conflicts), func(c constraint) bool { return c.kind != byDesign })
+		conflicts = slices.Concat(observed.narrowWorlds(observed.Evidence).conflicts, impossible)
 	}
 	return lists.Distinct(lists.Map(conflicts, func(c constraint) string { return c.source }))
 }
 
-// agreedHash is the effective hash when every world has the same one and it has a name.
-func agreedHash(possible []*possibility) string {
+// commonEffectiveHash returns the effective hash if it is known and the same in all worlds, or else "".
+func commonEffectiveHash(possible []*possibleWorld) string {
 	e := possible[0].Effective
-	if !concrete(e) || slices.ContainsFunc(possible, func(w *possibility) bool { return w.Effective != e }) {
+	if !isKnownValue(e) || slices.ContainsFunc(possible, func(w *possibleWorld) bool { return w.Effective != e }) {
 		return ""
 	}
 	return e
 }
 
-// verdicts judges the secrets; without a HostedCluster no pass maintains them
-// and the janitor retires all.
-func verdicts(p *Pool, possible []*possibility) []Verdict {
+// secretVerdicts predicts what happens to each Secret. Without a HostedCluster, no reconcile maintains
+// them and secret cleanup removes them all.
+func secretVerdicts(p *Pool, possible []*possibleWorld) []Verdict {
 	if !p.ClusterMissing() {
-		return joinVerdicts(p, possible)
+		return predictSecrets(p, possible)
 	}
 	out := []Verdict{}
 	for _, s := range p.Secrets {
-		f := orphaned(p, s, "the HostedCluster does not exist")
-		out = append(out, Verdict{s.Name, s.Role, s.Hash, true, f.Fate, f.at, []string{f.because}})
+		f := orphanedSecretOutcome(p, s, "the HostedCluster does not exist")
+		out = append(out, Verdict{s.Name, s.Role, s.Hash, true, f.Fate, f.expiresAt, []string{f.because}})
 	}
 	return out
 }

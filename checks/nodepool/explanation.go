@@ -5,16 +5,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Explanation is what follows from the evidence.
+// Explanation is the result of explaining a NodePool: its rollout state, what the operator does next,
+// and what happens to its Secrets.
 type Explanation struct {
-	// State is one of the seven states, Undetermined, Deleting, Unsupported
-	// or, for generation A, Settled, Rolling, WillRoll.
+	// State is Undetermined if there are several Candidates.
 	State State
 	// Candidates are all states that the evidence admits, most likely first.
 	Candidates []State
-	// EffectiveHash names the maintained Secrets, "" when the candidates disagree or it has no name yet.
+	// EffectiveHash is the hash of the payload whose Secrets the operator maintains. It is empty if it
+	// is unknown.
 	EffectiveHash string
-	Outdated      Answer
+	// Outdated is whether a requested change has not completed yet.
+	Outdated Answer
 	// Decision is the path through the state machine, question by question.
 	Decision []Step
 	// Routes are all ways through the state machine that the evidence admits.
@@ -27,14 +29,13 @@ type Explanation struct {
 	Payload  Payload
 	// Next says in plain sentences what happens next.
 	Next []string
-	// Contradictions are pieces of evidence that exclude each other, one
-	// sentence each.
+	// Contradictions describe pieces of evidence that exclude each other.
 	Contradictions []string
-	// Decider says which single fact would decide between the candidates; nil
-	// when the state is certain.
+	// Decider is the missing fact that best tells the candidates apart. It is nil if the state is
+	// certain.
 	Decider *Decider
-	// rests tells that the answer rests on what the operator's last pass wrote.
-	rests bool
+	// usesLastReconcile is true if the explanation depends on what the operator's last reconcile wrote.
+	usesLastReconcile bool
 	model.Result
 }
 
@@ -46,8 +47,9 @@ type Step struct {
 	Because string `json:"because"`
 }
 
-// Gates say whether the next pass would write the workload because of each
-// cause. Yes needs both the gate's formula and that something would change.
+// Gates say, for each kind of change, whether it makes the next reconcile update the workload (the
+// pool's MachineDeployment or MachineSet). A gate is Yes only if the operator's test passes and the
+// write would change something.
 type Gates struct {
 	Version          Answer `json:"version"`
 	Config           Answer `json:"config"`
@@ -55,7 +57,7 @@ type Gates struct {
 	PlatformTemplate Answer `json:"platformTemplate"`
 }
 
-// Fate is what becomes of a secret.
+// Fate is what happens to a Secret.
 type Fate string
 
 // The fates of secrets.
@@ -70,7 +72,7 @@ const (
 	UnknownFate Fate = "unknown"
 )
 
-// Verdict is the fate of one secret.
+// Verdict predicts what happens to one Secret. Observed is true if the Secret is in the input.
 type Verdict struct {
 	Name     string     `json:"name"`
 	Role     SecretRole `json:"kind"`
@@ -82,11 +84,11 @@ type Verdict struct {
 	Because []string `json:"because"`
 }
 
-// Rollout says how far the workload is. Counts are nil when not reported.
+// Rollout is the progress of the workload. A count is nil if it is not reported.
 type Rollout struct {
-	// Active: machines are being replaced or updated.
+	// Active is whether machines are being replaced or updated.
 	Active Answer `json:"active"`
-	// Complete: the operator's completion formula holds.
+	// Complete is whether the operator's test for completion passes.
 	Complete  Answer `json:"complete"`
 	Desired   *int   `json:"desired,omitempty"`
 	Updated   *int   `json:"updated,omitempty"`
@@ -98,10 +100,10 @@ type Rollout struct {
 	Because string `json:"because,omitempty"`
 }
 
-// Payload is what the readable payloads, and the arithmetic of hashes, say.
+// Payload is what was learned from the pool's readable ignition payloads and from their hashes.
 type Payload struct {
-	// Verified: the recomputed hash equals the one in the secret's name, for
-	// the deployed payload where readable, else for the effective one.
+	// Verified is whether the recomputed hash equals the one in the Secret's name. It refers to the
+	// deployed payload if that is readable, or else to the effective one.
 	Verified Answer `json:"verified"`
 	// Basis says how Verified was decided.
 	Basis string `json:"basis,omitempty"`

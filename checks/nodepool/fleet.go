@@ -6,14 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Fleet finds what belongs to the NodePools of a snapshot. Pools are linked one by one,
-// also at the same time, so that nobody has to keep those that are done.
+// Fleet finds the objects that belong to each NodePool of a snapshot. Pools are linked on demand, and
+// may be linked concurrently, so callers need not keep all of them in memory.
 type Fleet struct {
 	linker
 	workloads map[*model.Object]bool
 }
 
-// NewFleet looks through the objects of a snapshot.
+// NewFleet indexes the objects of a snapshot.
 func NewFleet(s *model.Snapshot, params Parameters) *Fleet {
 	return &Fleet{linker: newLinker(s, params)}
 }

@@ -2,34 +2,34 @@ package nodepool
 
 import "slices"
 
-// Edit is what a change asks of a pool, by what it does to the operator's hashes.
+// Edit describes a change to a NodePool by its effect on the operator's hashes.
 type Edit struct {
-	// Version is the new release, "" when it stays.
+	// Version is the new release, or "" if the release does not change.
 	Version string
-	// Config: something that nodes get by request is another one. Management: only
-	// content of the operator's side is. Template: the machine template is. Resume:
-	// a pause ends, and what waited behind it goes on.
+	// Config is true if configuration that users request changes, Management if only content that the
+	// operator adds changes, and Template if the machine template changes. Resume is true if a pause
+	// ends.
 	Config, Management, Template, Resume bool
 }
 
-// Forecast is a change played through the operator's passes.
+// Forecast is the sequence of reconciles (passes) by which the operator would apply a change.
 type Forecast struct {
 	From   State          `json:"from"`
 	Passes []ForecastPass `json:"passes"`
-	// NextEdit says when another edit does not disturb this one, "" when that cannot
-	// be told.
+	// NextEdit says when another edit can be made without disturbing this one. It is empty if that is
+	// unknown.
 	NextEdit string `json:"nextEdit,omitempty"`
 }
 
-// ForecastPass is a pass that does something, or the wait for one.
+// ForecastPass is one reconcile, or the wait for one. Does describes its actions.
 type ForecastPass struct {
 	State State    `json:"state"`
 	Does  []string `json:"does"`
 }
 
-// Forecast plays an edit through the decision table, starting from each world that
-// the evidence about an explained pool admits. Passes are told as far as all worlds
-// agree; nil when nothing can be said or nothing is asked.
+// Forecast simulates an edit of an explained pool in every possible World (combination of values for
+// the operator's unknown inputs), and returns the reconciles on which all agree. It returns nil if the
+// edit is empty or nothing can be predicted.
 func (p *Pool) Forecast(e Edit) *Forecast {
 	if p.Ended() || !p.Automated {
 		return nil
@@ -39,22 +39,22 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 	}
 
 	var all []*Forecast
-	for _, w := range p.narrow(p.Evidence).possible {
-		for _, edited := range w.World.edited(e) {
-			all = append(all, p.play(edited, e))
+	for _, w := range p.narrowWorlds(p.Evidence).possible {
+		for _, edited := range w.World.afterEdit(e) {
+			all = append(all, p.simulate(edited, e))
 		}
 	}
 
 	if len(all) == 0 {
 		return nil
 	}
-	return agreed(all)
+	return commonForecast(all)
 }
 
-// edited are the worlds after an edit. New hashes have no name yet. While a rollout
-// runs, the edit may as well take the earlier one back, with or without other content
-// of the operator's side.
-func (w World) edited(e Edit) []World {
+// afterEdit returns the worlds that can result from an edit. The new payload hash (H) and rollout
+// hashes (R, Rw) are unknown, so placeholders stand for them. During a rollout, the edit may also
+// revert the earlier change, with or without a change of content that the operator adds.
+func (w World) afterEdit(e Edit) []World {
 	running := w.rolloutInProgress() || w.rolloutConfigChanged()
 	requested := e.Version != "" || e.Config
 
@@ -62,15 +62,15 @@ func (w World) edited(e Edit) []World {
 		w.V = e.Version
 	}
 	if requested || e.Management {
-		w.H = fresh("new")
+		w.H = placeholder("new")
 	}
 	if requested {
-		w.R = fresh("new")
+		w.R = placeholder("new")
 	}
 
 	reverted := w
 	if e.Config {
-		w.Rw = fresh("new")
+		w.Rw = placeholder("new")
 	}
 
 	supersedes := running && requested
@@ -88,9 +88,10 @@ func (w World) edited(e Edit) []World {
 	return []World{w, reverted, revertedWithoutDrift}
 }
 
-// agreed keeps what all have in common, pass by pass. Where their states part, it
-// names those that the pool can be in then; nil when that is at once.
-func agreed(all []*Forecast) *Forecast {
+// commonForecast returns the reconciles and actions that all forecasts share. At the first disagreement
+// it ends with an Undetermined pass that names the possible states. It returns nil if they disagree
+// from the start.
+func commonForecast(all []*Forecast) *Forecast {
 	out := &Forecast{From: all[0].From, NextEdit: all[0].NextEdit}
 	for i := range all[0].Passes {
 		common := all[0].Passes[i]
@@ -111,7 +112,8 @@ func agreed(all []*Forecast) *Forecast {
 			out.NextEdit = ""
 		}
 
-		if out.Passes = append(out.Passes, common); common.State == Undetermined {
+		out.Passes = append(out.Passes, common)
+		if common.State == Undetermined {
 			break
 		}
 	}

@@ -6,185 +6,188 @@ import (
 	"time"
 )
 
-// player runs the operator's passes in one world.
-type player struct {
+// simulator steps through the operator's reconciles in one World, for a forecast.
+//
+// In World, H, D and C are the current, deployed and completed payload hash; V, DV and S are the
+// requested, deployed and completed version; R and Rw are the rollout hash with and without the
+// version.
+type simulator struct {
 	*Pool
 	World
-	// template tells that the machine template is still to be switched.
-	template bool
-	// made and retired tell that the new secrets are there, and the completed ones
-	// marked; rolled that nodes rolled at some time.
-	made, retired, rolled bool
+	// templatePending is true until the machine template is switched.
+	templatePending                                bool
+	secretsCreated, oldSecretsRetired, nodesRolled bool
 }
 
-// maxPasses is more than any change takes.
-const maxPasses = 6
+// maxReconciles is more than any change takes.
+const maxReconciles = 6
 
-func (p *Pool) play(w World, e Edit) *Forecast {
-	pl := &player{Pool: p, World: w, template: e.Template}
+func (p *Pool) simulate(w World, e Edit) *Forecast {
+	sim := &simulator{Pool: p, World: w, templatePending: e.Template}
 	out := &Forecast{From: p.State}
-	for range maxPasses {
-		pass, rests := pl.pass()
+	for range maxReconciles {
+		pass, done := sim.reconcile()
 		out.Passes = append(out.Passes, pass)
-		if rests {
+		if done {
 			break
 		}
 	}
 
-	out.NextEdit = pl.nextEdit()
+	out.NextEdit = sim.nextEditAdvice()
 	return out
 }
 
-// pass is one pass of the operator, or the wait for the completion step; rests is
-// true when nothing follows.
-func (pl *player) pass() (out ForecastPass, rests bool) {
-	pl.Rewrite = pl.template
-	d := Decide(pl.World)
-	out = ForecastPass{State: d.State, Does: pl.create(d)}
-	old := pl.retire(d)
-	writes := pl.writes(d)
+// reconcile simulates one reconcile, or the wait for the nodes to be updated. done is true if nothing
+// follows.
+func (sim *simulator) reconcile() (out ForecastPass, done bool) {
+	sim.Rewrite = sim.templatePending
+	d := Decide(sim.World)
+	out = ForecastPass{State: d.State, Does: sim.createSecrets(d)}
+	retirements := sim.retireOldSecrets(d)
+	writes := sim.updatesWorkload(d)
 	switch {
-	case writes || pl.template:
-		out.Does = append(out.Does, pl.propagate(d, writes))
-	case pl.Moving || pl.unfinished():
-		out.Does = append(out.Does, pl.completion())
+	case writes || sim.templatePending:
+		out.Does = append(out.Does, sim.updateWorkload(d, writes))
+	case sim.Moving || sim.awaitsCompletion():
+		out.Does = append(out.Does, sim.recordCompletion())
 	default:
-		out.Does = append(out.Does, restText(d.State))
-		rests = true
+		out.Does = append(out.Does, idleText(d.State))
+		done = true
 	}
 
-	out.Does = append(out.Does, old...)
-	if pl.migrating() {
-		pl.Baseline = pl.Rw
+	out.Does = append(out.Does, retirements...)
+	if sim.awaitsFirstBaseline() {
+		sim.Baseline = sim.Rw
 	}
-	return out, rests
+	return out, done
 }
 
-// writes reports whether a propagation gate opens.
-func (pl *player) writes(d Decision) bool {
+// updatesWorkload reports whether the reconcile writes another payload or version to the workload.
+func (sim *simulator) updatesWorkload(d Decision) bool {
 	reference := ""
-	if pl.D != "" {
-		reference = SecretName(UserDataSecret, pl.Name, pl.D)
+	if sim.D != "" {
+		reference = SecretName(UserDataSecret, sim.Name, sim.D)
 	}
-	g := (&possibility{pl.World, d}).gates(reference, pl.Name)
+	g := (&possibleWorld{sim.World, d}).gates(reference, sim.Name)
 	return slices.Contains([]Answer{g.Version, g.Config, g.Revert}, Yes)
 }
 
-// unfinished reports whether the pool has not recorded what is deployed.
-func (pl *player) unfinished() bool {
+// awaitsCompletion reports whether the pool has yet to record the deployed payload as completed.
+func (sim *simulator) awaitsCompletion() bool {
 	switch {
-	case pl.versionPending():
+	case sim.versionPending():
 		return true
-	case pl.deployedHash() != "" && pl.deployedAhead():
+	case sim.deployedHash() != "" && sim.deployedAhead():
 		return true
 	}
-	return pl.dualHash() && pl.InProgress != ""
+	return sim.hasRolloutHash() && sim.InProgress != ""
 }
 
-// create tells of the secrets of a payload that is new.
-func (pl *player) create(d Decision) []string {
-	isNew := !concrete(d.Effective) && d.Effective == pl.H
-	if !isNew || pl.made {
+// createSecrets describes the creation of a new payload's Secrets, at most once.
+func (sim *simulator) createSecrets(d Decision) []string {
+	isNew := !isKnownValue(d.Effective) && d.Effective == sim.H
+	if !isNew || sim.secretsCreated {
 		return nil
 	}
-	pl.made = true
+	sim.secretsCreated = true
 	return []string{"a new token and user-data pair is written"}
 }
 
-// retire tells what becomes of the secrets of the completed hash.
-func (pl *player) retire(d Decision) []string {
-	retires := pl.cleanupOutdated(d.Outdated) && pl.completedHash() != d.Effective
-	if !retires || pl.retired {
+// retireOldSecrets describes what happens to the Secrets of the completed payload, at most once.
+func (sim *simulator) retireOldSecrets(d Decision) []string {
+	retires := sim.cleanupOutdated(d.Outdated) && sim.completedHash() != d.Effective
+	if !retires || sim.oldSecretsRetired {
 		return nil
 	}
 
-	pl.retired = true
+	sim.oldSecretsRetired = true
 	old := "the completed payload"
-	if concrete(pl.C) {
-		old = pl.C
+	if isKnownValue(sim.C) {
+		old = sim.C
 	}
 
 	when := "two hours after that reconcile"
-	s, ok := pl.Secret(TokenSecret, pl.C)
+	s, ok := sim.Secret(TokenSecret, sim.C)
 	marked := ok && s.Marked
 	if marked && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
 
 	text := "the old token, of " + old + ", expires " + when
-	if pl.retainsUserData() {
+	if sim.retainsUserData() {
 		return []string{text}
 	}
 	return []string{text + ", and its user-data is deleted"}
 }
 
-// propagate points the workload to the effective payload, switches the template, or
-// both.
-func (pl *player) propagate(d Decision, writes bool) string {
-	only := pl.template && !writes
-	given := ""
+// updateWorkload points the workload to the effective payload, switches its machine template, or both,
+// and describes the result.
+func (sim *simulator) updateWorkload(d Decision, writes bool) string {
+	onlyTemplate := sim.templatePending && !writes
+	cleanupNote := ""
 	if writes {
-		abandoned := pl.deployedAhead() && pl.deployedHash() != d.Effective
-		cleanedUp := abandoned && pl.Janitor
-		if cleanedUp && concrete(pl.deployedHash()) {
-			given = "; secret cleanup expires the secrets of " + pl.D + ", which no node gets any more"
+		abandoned := sim.deployedAhead() && sim.deployedHash() != d.Effective
+		cleanedUp := abandoned && sim.Janitor
+		if cleanedUp && isKnownValue(sim.deployedHash()) {
+			cleanupNote = "; secret cleanup expires the secrets of " + sim.D + ", which no node gets any more"
 		}
 
-		pl.D = d.Effective
-		pl.DV = pl.V
-		pl.InProgress = pl.R
-		if pl.Generation == GenerationC {
-			pl.Target = pl.R
+		sim.D = d.Effective
+		sim.DV = sim.V
+		sim.InProgress = sim.R
+		if sim.Generation == GenerationC {
+			sim.Target = sim.R
 		}
 	}
 
-	pl.template = false
-	if only && pl.UpgradeType == "InPlace" {
+	sim.templatePending = false
+	if onlyTemplate && sim.UpgradeType == "InPlace" {
 		return "the machine template changes: new nodes use it, and existing nodes do not roll"
 	}
 
-	pl.Moving = true
-	pl.rolled = true
-	text := pl.nodes("roll") + pl.how() + given
-	if only {
+	sim.Moving = true
+	sim.nodesRolled = true
+	text := sim.nodesText("roll") + sim.strategyText() + cleanupNote
+	if onlyTemplate {
 		return "the machine template changes: " + text + ", keeping their payload"
 	}
 	return text
 }
 
-// completion waits for the nodes, and records what they have.
-func (pl *player) completion() string {
-	pl.S = pl.V
-	pl.InProgress = ""
-	pl.Moving = false
-	pl.CompletedKey = true
+// recordCompletion records the deployed payload and version as completed, as the operator does once all
+// nodes have them.
+func (sim *simulator) recordCompletion() string {
+	sim.S = sim.V
+	sim.InProgress = ""
+	sim.Moving = false
+	sim.CompletedKey = true
 
-	pl.C = pl.D
-	if pl.Generation == GenerationA {
-		pl.C = pl.H
+	sim.C = sim.D
+	if sim.Generation == GenerationA {
+		sim.C = sim.H
 	} else {
-		pl.Baseline = pl.Rw
+		sim.Baseline = sim.Rw
 	}
-	return "when " + pl.nodes("have it") + ", that is recorded as completed"
+	return "when " + sim.nodesText("have it") + ", that is recorded as completed"
 }
 
-func (pl *player) how() string {
+func (sim *simulator) strategyText() string {
 	switch {
-	case pl.UpgradeType == "InPlace":
+	case sim.UpgradeType == "InPlace":
 		return ", in place"
-	case pl.Pool.Workload != nil && pl.Pool.Workload.OnDelete:
+	case sim.Pool.Workload != nil && sim.Pool.Workload.OnDelete:
 		return " by OnDelete, as you delete each Machine"
 	}
 	return " by Replace"
 }
 
-// nodes counts them, as far as the workload says how many there are.
-func (pl *player) nodes(verb string) string {
-	if pl.Pool.Workload == nil || pl.Pool.Workload.Counters.Desired == nil {
+// nodesText returns a phrase such as "3 nodes roll". verb is "roll" or "have it".
+func (sim *simulator) nodesText(verb string) string {
+	if sim.Pool.Workload == nil || sim.Pool.Workload.Counters.Desired == nil {
 		return "all nodes " + verb
 	}
 
-	switch n := *pl.Pool.Workload.Counters.Desired; {
+	switch n := *sim.Pool.Workload.Counters.Desired; {
 	case n == 1 && verb == "roll":
 		return "1 node rolls"
 	case n == 1:
@@ -196,7 +199,7 @@ func (pl *player) nodes(verb string) string {
 	}
 }
 
-func restText(s State) string {
+func idleText(s State) string {
 	switch s {
 	case ManagementDrift, CompletedDrift:
 		return "no node rolls: the management-side change is deferred until the next rollout"
@@ -204,8 +207,8 @@ func restText(s State) string {
 	return "nothing is left to do"
 }
 
-func (pl *player) nextEdit() string {
-	if !pl.rolled {
+func (sim *simulator) nextEditAdvice() string {
+	if !sim.nodesRolled {
 		return "at any time"
 	}
 	return "after the NodePool has recorded the completion: an earlier edit that rolls nodes supersedes this rollout, and the new nodes roll again"

@@ -1,9 +1,11 @@
 package nodepool
 
-// gates are those of the operator's propagateVersionAndTemplate in one world. They stay shut
-// if the write would change nothing: the operator then goes on to the completion step.
-func (w *possibility) gates(reference, pool string) Gates {
-	if !w.dualHash() {
+// gates returns which kinds of change make the operator's propagateVersionAndTemplate write the
+// workload in this world (one guess at its unknown inputs). reference is the workload's
+// bootstrap.dataSecretName. All gates are No if the write would change nothing: the operator then goes
+// on to check for completion.
+func (w *possibleWorld) gates(reference, pool string) Gates {
+	if !w.hasRolloutHash() {
 		return w.singleHashGates(reference, pool)
 	}
 
@@ -19,39 +21,40 @@ func (w *possibility) gates(reference, pool string) Gates {
 	}
 }
 
-// singleHashGates: generation A writes whenever the reference is not the one
-// of the full hash, and only then; the version is part of that.
-func (w *possibility) singleHashGates(reference, pool string) Gates {
+// singleHashGates returns the gates of operator generation A, which writes the workload exactly when it
+// does not reference the current payload. The payload's hash includes the version.
+func (w *possibleWorld) singleHashGates(reference, pool string) Gates {
 	writes := reference != SecretName(UserDataSecret, pool, w.currentHash())
 	return Gates{Version: AnswerOf(writes && w.versionChanged()), Config: AnswerOf(writes), Revert: No}
 }
 
-// noGates is the answer for pools without a workload to write.
-func noGates(a Answer) Gates { return Gates{Version: a, Config: a, Revert: a, PlatformTemplate: a} }
+func uniformGates(a Answer) Gates {
+	return Gates{Version: a, Config: a, Revert: a, PlatformTemplate: a}
+}
 
-// join keeps what two worlds agree on.
-func (g Gates) join(o Gates) Gates {
+// merge sets each gate to Unknown unless g and o agree on it.
+func (g Gates) merge(o Gates) Gates {
 	return Gates{
-		Version: g.Version.join(o.Version), Config: g.Config.join(o.Config),
-		Revert: g.Revert.join(o.Revert), PlatformTemplate: g.PlatformTemplate.join(o.PlatformTemplate),
+		Version: g.Version.merge(o.Version), Config: g.Config.merge(o.Config),
+		Revert: g.Revert.merge(o.Revert), PlatformTemplate: g.PlatformTemplate.merge(o.PlatformTemplate),
 	}
 }
 
-// joinGates evaluates the gates of every world.
-func joinGates(p *Pool, possible []*possibility) Gates {
+// commonGates returns the gates on which all possible worlds agree.
+func commonGates(p *Pool, possible []*possibleWorld) Gates {
 	if !p.Automated {
-		return noGates(No)
+		return uniformGates(No)
 	}
 	var out Gates
 	for _, w := range possible {
-		out = out.join(w.gates(reference(p, w), p.Name))
+		out = out.merge(w.gates(bootstrapReference(p, w), p.Name))
 	}
 	out.PlatformTemplate = templateGate(p)
 	return out
 }
 
-// reference is the bootstrap reference of the workload in a world.
-func reference(p *Pool, w *possibility) string {
+// bootstrapReference returns the workload's bootstrap.dataSecretName in a world.
+func bootstrapReference(p *Pool, w *possibleWorld) string {
 	if p.Workload != nil {
 		return p.Workload.Reference
 	}
@@ -61,13 +64,12 @@ func reference(p *Pool, w *possibility) string {
 	return SecretName(UserDataSecret, p.Name, w.deployedHash())
 }
 
-// templateGate tells whether the machine template is about to be switched. The
-// template's name holds a hash that cannot be computed from outside, so the
-// condition that names the target is the evidence.
+// templateGate returns whether the machine template is about to be switched. The template's name has a
+// hash that cannot be computed from outside, so the target is read from the condition's message.
 func templateGate(p *Pool) Answer {
 	c, ok := p.Current(UpdatingTemplate)
 	if !ok {
-		if _, current := p.Current(UpdatingConfig); current && !p.held() {
+		if _, current := p.Current(UpdatingConfig); current && !p.isPausedOrBlocked() {
 			return No
 		}
 		return Unknown
@@ -82,7 +84,7 @@ func templateGate(p *Pool) Answer {
 	return AnswerOf(lastWord(c.Message) != p.Workload.Template)
 }
 
-// Rolls tells whether machines are being replaced, or will be by the next pass.
+// Rolls returns whether machines are being replaced, or will be after the next reconcile.
 func (p *Pool) Rolls() Answer {
 	active := p.Rollout.Active
 	write := p.WillWrite()

@@ -2,11 +2,11 @@ package nodepool
 
 import "slices"
 
-// Generation is a generation of the operator, as far as rollouts differ.
+// Generation identifies a design of the HyperShift operator's rollout logic.
 type Generation string
 
-// The generations: A rolls on any change of the full hash, B was the first
-// with two hashes, C also records the target on the workload.
+// Generation A rolls nodes on any change of the payload's hash. B adds a second hash, the rollout hash,
+// and rolls only when that changes. C also records the rollout's target on the workload.
 const (
 	GenerationA           Generation = "A"
 	GenerationB           Generation = "B"
@@ -31,14 +31,13 @@ func (g Generation) Meaning() string {
 	return "It is unknown whether the operator rolls nodes on management-side changes to the ignition payload, or defers them."
 }
 
-// Operator is the generation that a pool's objects show.
+// Operator is the detected operator generation. Basis describes the evidence for it.
 type Operator struct {
 	Value Generation `json:"value"`
 	Basis string     `json:"basis"`
 }
 
-// possible lists the single generations that the value stands for.
-func (o Operator) possible() []Generation {
+func (o Operator) possibleGenerations() []Generation {
 	switch o.Value {
 	case GenerationA, GenerationB, GenerationC:
 		return []Generation{o.Value}
@@ -52,13 +51,13 @@ func (o Operator) possible() []Generation {
 
 // DualHash reports whether only generations with two hashes are possible.
 func (o Operator) DualHash() bool {
-	p := o.possible()
+	p := o.possibleGenerations()
 	return len(p) > 0 && !slices.Contains(p, GenerationA)
 }
 
-// JudgeOperator finds the generation, strongest evidence first.
+// JudgeOperator detects the operator's generation, trying the strongest evidence first.
 func (p *Pool) JudgeOperator() Operator {
-	if name, ok := payloadObject(p); ok {
+	if name, ok := findIgnitionPayload(p); ok {
 		return Operator{GenerationUnsupported, "IgnitionPayload " + name + " belongs to a later architecture"}
 	}
 	if g := p.Params.Generation; g != "" {
@@ -67,16 +66,16 @@ func (p *Pool) JudgeOperator() Operator {
 	if p.Object.Rendered() {
 		return Operator{GenerationUnknown, "a manifest without status does not identify the operator"}
 	}
-	if pendingIsStale(p) {
+	if pendingConditionIsStale(p) {
 		return Operator{GenerationA, "ConfigUpdatePending has an older observedGeneration than UpdatingConfig, so the operator no longer writes it"}
 	}
 	if p.Workload != nil && p.Workload.Target != "" {
 		return Operator{GenerationC, p.WorkloadName() + " records its rollout target"}
 	}
-	return judgeByPool(p)
+	return detectOperatorFromPool(p)
 }
 
-func judgeByPool(p *Pool) Operator {
+func detectOperatorFromPool(p *Pool) Operator {
 	keys := p.rolloutKeys()
 	for _, key := range []string{keys.Baseline, keys.InProgress} {
 		if v, _ := p.Object.Annotation(key); v != "" {
@@ -89,16 +88,16 @@ func judgeByPool(p *Pool) Operator {
 	}
 
 	_, updating := p.Conditions.Get(UpdatingConfig)
-	reconciled := updating && p.reconciled()
+	reconciled := updating && p.wasReconciled()
 	if reconciled && p.lastStop().ReportsUpdates() {
 		return Operator{GenerationA, "the pool is reconciled, but has no rollout baseline or ConfigUpdatePending condition"}
 	}
 	return Operator{GenerationUnknown, "no annotation or condition identifies the operator"}
 }
 
-// reconciled reports whether the operator has worked on the pool: it recorded
-// a completion or made a workload.
-func (p *Pool) reconciled() bool {
+// wasReconciled reports whether the operator has recorded a completion or created a workload for the
+// pool.
+func (p *Pool) wasReconciled() bool {
 	if p.Workload != nil {
 		return true
 	}
@@ -106,9 +105,9 @@ func (p *Pool) reconciled() bool {
 	return completed != "" && p.Object.Get("status", "version").Text() != ""
 }
 
-// pendingIsStale recognises a downgrade: a dual-hash operator writes both
-// conditions in the same pass.
-func pendingIsStale(p *Pool) bool {
+// pendingConditionIsStale detects a downgrade to generation A. Later generations write
+// ConfigUpdatePending and UpdatingConfig in the same reconcile.
+func pendingConditionIsStale(p *Pool) bool {
 	pending, hasPending := p.Conditions.Get(configUpdatePending)
 	updating, hasUpdating := p.Conditions.Get(UpdatingConfig)
 	if !hasPending || !hasUpdating {
@@ -117,9 +116,9 @@ func pendingIsStale(p *Pool) bool {
 	return pending.ObservedGeneration < updating.ObservedGeneration
 }
 
-// payloadObject finds an object of the architecture that has no token secrets
-// for Replace pools any more.
-func payloadObject(p *Pool) (string, bool) {
+// findIgnitionPayload returns the name of an IgnitionPayload in the pool's control plane namespace.
+// That kind belongs to a later architecture, in which Replace pools have no token Secrets.
+func findIgnitionPayload(p *Pool) (string, bool) {
 	for _, gk := range p.payloadKinds {
 		if list := p.Snapshot.List(gk, p.ControlPlaneNamespace); len(list) > 0 {
 			return list[0].Namespace + "/" + list[0].Name, true

@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// Headline says what the secret state means, and then what the assessment says about the machines.
-// What stops the operator comes first, and of what time the answer is, last.
+// Headline summarizes an explained pool in a few sentences: what blocks the operator, what the rollout
+// state means, the health of the machines, and how recent this information is.
 func (p *Pool) Headline() string {
 	text := p.stateSentence()
 	if b, ok := p.Blocked(); ok && b.Holds() {
@@ -29,10 +29,10 @@ func (p *Pool) Headline() string {
 
 	switch {
 	case p.Ended():
-	case p.Pass.edited() != "":
-		text += " " + strings.ToUpper(p.Pass.edited()[:1]) + p.Pass.edited()[1:] + "."
-	case p.rests:
-		text += " As of the operator's last reconcile" + p.Pass.when() + "."
+	case p.Pass.laterEdit() != "":
+		text += " " + strings.ToUpper(p.Pass.laterEdit()[:1]) + p.Pass.laterEdit()[1:] + "."
+	case p.usesLastReconcile:
+		text += " As of the operator's last reconcile" + p.Pass.timeSuffix() + "."
 	}
 	return text
 }
@@ -89,7 +89,8 @@ func (p *Pool) undeterminedSentence() string {
 	return text
 }
 
-// upgradeText names the release that the pool goes to, "" when it is not known or no other.
+// upgradeText names the requested and the completed release. It returns "" if they are equal or
+// unknown.
 func (p *Pool) upgradeText() string {
 	from := p.Versions.Completed
 	to := p.Versions.Requested
@@ -144,7 +145,7 @@ func (p *Pool) rolloutSentence() string {
 	return fmt.Sprintf("The nodes are rolling to payload %s.", target)
 }
 
-// changeText says what kind of change it is, where only one kind is.
+// changeText names the kind of the requested change in parentheses, or returns "" if that is unclear.
 func (p *Pool) changeText() string {
 	nothingElse := p.Gates.Version == No && p.Gates.Config == No
 	switch {

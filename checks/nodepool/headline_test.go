@@ -29,8 +29,8 @@ func TestRolloutSentence(t *testing.T) {
 	} {
 		p := &Pool{Automated: true}
 		p.State, p.Outdated, p.WorkloadExists, p.Gates, p.EffectiveHash = c.state, c.outdated, c.exists, c.gates, "h"
-		p.Hashes.Completed, p.Hashes.Deployed = known(c.completed, ""), known("d", "")
-		p.Versions = Versions{Requested: known("4.19.0", ""), Completed: known("4.18.5", "")}
+		p.Hashes.Completed, p.Hashes.Deployed = knownFact(c.completed, ""), knownFact("d", "")
+		p.Versions = Versions{Requested: knownFact("4.19.0", ""), Completed: knownFact("4.18.5", "")}
 		assert.Contains(t, p.rolloutSentence(), c.want, name)
 	}
 }
@@ -41,7 +41,7 @@ func TestUndeterminedSentenceBeginsWithWhatIsSeen(t *testing.T) {
 	assert.Equal(t, "The input is consistent with 2 states: NewRollout, Rolling.", p.undeterminedSentence())
 	p.Rollout.Active = Yes
 	assert.Equal(t, "The input is consistent with 2 states: NewRollout, Rolling.", p.undeterminedSentence(), "the assessment says that it rolls")
-	p.Versions = Versions{Requested: known("4.19.0", ""), Completed: known("4.18.5", "")}
+	p.Versions = Versions{Requested: knownFact("4.19.0", ""), Completed: knownFact("4.18.5", "")}
 	assert.Contains(t, p.undeterminedSentence(), "Release 4.19.0 was requested to replace 4.18.5. The input")
 }
 
@@ -60,7 +60,7 @@ func TestKindOfChange(t *testing.T) {
 		p := &Pool{}
 		p.Gates = Gates{Version: v.version, Config: v.config, Revert: v.revert}
 		if v.release != "" {
-			p.Versions.Requested = known(v.release, "")
+			p.Versions.Requested = knownFact(v.release, "")
 		}
 		assert.Equal(t, v.want, p.changeText(), "%v", v)
 	}
@@ -75,15 +75,15 @@ func TestSettledSentence(t *testing.T) {
 }
 
 func TestWhyNothingIsOutdated(t *testing.T) {
-	assert.Contains(t, (&Pool{}).outdatedBecause(No, nil), "no new release, configuration")
-	assert.Contains(t, (&Pool{}).outdatedBecause(Yes, []*possibility{{World: World{Generation: GenerationB, V: "a"}}}), "requested version")
+	assert.Contains(t, (&Pool{}).explainOutdated(No, nil), "no new release, configuration")
+	assert.Contains(t, (&Pool{}).explainOutdated(Yes, []*possibleWorld{{World: World{Generation: GenerationB, V: "a"}}}), "requested version")
 }
 
 func TestWhetherMachinesRoll(t *testing.T) {
 	for active, want := range map[Answer]Answer{Yes: Yes, No: No, Unknown: Unknown} {
 		p := &Pool{}
 		p.State, p.Rollout.Active = Settled, active
-		p.Gates = noGates(No)
+		p.Gates = uniformGates(No)
 		assert.Equal(t, want, p.Rolls())
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 var clusterKind = model.GroupKind{Group: capiGroup, Kind: "Cluster"}
 
-// Health is the assessment that NodePools share with Cluster API pools. It is Unknown before
-// Explain, and for a pool that cannot be read.
+// Health returns the health assessment that NodePools share with Cluster API pools. It is Unknown
+// before Explain, and for a NodePool with duplicate YAML keys.
 func (p *Pool) Health() *health.Report {
 	if p.health == nil {
 		return health.Unassessed()
@@ -22,7 +22,8 @@ func (p *Pool) Health() *health.Report {
 	return p.health
 }
 
-// healthInput is the pool's objects with what its secret state adds.
+// healthInput collects the pool's objects, and what its rollout state implies, for the health
+// assessment.
 func (p *Pool) healthInput() health.Input {
 	in := health.Input{
 		Now:       p.Params.Now,
@@ -35,17 +36,17 @@ func (p *Pool) healthInput() health.Input {
 		AllMachines: p.hasAllMachines(),
 
 		Manager:     health.NoMachines,
-		Work:        p.work(),
+		Work:        p.pendingWork(),
 		Paused:      p.Paused(),
 		InputEdited: p.inputEditedAt,
-		Holds:       p.holds(),
-		Ignore:      p.judgedConditions(),
+		Holds:       p.intendedWaits(),
+		Ignore:      p.conditionsWithOwnRules(),
 		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
-		Owed:        p.owed(),
+		Owed:        p.awaitedOperatorStep(),
 	}
 	if p.Automated {
 		in.Manager = health.MachineSets
-		in.Counts = p.counts()
+		in.Counts = p.machineCounts()
 	}
 
 	if w := p.Workload; w != nil {
@@ -63,7 +64,8 @@ func (p *Pool) healthInput() health.Input {
 	return in
 }
 
-// addMachines lists the MachineSets and Machines, and marks those that match the workload.
+// addMachines adds the MachineSets and Machines to in. It marks as current those that match the
+// template of the workload (the pool's MachineDeployment, or the MachineSet of an InPlace pool).
 func (p *Pool) addMachines(in *health.Input) {
 	w := p.Workload
 	sets := p.Revisions
@@ -78,12 +80,12 @@ func (p *Pool) addMachines(in *health.Input) {
 		if n := set.Counters.Total; n != nil {
 			in.Sets[i].Counted = *n
 		}
-		in.Current[set.Object] = w == nil || set.matches(w)
+		in.Current[set.Object] = w == nil || set.hasSameTemplate(w)
 	}
 
 	for _, m := range p.Machines {
 		in.Machines = append(in.Machines, m.Object)
-		name, _ := owner(m.Object, "MachineSet")
+		name, _ := ownerName(m.Object, "MachineSet")
 		if i, ok := index[name]; ok {
 			in.Sets[i].Machines = append(in.Sets[i].Machines, m.Object)
 			in.Current[m.Object] = in.Current[sets[i].Object]
@@ -94,7 +96,7 @@ func (p *Pool) addMachines(in *health.Input) {
 	}
 }
 
-func (w *Workload) matches(other *Workload) bool {
+func (w *Workload) hasSameTemplate(other *Workload) bool {
 	return w.Reference == other.Reference && w.Template == other.Template
 }
 
@@ -108,86 +110,87 @@ func (p *Pool) hasAllMachines() bool {
 	return p.Has.Machines
 }
 
-// judgedConditions are the condition types whose meaning depends on the state of the
-// payloads. Rules of package hazards report them.
-func (p *Pool) judgedConditions() []string {
+// conditionsWithOwnRules returns the condition types that the generic assessment must ignore. Their
+// meaning depends on the state of the payloads, so rules of package hazards report them.
+func (p *Pool) conditionsWithOwnRules() []string {
 	out := append(slices.Clone(conditions.StopsPass), ReachedIgnition)
-	if p.judgesPayloadCondition() {
+	if p.payloadConditionHasOwnRule() {
 		out = append(out, ValidPayload)
 	}
 	return out
 }
 
-// judgesPayloadCondition reports whether ValidGeneratedPayload is among the judgedConditions.
-func (p *Pool) judgesPayloadCondition() bool {
+func (p *Pool) payloadConditionHasOwnRule() bool {
 	c, _ := p.Conditions.Get(ValidPayload)
-	// Operators that defer a payload look for its token secret all the same.
+	// An operator that defers a payload still looks for its token Secret, and reports NotFound.
 	mayBeDeferred := c.Reason == "NotFound" && p.Operator.Value != GenerationA
 	_, invalid := p.InvalidPayload()
 	if invalid || mayBeDeferred {
 		return true
 	}
-	return p.Paused() || p.knowsItsPayload()
+	return p.Paused() || p.isPayloadCertain()
 }
 
-// knowsItsPayload reports whether it is certain which payload ValidGeneratedPayload is about.
-func (p *Pool) knowsItsPayload() bool { return p.EffectiveHash != "" && p.State != Undetermined }
+// isPayloadCertain reports whether it is certain which payload ValidGeneratedPayload is about.
+func (p *Pool) isPayloadCertain() bool { return p.EffectiveHash != "" && p.State != Undetermined }
 
 // isNew reports whether the pool is getting its first machines, which the operator also
 // reports as an update.
-func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && updateRuns(p) }
+func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && conditionsShowUpdate(p) }
 
-// InvalidPayload finds the current condition with which the ignition server rejects a
-// payload. The token secret of that payload exists, so the operator wants it in any state.
+// InvalidPayload returns the ValidGeneratedPayload condition if it is current and reports an invalid
+// configuration. The rejected payload has a token Secret, so the operator needs it in every state.
 func (p *Pool) InvalidPayload() (Condition, bool) {
 	c, ok := p.Current(ValidPayload)
 	invalid := !c.True() && c.Reason == "InvalidConfig"
 	return c, ok && invalid
 }
 
-// onlyScales is true where Rolls takes a workload for rolling that only lacks an available machine.
+// onlyScales reports whether all machines are up to date and no change is requested. Rolls may still
+// return Yes then, if a machine is unavailable.
 func (p *Pool) onlyScales() bool {
 	changeRequested := p.WillWrite() == Yes || p.Outdated == Yes
 	return p.Rollout.allUpdated() && !changeRequested
 }
 
-func (p *Pool) work() health.Work {
-	r := p.Rollout
+func (p *Pool) pendingWork() health.Work {
+	rollout := p.Rollout
 	switch {
 	case !p.Automated:
 		return health.NoWork
-	case p.isNew() && r.Complete != Yes:
+	case p.isNew() && rollout.Complete != Yes:
 		return health.Scaling
-	case updateRuns(p), p.Rolls() == Yes && !p.onlyScales():
+	case conditionsShowUpdate(p), p.Rolls() == Yes && !p.onlyScales():
 		return health.Rollout
-	case r.Complete == No:
+	case rollout.Complete == No:
 		return health.Scaling
-	case bothCounted(r.Available, r.Desired) && *r.Available < *r.Desired:
+	case bothCounted(rollout.Available, rollout.Desired) && *rollout.Available < *rollout.Desired:
 		return health.Scaling // an in-place pool is complete whatever its counters say
-	case bothCounted(r.Total, r.Desired) && *r.Total != *r.Desired:
+	case bothCounted(rollout.Total, rollout.Desired) && *rollout.Total != *rollout.Desired:
 		return health.Scaling
 	}
 	return health.NoWork
 }
 
-func (p *Pool) counts() health.Counts {
-	r := p.Rollout
-	c := health.Counts{Desired: r.Desired, Total: r.Total, UpToDate: r.Updated, Available: r.Available}
+func (p *Pool) machineCounts() health.Counts {
+	rollout := p.Rollout
+	c := health.Counts{Desired: rollout.Desired, Total: rollout.Total, UpToDate: rollout.Updated, Available: rollout.Available}
 	if p.Workload == nil && p.Has.Workload {
 		c.Total = new(0)
 	}
 	if c.Total != nil {
 		c.Total = new(max(*c.Total, len(p.Machines))) // the counter lags behind them
 	}
-	// The operator copies the available machines to status.replicas, and omits a zero.
-	if nodes := p.Object.Find("status", "replicas"); c.Available == nil {
+	// The operator copies the number of available machines to status.replicas, and omits a zero.
+	if c.Available == nil {
+		nodes := p.Object.Find("status", "replicas")
 		c.Available = nodes.Count()
 		if !nodes.Exists() && len(p.Conditions) > 0 {
 			c.Available = new(0)
 		}
 	}
 
-	c.Desired = p.desired(c)
+	c.Desired = p.desiredReplicas(c)
 	scalesToZero := c.Desired != nil && *c.Desired == 0
 	if scalesToZero && c.Total == nil {
 		c.Total = new(p.machinesSeen())
@@ -200,25 +203,26 @@ func (p *Pool) counts() health.Counts {
 	return c
 }
 
-// desired is the size that the pool should have. That of an autoscaler is only in the workload,
-// so without it, the machines that exist are the best sign.
-func (p *Pool) desired(c health.Counts) *int {
+// desiredReplicas returns the size that the pool should have. An autoscaler's choice is recorded only
+// on the workload, so without the workload it is estimated from the existing machines.
+func (p *Pool) desiredReplicas(c health.Counts) *int {
 	size := poolspec.SizeOf(p.Object)
 	if !size.HasLimits() {
 		return cmp.Or(size.Replicas.Count(), c.Desired)
 	}
 
-	least := size.Min.Count()
-	if c.Desired != nil || least == nil {
+	minSize := size.Min.Count()
+	if c.Desired != nil || minSize == nil {
 		return c.Desired
 	}
 	if c.Available == nil {
 		return nil
 	}
-	return new(max(*least, *c.Available, p.machinesSeen()))
+	return new(max(*minSize, *c.Available, p.machinesSeen()))
 }
 
-// machinesSeen is how many machines the input has, or the pool's summaries count.
+// machinesSeen returns the number of Machines in the input, or the number in the messages of the pool's
+// conditions if that is higher.
 func (p *Pool) machinesSeen() int {
 	n := len(p.Machines)
 	for _, typ := range []string{"AllMachinesReady", "AllNodesHealthy"} {
@@ -229,9 +233,10 @@ func (p *Pool) machinesSeen() int {
 	return n
 }
 
-// inPlaceProgress is the upgrader's count, from its annotation or from the pool's copy of that.
+// inPlaceProgress returns the node counts of an in-place upgrade, from the upgrader's annotation or
+// from its copy in the pool's conditions.
 func (p *Pool) inPlaceProgress() (total, updated int, found bool) {
-	if p.UpgradeType != "InPlace" || p.work() != health.Rollout {
+	if p.UpgradeType != "InPlace" || p.pendingWork() != health.Rollout {
 		return 0, 0, false
 	}
 
@@ -255,7 +260,9 @@ func (p *Pool) inPlaceProgress() (total, updated int, found bool) {
 	return 0, 0, false
 }
 
-func (p *Pool) holds() []health.Hold {
+// intendedWaits returns the waits by design: a pause, and outdated machines under the OnDelete
+// strategy.
+func (p *Pool) intendedWaits() []health.Hold {
 	var out []health.Hold
 	if p.Paused() {
 		pause := health.Condition{Reason: "Paused", Message: "it is paused (spec.pausedUntil is " + p.Object.Find("spec", "pausedUntil").Text() + ")"}
@@ -268,18 +275,18 @@ func (p *Pool) holds() []health.Hold {
 		})
 	}
 
-	r := p.Rollout
+	rollout := p.Rollout
 	onDelete := p.Workload != nil && p.Workload.OnDelete
-	outdated := bothCounted(r.Updated, r.Total) && *r.Updated < *r.Total
-	leaving := slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Deleting })
-	untouched := outdated && !leaving
-	if onDelete && untouched {
+	outdated := bothCounted(rollout.Updated, rollout.Total) && *rollout.Updated < *rollout.Total
+	anyDeleting := slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Deleting })
+	awaitsDeletion := outdated && !anyDeleting
+	if onDelete && awaitsDeletion {
 		out = append(out, health.OnDeleteHold(p.Object, p.ControlPlaneNamespace))
 	}
 	return out
 }
 
-// operatorFaults say where the operator's reconcile ends, and that an in-place upgrade has failed.
+// operatorFaults returns the faults that stop the operator's reconcile, and a failed in-place upgrade.
 func (p *Pool) operatorFaults() []health.Fault {
 	var out []health.Fault
 	if p.ClusterMissing() {
@@ -316,7 +323,8 @@ func (b Block) fault(pool *model.Object) health.Fault {
 	return f
 }
 
-// inPlaceFault takes its time from the pool's condition, and its words from the upgrader's own annotation.
+// inPlaceFault returns the fault of a failed in-place upgrade. Its time comes from the pool's
+// condition, and its message preferably from the upgrader's annotation.
 func (p *Pool) inPlaceFault() (health.Fault, bool) {
 	f := health.Fault{Step: health.UpdateMachines, Object: p.Object, Remedy: "fix the error that the upgrader reports; it retries when the node is healthy"}
 	if w := p.Workload; w != nil {

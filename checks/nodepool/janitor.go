@@ -8,24 +8,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// JanitorWorks tells whether the operator's secret janitor cleans up for this
-// pool: never for HostedClusters on KubeVirt, nor on AWS before 4.16.
+// JanitorWorks returns whether the operator's janitor, which removes unused Secrets, runs for this
+// pool. It never does for HostedClusters on KubeVirt, or on AWS before 4.16.
 func JanitorWorks(p *Pool) Answer {
 	switch p.ClusterPlatform {
 	case "KubeVirt":
 		return No
 	case "AWS":
-		return awsJanitor(p)
+		return janitorWorksOnAWS(p)
 	}
 	return Yes
 }
 
-var minorPattern = regexp.MustCompile(`^(\d+)\.(\d+)\.(\d+)(-)?`)
+var releasePattern = regexp.MustCompile(`^(\d+)\.(\d+)\.(\d+)(-)?`)
 
-// awsJanitor compares the HostedCluster's version with 4.16.0; a pre-release
+// janitorWorksOnAWS compares the HostedCluster's version with 4.16.0; a pre-release
 // of 4.16.0 counts as lower.
-func awsJanitor(p *Pool) Answer {
-	m := minorPattern.FindStringSubmatch(ClusterRelease(p))
+func janitorWorksOnAWS(p *Pool) Answer {
+	m := releasePattern.FindStringSubmatch(ClusterRelease(p))
 	if m == nil {
 		return Unknown
 	}
@@ -62,6 +62,6 @@ func ClusterRelease(p *Pool) string {
 	return ""
 }
 
-// retainsUserData tells whether the pool's own clean-up leaves user-data
-// secrets alone because machines keep them attached.
+// retainsUserData reports whether the pool's reconcile keeps old user-data Secrets, because machines on
+// this platform continue to use them.
 func (p *Pool) retainsUserData() bool { return p.Platform == "AWS" || p.Platform == "KubeVirt" }

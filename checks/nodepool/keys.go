@@ -33,23 +33,25 @@ const (
 
 	// AnnotationNodePool links every child to its pool: "namespace/name".
 	AnnotationNodePool = annotationPrefix + "nodePool"
-	// AnnotationCompleted is the completed hash, on the NodePool; on an InPlace MachineSet the
-	// hash that every node has reached.
+	// AnnotationCompleted is the hash of the payload that every node has reached. It is on the
+	// NodePool, and on the MachineSet of an InPlace pool.
 	AnnotationCompleted = annotationPrefix + "nodePoolCurrentConfigVersion"
 	// AnnotationCompletedConfig is the completed hash without version.
 	AnnotationCompletedConfig = annotationPrefix + "nodePoolCurrentConfig"
-	// AnnotationBaseline is the completed rollout hash, without version.
+	// AnnotationBaseline is the rollout hash without version at the last completion. A rollout hash
+	// covers only the part of the payload that users request.
 	AnnotationBaseline = annotationPrefix + "nodePoolCurrentRolloutConfig"
 	// AnnotationInProgress is the rollout hash of the running rollout.
 	AnnotationInProgress = annotationPrefix + "nodePoolInProgressRolloutConfig"
-	// AnnotationTarget is the same on the workload, where it stays after completion.
+	// AnnotationTarget is the copy of AnnotationInProgress on the MachineDeployment or MachineSet,
+	// where it stays after completion.
 	AnnotationTarget = annotationPrefix + "nodePoolTargetRolloutConfig"
 	// AnnotationProxyImage is the user's choice of the API server proxy's image.
 	AnnotationProxyImage = annotationPrefix + "haproxy-image"
 	// AnnotationTemplate names the completed machine template.
 	AnnotationTemplate = annotationPrefix + "nodePoolPlatformMachineTemplate"
-	// annotationHashVersion names the scheme of all hashes: v1, also when absent, or
-	// from v2 on one in which the contents of trust bundles count.
+	// annotationHashVersion names the hash scheme; absent means v1. From v2 on, the contents of trust
+	// bundles are hashed too.
 	annotationHashVersion = annotationPrefix + "nodePoolConfigHashVersion"
 	// AnnotationInPlaceTarget is the full hash asked of the in-place upgrader.
 	AnnotationInPlaceTarget = annotationPrefix + "nodePoolTargetConfigVersion"
@@ -63,7 +65,7 @@ const (
 	AnnotationRotated = annotationPrefix + "last-token-generation-time"
 )
 
-// rolloutKeys are the names under which the pool's operator records rollout hashes.
+// rolloutKeys returns the annotation keys under which the pool's operator records rollout hashes.
 func (p *Pool) rolloutKeys() hosted.RolloutKeys {
 	if p.Workload == nil {
 		return hosted.RolloutKeysOf(p.Object)
@@ -71,9 +73,8 @@ func (p *Pool) rolloutKeys() hosted.RolloutKeys {
 	return hosted.RolloutKeysOf(p.Object, p.Workload.Object)
 }
 
-// ContentCounts reports whether the hashes of a NodePool are of a scheme in which
-// the contents of trust bundles count, not only their names. Its formulas are not
-// known. Source: HyperShift pull request 9007.
+// ContentCounts reports whether a NodePool's hashes cover the contents of trust bundles, not only their
+// names. The formulas of that scheme are not known. Source: HyperShift pull request 9007.
 func ContentCounts(pool *model.Object) bool {
 	scheme, _ := pool.Annotation(annotationHashVersion)
 	return scheme != "" && scheme != "v1"

@@ -11,51 +11,50 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// linker finds what belongs to a pool. Children are found by the back link
-// annotation, never by labels or by splitting names.
+// linker finds the objects that belong to a NodePool. It goes by the annotation that names the pool
+// (AnnotationNodePool), never by labels or by splitting names.
 type linker struct {
 	snapshot *model.Snapshot
 	params   Parameters
-	// owned are children by kind, then by pool id.
-	owned map[model.GroupKind]map[string][]*model.Object
-	// revisions are MachineSets, machines are Machines, each by namespace and
-	// the name of their owner.
-	revisions, machines map[[2]string][]*model.Object
-	// payloads are the kinds of the architecture without token secrets.
-	payloads []model.GroupKind
-	formulas *sync.Map
-	// clusters are the HostedClusters by control-plane namespace.
-	clusters  map[string][]string
-	releases  map[*model.Object]*Releases
-	relations *health.Relations
+	// childrenByPool has the annotated objects by kind and then by the pool's "namespace/name".
+	childrenByPool map[model.GroupKind]map[string][]*model.Object
+	// The keys are the namespace and name of the owner.
+	machineSetsByOwner, machinesByOwner map[[2]string][]*model.Object
+	// payloadKinds are the kinds named IgnitionPayload, in any API group.
+	payloadKinds []model.GroupKind
+	formulaCache *sync.Map
+	// clustersByNamespace has the HostedClusters by control plane namespace.
+	clustersByNamespace map[string][]string
+	releases            map[*model.Object]*Releases
+	relations           *health.Relations
 }
 
-// unread reports whether an object has keys that stand twice: it is then left
-// alone, because readers differ in what it says.
-func unread(o *model.Object) bool { return len(o.Duplicates) > 0 }
+// hasDuplicateKeys reports whether an object's YAML repeats a key. Such an object is ignored, because
+// parsers disagree about its content.
+func hasDuplicateKeys(o *model.Object) bool { return len(o.Duplicates) > 0 }
 
 func newLinker(s *model.Snapshot, params Parameters) linker {
 	l := linker{
 		snapshot: s, params: params,
-		owned:     map[model.GroupKind]map[string][]*model.Object{},
-		revisions: map[[2]string][]*model.Object{}, machines: map[[2]string][]*model.Object{},
-		clusters: map[string][]string{}, formulas: new(sync.Map), releases: releasesOf(s), relations: new(health.Relations),
-		payloads: lists.Filter(s.Kinds(), func(gk model.GroupKind) bool { return gk.Kind == payloadKind }),
+		childrenByPool:     map[model.GroupKind]map[string][]*model.Object{},
+		machineSetsByOwner: map[[2]string][]*model.Object{}, machinesByOwner: map[[2]string][]*model.Object{},
+		clustersByNamespace: map[string][]string{}, formulaCache: new(sync.Map), releases: releasesByCluster(s), relations: new(health.Relations),
+		payloadKinds: lists.Filter(s.Kinds(), func(gk model.GroupKind) bool { return gk.Kind == payloadKind }),
 	}
 	for _, kind := range []model.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
-		l.owned[kind] = byPool(s.List(kind, ""))
+		l.childrenByPool[kind] = groupByPool(s.List(kind, ""))
 	}
 
-	index(l.revisions, s.List(MachineSetKind, ""), "MachineDeployment")
-	index(l.machines, s.List(machineKind, ""), "MachineSet")
+	indexByOwner(l.machineSetsByOwner, s.List(MachineSetKind, ""), "MachineDeployment")
+	indexByOwner(l.machinesByOwner, s.List(machineKind, ""), "MachineSet")
 	for _, hc := range s.List(HostedClusterKind, "") {
 		ns := ControlPlaneNamespace(hc.Namespace, hc.Name)
-		l.clusters[ns] = append(l.clusters[ns], hc.Namespace+"/"+hc.Name)
+		l.clustersByNamespace[ns] = append(l.clustersByNamespace[ns], hc.Namespace+"/"+hc.Name)
 	}
 	return l
 }
 
-func byPool(list []*model.Object) map[string][]*model.Object {
+func groupByPool(list []*model.Object) map[string][]*model.Object {
 	out := map[string][]*model.Object{}
 	for _, o := range list {
 		if id, ok := o.Annotation(AnnotationNodePool); ok {
@@ -65,16 +64,16 @@ func byPool(list []*model.Object) map[string][]*model.Object {
 	return out
 }
 
-func index(into map[[2]string][]*model.Object, list []*model.Object, ownerKind string) {
+func indexByOwner(into map[[2]string][]*model.Object, list []*model.Object, ownerKind string) {
 	for _, o := range list {
-		if name, ok := owner(o, ownerKind); ok {
+		if name, ok := ownerName(o, ownerKind); ok {
 			key := [2]string{o.Namespace, name}
 			into[key] = append(into[key], o)
 		}
 	}
 }
 
-// Pool links a NodePool. It does not explain it.
+// Pool returns the NodePool o with the objects that belong to it. It does not explain the pool.
 func (l *linker) Pool(o *model.Object) *Pool {
 	p := &Pool{
 		Namespace: o.Namespace, Name: o.Name, Object: o,
@@ -82,7 +81,7 @@ func (l *linker) Pool(o *model.Object) *Pool {
 		Platform:    o.Find("spec", "platform", "type").Text(),
 		UpgradeType: cmp.Or(o.Find("spec", "management", "upgradeType").Text(), "Replace"),
 		Conditions:  ReadConditions(o.Get("status", "conditions")),
-		Params:      l.params, Snapshot: l.snapshot, payloadKinds: l.payloads, formulas: l.formulas, relations: l.relations,
+		Params:      l.params, Snapshot: l.snapshot, payloadKinds: l.payloadKinds, formulaCache: l.formulaCache, relations: l.relations,
 		timer: clock.New(l.params.Now),
 	}
 	l.linkCluster(p)
@@ -90,8 +89,8 @@ func (l *linker) Pool(o *model.Object) *Pool {
 	l.linkWorkload(p)
 	l.linkSecrets(p)
 	l.setCompleteness(p)
-	l.leaveAlone(p)
-	p.readPass()
+	l.setAsideUnreadable(p)
+	p.readLastReconcile()
 	return p
 }
 
@@ -99,14 +98,14 @@ func (l *linker) linkCluster(p *Pool) {
 	p.HostedCluster, _ = l.snapshot.Get(HostedClusterKind, p.Namespace, p.ClusterName)
 	p.releases = l.releases[p.HostedCluster]
 	p.ClusterPlatform = p.Platform
-	if p.HostedCluster != nil && !unread(p.HostedCluster) {
+	if p.HostedCluster != nil && !hasDuplicateKeys(p.HostedCluster) {
 		p.ClusterPlatform = cmp.Or(p.HostedCluster.Find("spec", "platform", "type").Text(), p.Platform)
 	}
-	p.Automated = p.Platform != "None" && !l.userProvisioned(p)
+	p.Automated = p.Platform != "None" && !l.isUserProvisioned(p)
 }
 
-// userProvisioned recognises IBM Cloud clusters whose machines the user makes.
-func (l *linker) userProvisioned(p *Pool) bool {
+// isUserProvisioned reports whether the pool is on IBM Cloud with machines that the user creates (UPI).
+func (l *linker) isUserProvisioned(p *Pool) bool {
 	if p.Platform != "IBMCloud" {
 		return false
 	}
@@ -115,27 +114,27 @@ func (l *linker) userProvisioned(p *Pool) bool {
 	})
 }
 
-// linkNamespace derives the control-plane namespace. Where nothing of the pool
-// is found there, the annotations of its children decide: some clusters
-// override the name and some dumps obfuscate it.
+// linkNamespace sets the control plane namespace and the HostedControlPlane. If the conventional
+// namespace lacks the pool's workload, the namespace of its annotated children is used: some clusters
+// override the name, and some dumps obfuscate it.
 func (l *linker) linkNamespace(p *Pool) {
 	p.ControlPlaneNamespace = ControlPlaneNamespace(p.Namespace, p.ClusterName)
 	inNamespace := func(kind model.GroupKind) bool {
 		o, ok := l.snapshot.Get(kind, p.ControlPlaneNamespace, p.Name)
-		return ok && ours(o, p)
+		return ok && mayBelongTo(o, p)
 	}
 	hasWorkload := inNamespace(MachineDeploymentKind) || inNamespace(MachineSetKind)
 	if found := l.childNamespaces(p); len(found) == 1 && !hasWorkload {
 		p.ControlPlaneNamespace = found[0]
 	}
-	if cp, ok := l.snapshot.Get(hostedControlKind, p.ControlPlaneNamespace, p.ClusterName); ok && !unread(cp) {
+	if cp, ok := l.snapshot.Get(hostedControlKind, p.ControlPlaneNamespace, p.ClusterName); ok && !hasDuplicateKeys(cp) {
 		p.ControlPlane = cp
 		if p.HostedCluster == nil {
 			p.ClusterPlatform = cmp.Or(cp.Find("spec", "platform", "type").Text(), p.Platform)
 		}
 	}
 
-	for _, id := range l.clusters[p.ControlPlaneNamespace] {
+	for _, id := range l.clustersByNamespace[p.ControlPlaneNamespace] {
 		if id != p.Namespace+"/"+p.ClusterName {
 			p.SharedNamespace = append(p.SharedNamespace, id)
 		}
@@ -143,13 +142,12 @@ func (l *linker) linkNamespace(p *Pool) {
 }
 
 func (l *linker) childNamespaces(p *Pool) []string {
-	children := slices.Concat(l.owned[MachineDeploymentKind][p.ID()], l.owned[MachineSetKind][p.ID()])
+	children := slices.Concat(l.childrenByPool[MachineDeploymentKind][p.ID()], l.childrenByPool[MachineSetKind][p.ID()])
 	return lists.Set(lists.Map(children, func(o *model.Object) string { return o.Namespace }))
 }
 
-// ours reports whether an object may belong to the pool: its annotation names
-// the pool or is missing.
-func ours(o *model.Object, p *Pool) bool {
+// mayBelongTo reports whether the object's annotation names the pool or is missing.
+func mayBelongTo(o *model.Object, p *Pool) bool {
 	id, ok := o.Annotation(AnnotationNodePool)
 	return !ok || id == p.ID()
 }

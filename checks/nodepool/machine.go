@@ -27,8 +27,7 @@ func newMachine(o *model.Object) *Machine {
 	}
 }
 
-// owner finds the name of an owner of the kind.
-func owner(o *model.Object, kind string) (name string, ok bool) {
+func ownerName(o *model.Object, kind string) (name string, ok bool) {
 	for _, ref := range o.Get("metadata", "ownerReferences").Items() {
 		if ref.Find("kind").Text() == kind {
 			return ref.Find("name").Text(), true
@@ -45,8 +44,8 @@ func (m *Machine) Drain() (Condition, bool) {
 	return Condition(c), ok
 }
 
-// Startup is how long a machine may take to become a node before that counts as
-// holding the rollout: the default of MachineHealthChecks.
+// Startup is how long a machine may take to become a node before it counts as blocking the rollout. It
+// is the default of MachineHealthChecks.
 const Startup = 10 * time.Minute
 
 // Owner is the NodePool, as "namespace/name", that the operator made the object

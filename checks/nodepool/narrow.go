@@ -2,71 +2,70 @@ package nodepool
 
 import "slices"
 
-// possibility is a world that the evidence admits, with its decision, whose
-// path is left out.
-type possibility struct {
+// possibleWorld is a World (one combination of values for the operator's unknown inputs) that fits the
+// evidence, with the operator's decision in it. Decision.Path is not filled in.
+type possibleWorld struct {
 	World
 	Decision
 }
 
-// constraint is something that the evidence implies about the open inputs.
+// constraint is a conclusion from the evidence that rules out some worlds.
 type constraint struct {
 	// source names the evidence in a sentence, for example "condition
 	// UpdatingVersion is False".
 	source string
-	// about names the inputs that it can settle.
-	about []string
-	holds func(*World) bool
-	// kind decides what a conflict means.
+	// inputs names the fields of World that the constraint can determine.
+	inputs []string
+	allows func(*World) bool
+	// kind determines what happens if the constraint conflicts with other evidence.
 	kind constraintKind
 }
 
 type constraintKind int
 
 const (
-	// structural constraints hold by construction of the operator.
-	structural constraintKind = iota
-	// stated constraints are what conditions say about the last pass.
-	stated
-	// circumstantial ones are conclusions from secrets, which give way
-	// silently to better evidence.
+	// byDesign constraints follow from how the operator works.
+	byDesign constraintKind = iota
+	// fromConditions constraints follow from what the pool's conditions say about the last reconcile.
+	fromConditions
+	// circumstantial constraints are weaker conclusions, mostly from Secrets. They are dropped silently
+	// in a conflict.
 	circumstantial
 )
 
 // narrowing is the result of applying constraints.
 type narrowing struct {
-	possible []*possibility
+	possible []*possibleWorld
 	// used are the constraints that excluded something.
 	used []constraint
-	// conflicts are stated or structural constraints that contradict the
-	// facts or each other.
+	// conflicts are the constraints that contradict the facts or each other, except for circumstantial
+	// ones.
 	conflicts []constraint
 }
 
-// walk visits every world that there is before narrowing. They come one after the
-// other in the same place: few of them are worth keeping.
-type walk func(visit func(*World))
+// worldIterator calls visit for every world. It reuses the World between calls, because few are kept.
+type worldIterator func(visit func(*World))
 
-// narrow keeps the worlds that satisfy the constraints. A constraint that
-// contradicts the facts is left out. When conditions contradict each other none
-// of them is believed.
-func narrow(all walk, constraints []constraint) narrowing {
-	n := apply(all, constraints)
-	statedConflict := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == stated && satisfiable(all, c) })
-	if !statedConflict {
+// narrow keeps the worlds that satisfy the constraints. It ignores a constraint that contradicts the
+// facts. If conditions contradict each other, it ignores them all.
+func narrow(all worldIterator, constraints []constraint) narrowing {
+	n := applyDroppingConflicts(all, constraints)
+	conditionsConflict := slices.ContainsFunc(n.conflicts, func(c constraint) bool { return c.kind == fromConditions && satisfiable(all, c) })
+	if !conditionsConflict {
 		return n
 	}
-	rest := slices.DeleteFunc(slices.Clone(constraints), func(c constraint) bool { return c.kind == stated })
-	again := apply(all, rest)
+	withoutConditions := slices.DeleteFunc(slices.Clone(constraints), func(c constraint) bool { return c.kind == fromConditions })
+	again := applyDroppingConflicts(all, withoutConditions)
 	again.conflicts = append(n.conflicts, again.conflicts...)
 	return again
 }
 
-// apply leaves out constraints until the rest admits a world.
-func apply(all walk, constraints []constraint) narrowing {
+// applyDroppingConflicts filters the worlds, and drops conflicting constraints until at least one world
+// remains.
+func applyDroppingConflicts(all worldIterator, constraints []constraint) narrowing {
 	var n narrowing
 	for {
-		possible, excluded, conflict := sieve(all, constraints)
+		possible, excluded, conflict := filterWorlds(all, constraints)
 		if conflict < 0 {
 			n.possible = possible
 			for i, c := range constraints {
@@ -84,35 +83,36 @@ func apply(all walk, constraints []constraint) narrowing {
 	}
 }
 
-// sieve decides in the worlds that satisfy all constraints. It counts the worlds
-// that each excludes of those that the ones before it leave. A conflict is the
-// first one that excludes all of them, -1 if there is none.
-func sieve(all walk, constraints []constraint) (possible []*possibility, excluded []int, conflict int) {
+// filterWorlds returns the worlds that satisfy all constraints. excluded[i] counts the worlds for which
+// constraint i is the first to fail. If no world remains, conflict is the index of the constraint that
+// excluded the last ones; otherwise it is -1.
+func filterWorlds(all worldIterator, constraints []constraint) (possible []*possibleWorld, excluded []int, conflict int) {
 	excluded = make([]int, len(constraints))
-	left := 0
+	remaining := 0
 	all(func(w *World) {
-		left++
+		remaining++
 		for i := range constraints {
-			if !constraints[i].holds(w) {
+			if !constraints[i].allows(w) {
 				excluded[i]++
 				return
 			}
 		}
-		possible = append(possible, &possibility{*w, outcome(w)})
+		possible = append(possible, &possibleWorld{*w, decideWithoutPath(w)})
 	})
 	if len(possible) > 0 {
 		return possible, excluded, -1
 	}
 
-	for i := 0; left > 0; i++ {
-		if left -= excluded[i]; left == 0 {
+	for i := 0; remaining > 0; i++ {
+		remaining -= excluded[i]
+		if remaining == 0 {
 			return nil, excluded, i
 		}
 	}
 	return nil, excluded, -1
 }
 
-func satisfiable(all walk, c constraint) bool {
-	_, _, conflict := sieve(all, []constraint{c})
+func satisfiable(all worldIterator, c constraint) bool {
+	_, _, conflict := filterWorlds(all, []constraint{c})
 	return conflict < 0
 }

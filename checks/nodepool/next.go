@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// nextActions says in plain sentences what happens next, the first pass first.
+// nextActions describes in sentences what the operator does next with an explained pool, in order.
 func nextActions(p *Pool) []string {
 	out := []string{}
 	if p.Paused() && !p.Deleting() {
@@ -41,8 +41,8 @@ func stateActions(p *Pool) []string {
 	return rolloutActions(p)
 }
 
-// undeterminedActions says what holds in every candidate, and what it takes to
-// know more.
+// undeterminedActions describes what happens in every candidate state, and what input would decide
+// between them.
 func undeterminedActions(p *Pool) []string {
 	var out []string
 	if p.EffectiveHash != "" {
@@ -56,9 +56,9 @@ func undeterminedActions(p *Pool) []string {
 		out = append(out, "The next reconcile leaves the workload as it is, in every possible state.")
 	}
 
-	if len(p.Candidates) <= manyCandidates {
+	if len(p.Candidates) <= maxExplainedCandidates {
 		for _, c := range p.Candidates {
-			out = append(out, "If it is "+string(c)+": "+p.meaning(c))
+			out = append(out, "If it is "+string(c)+": "+p.describeCandidate(c))
 		}
 	}
 
@@ -68,11 +68,9 @@ func undeterminedActions(p *Pool) []string {
 	return append(out, "Further steps depend on "+p.Decider.Fact+": "+p.Decider.How)
 }
 
-// manyCandidates is the number from which explaining each of them helps nobody.
-const manyCandidates = 4
+const maxExplainedCandidates = 4
 
-// meaning says what a candidate would mean for the nodes.
-func (p *Pool) meaning(s State) string {
+func (p *Pool) describeCandidate(s State) string {
 	deployed := hashText(p.Hashes.Deployed.Value)
 	switch s {
 	case Steady, Settled:
@@ -102,7 +100,7 @@ func deletingActions(p *Pool) []string {
 func steadyActions(p *Pool) []string {
 	if p.Rollout.Active == Yes {
 		return []string{
-			"Machines are still being " + verb(p) + ", back to the completed payload; the conditions do not show it.",
+			"Machines are still being " + updateVerb(p) + ", back to the completed payload; the conditions do not show it.",
 			"When the workload is complete, the operator clears the in-progress marker.",
 		}
 	}
@@ -140,7 +138,7 @@ func driftActions(p *Pool) []string {
 	return append(out, "The deferred content rolls out with the next change to the pool's configuration or release.")
 }
 
-// rolloutActions covers the states of a change that was asked for.
+// rolloutActions describes the next steps for the states in which a change was requested.
 func rolloutActions(p *Pool) []string {
 	if !p.Automated {
 		return []string{"The platform has no machines: the next reconcile records the new version and hashes at once."}
@@ -148,7 +146,7 @@ func rolloutActions(p *Pool) []string {
 
 	switch p.WillWrite() {
 	case Yes:
-		return propagation(p)
+		return workloadUpdateActions(p)
 	case Unknown:
 		return []string{"Whether the next reconcile points the workload to another payload depends on evidence that the input does not contain."}
 	}
@@ -157,15 +155,15 @@ func rolloutActions(p *Pool) []string {
 		return []string{"The workload is complete: the next reconcile records version and hashes and ends the rollout."}
 	}
 
-	out := []string{"The workload already has its target " + hashText(p.EffectiveHash) + "; machines are " + verb(p) + " until every replica has it."}
+	out := []string{"The workload already has its target " + hashText(p.EffectiveHash) + "; machines are " + updateVerb(p) + " until every replica has it."}
 	if p.State == ContinuedRollout || p.State == AdoptedRollout {
 		out = append(out, "The rollout keeps its payload; the newer management-side content waits for the next change.")
 	}
 	return append(out, "On completion, the version and hashes are recorded on the NodePool.")
 }
 
-// WillWrite tells whether the next pass points the workload to another payload
-// or version.
+// WillWrite returns whether the next reconcile points the workload (the pool's MachineDeployment or
+// MachineSet) to another payload or version.
 func (p *Pool) WillWrite() Answer {
 	gates := []Answer{p.Gates.Version, p.Gates.Config, p.Gates.Revert}
 	switch {
@@ -177,25 +175,25 @@ func (p *Pool) WillWrite() Answer {
 	return No
 }
 
-func propagation(p *Pool) []string {
+func workloadUpdateActions(p *Pool) []string {
 	target := hashText(p.EffectiveHash)
 	out := []string{}
 	if p.Hashes.Deployed.Is(p.EffectiveHash) && p.EffectiveHash != "" {
 		return append(out, "The next reconcile writes the version on the workload and leaves its payload "+target+" as it is.")
 	}
 
-	makes := "The next reconcile creates the secrets of "
-	if _, there := p.Secret(TokenSecret, p.EffectiveHash); there {
-		makes = "The next reconcile keeps the secrets of "
+	prefix := "The next reconcile creates the secrets of "
+	if _, exists := p.Secret(TokenSecret, p.EffectiveHash); exists {
+		prefix = "The next reconcile keeps the secrets of "
 	}
-	out = append(out, makes+target+" and points the workload to them.")
+	out = append(out, prefix+target+" and points the workload to them.")
 	if p.State == SupersededRollout {
 		out = append(out, "The running rollout to "+p.Hashes.Deployed.Value+" is abandoned; secret cleanup removes its secrets once the workload no longer references them.")
 	}
-	return append(out, "Then machines are "+verb(p)+".")
+	return append(out, "Then machines are "+updateVerb(p)+".")
 }
 
-func verb(p *Pool) string {
+func updateVerb(p *Pool) string {
 	if p.UpgradeType == "InPlace" {
 		return "updated in place"
 	}

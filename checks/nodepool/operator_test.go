@@ -243,7 +243,7 @@ func (o *operator) workSingle(effective string) {
 
 func (o *operator) workDual(effective string) {
 	w := o.world()
-	request := w.request()
+	request := w.recordedRequest()
 	gate := w.V != w.DV || w.Rw != w.Baseline || (request != "" && request != w.R)
 	if gate && o.r.IntN(8) == 0 {
 		return // the write failed: nothing of it is kept
@@ -437,7 +437,7 @@ func checkSnapshot(t *testing.T, seed uint64, o *operator, compare Comparison) S
 // requireSound demands that nothing that less says for certain contradicts full.
 func requireSound(t *testing.T, full, less *Pool, what string) {
 	t.Helper()
-	require.Contains(t, less.Operator.possible(), full.Operator.Value, what)
+	require.Contains(t, less.Operator.possibleGenerations(), full.Operator.Value, what)
 	require.Contains(t, less.Candidates, full.State, what)
 	if less.EffectiveHash != "" {
 		require.Equal(t, full.EffectiveHash, less.EffectiveHash, what)

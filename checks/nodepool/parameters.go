@@ -14,21 +14,20 @@ import (
 
 // Parameters are what an explanation needs beside the objects.
 type Parameters struct {
-	// Now is the time that ages and expiry are judged at.
+	// Now is the time at which ages and expiry are evaluated.
 	Now time.Time
-	// Assume holds values that no object carries; the last one wins.
+	// Assume has the values that the user gave with --assume. The last one for a key wins.
 	Assume []Assumption
-	// Generation overrides the judgement of the operator generation; empty
-	// means that each pool's objects decide.
+	// Generation overrides the detected operator generation unless it is empty.
 	Generation Generation
-	// Payloads asks for the evaluation of payloads. Payloads of the input are
-	// used in any case; without them rules about payloads stay silent.
+	// Payloads makes rules note it when ignition payloads are missing. Payloads in the input are used
+	// in any case.
 	Payloads bool
 	// Clock adjusts the time limits of the pool's health.
 	Clock health.Clock
 }
 
-// Key names an assumable value.
+// Key names a value that the user can give with --assume, because no object records it.
 type Key string
 
 // The keys of --assume.
@@ -94,22 +93,22 @@ func (a Assumption) validate() error {
 	return nil
 }
 
-// about reports whether the assumption is about the pool.
-func (a Assumption) about(namespace, name string) bool {
+func (a Assumption) appliesTo(namespace, name string) bool {
 	return slices.Contains([]string{"", name, namespace + "/" + name}, a.Pool)
 }
 
-// Strangers lists the names in assumptions that none of the NodePools has.
+// Strangers returns the pool names in the assumptions that match none of the given NodePools.
 func (p Parameters) Strangers(pools []*model.Object) []string {
 	return lists.Distinct(lists.Pick(p.Assume, func(a Assumption) (string, bool) {
-		return a.Pool, !slices.ContainsFunc(pools, func(o *model.Object) bool { return a.about(o.Namespace, o.Name) }) && a.Pool != ""
+		matchesPool := slices.ContainsFunc(pools, func(o *model.Object) bool { return a.appliesTo(o.Namespace, o.Name) })
+		return a.Pool, a.Pool != "" && !matchesPool
 	}))
 }
 
 // Assumed finds the value that the user gave for a pool.
 func (p Parameters) Assumed(namespace, name string, key Key) (string, bool) {
 	for _, a := range slices.Backward(p.Assume) {
-		if a.Key == key && a.about(namespace, name) {
+		if a.Key == key && a.appliesTo(namespace, name) {
 			return a.Value, true
 		}
 	}

@@ -8,66 +8,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Examined is one payload of the pool compared with the name of its secret. It
-// keeps conclusions only; the text is gone when the examination ends.
+// Examined is the result of checking an ignition payload against the hash in its Secret's name. It does
+// not keep the payload's text.
 type Examined struct {
 	Secret *Secret
 	State  payload.State
-	// Verified is yes, no, or unknown with the reason in Why.
+	// Verified is whether the hash matches. Why gives the reason.
 	Verified Answer
 	Why      string
-	// ClusterMissing tells that the HostedCluster would have been needed.
+	// ClusterMissing is true if the check needs the HostedCluster, which the input lacks.
 	ClusterMissing bool
 }
 
-// examinePayload compares the readable payloads of an explained pool with the
-// names of their secrets and with each other, and fills p.Payload.
+// examinePayload fills in p.Payload. It checks each readable payload against the hash in its Secret's
+// name, and compares the payloads with each other.
 func examinePayload(p *Pool) {
 	p.Payload = Payload{Verified: Unknown, Basis: "no payload is readable", Difference: []payload.Change{}}
-	texts := map[string]*payload.Payload{}
+	payloadsByHash := map[string]*payload.Payload{}
 	for _, hash := range p.payloadHashes() {
 		s, ok := p.Secret(TokenSecret, hash)
 		if !ok {
 			continue
 		}
-		x, text := p.examine(s)
-		p.Payload.Examined = append(p.Payload.Examined, x)
-		if text != nil {
-			texts[hash] = text
+		examined, content := p.examine(s)
+		p.Payload.Examined = append(p.Payload.Examined, examined)
+		if content != nil {
+			payloadsByHash[hash] = content
 		}
 	}
 
 	p.verifyPayload()
-	p.comparePayloads(texts)
+	p.comparePayloads(payloadsByHash)
 	p.Payload.Notes = append(hashNotes(p), userDataNotes(p)...)
 }
 
-// payloadHashes lists the deployed, the effective and the completed hash.
+// payloadHashes returns the hashes of the payloads that the workload references, that the operator
+// maintains, and that last reached all nodes.
 func (p *Pool) payloadHashes() []string {
-	return named(p.Hashes.Deployed.Value, p.EffectiveHash, p.Hashes.Completed.Value)
+	return distinctNonEmpty(p.Hashes.Deployed.Value, p.EffectiveHash, p.Hashes.Completed.Value)
 }
 
-// named leaves out what is not known and what is there already.
-func named(list ...string) []string {
+func distinctNonEmpty(list ...string) []string {
 	return lists.Distinct(lists.Filter(list, func(text string) bool { return text != "" }))
 }
 
-// verifyPayload takes the answer of the first readable payload: the deployed
-// one, else the effective one. The completed one is examined for comparisons
-// only.
+// verifyPayload copies the result of the first readable payload that is in use to p.Payload. The
+// completed payload is examined only for comparisons.
 func (p *Pool) verifyPayload() {
-	e := &p.Payload
-	for _, x := range e.Examined {
-		if x.State == payload.Readable && p.InUse(x.Secret) {
-			e.Verified = x.Verified
-			e.Basis = x.Why
+	result := &p.Payload
+	for _, examined := range result.Examined {
+		if examined.State == payload.Readable && p.InUse(examined.Secret) {
+			result.Verified = examined.Verified
+			result.Basis = examined.Why
 			return
 		}
 	}
 
-	for _, x := range e.Examined {
-		if x.State != payload.Absent && x.State != payload.Readable {
-			e.Basis = fmt.Sprintf("the payload of %s is %s", x.Secret.Name, x.State)
+	for _, examined := range result.Examined {
+		if examined.State != payload.Absent && examined.State != payload.Readable {
+			result.Basis = fmt.Sprintf("the payload of %s is %s", examined.Secret.Name, examined.State)
 			return
 		}
 	}
@@ -75,54 +74,55 @@ func (p *Pool) verifyPayload() {
 
 // examine recomputes the hash of one token secret.
 func (p *Pool) examine(s *Secret) (Examined, *payload.Payload) {
-	text, state := payload.Read(s.Object)
-	x := Examined{Secret: s, State: state, Verified: Unknown}
+	content, state := payload.Read(s.Object)
+	examined := Examined{Secret: s, State: state, Verified: Unknown}
 	if state != payload.Readable {
-		return x, nil
+		return examined, nil
 	}
 
-	name, ok := payload.ParseHash(s.Hash)
-	in, why := p.suffixInputs(s, text.Runc())
+	hashInName, ok := payload.ParseHash(s.Hash)
+	in, missing := p.suffixInputs(s, content.Runc())
 	switch {
 	case !ok:
-		x.Why = s.Name + " has no hash"
-		return x, text
-	case why != "":
-		x.Why = why
-		x.ClusterMissing = p.HostedCluster == nil
-		return x, text
+		examined.Why = s.Name + " has no hash"
+		return examined, content
+	case missing != "":
+		examined.Why = missing
+		examined.ClusterMissing = p.HostedCluster == nil
+		return examined, content
 	}
 
 	variants, err := payload.Variants(in)
 	if err != nil {
-		x.Why = fmt.Sprintf("HostedCluster %s: %s", p.ClusterName, err)
-		return x, text
+		examined.Why = fmt.Sprintf("HostedCluster %s: %s", p.ClusterName, err)
+		return examined, content
 	}
 
-	x.judge(name, text.Hash(), variants)
-	return x, text
+	examined.verify(hashInName, content.Hash(), variants)
+	return examined, content
 }
 
-// judge looks for a suffix that turns the payload into the name.
-func (x *Examined) judge(name, config payload.Hash, variants []payload.Variant) {
-	fit, ok := payload.Fit(name, config, variants)
+// verify looks for a variant of the operator's formula that turns the payload's hash into the hash in
+// the Secret's name.
+func (e *Examined) verify(hashInName, configHash payload.Hash, variants []payload.Variant) {
+	variant, ok := payload.Fit(hashInName, configHash, variants)
 	switch {
 	case !ok:
-		x.Verified = No
-		x.Why = fmt.Sprintf("the payload in %s hashes to %s with the current names and configuration, and no older formula matches the hash in its name",
-			x.Secret.Name, variants[0].Suffix.Full(config))
-	case fit.Present():
-		x.Verified = Yes
-		x.Why = "the payload in " + x.Secret.Name + " matches the hash in its name"
+		e.Verified = No
+		e.Why = fmt.Sprintf("the payload in %s hashes to %s with the current names and configuration, and no older formula matches the hash in its name",
+			e.Secret.Name, variants[0].Suffix.Full(configHash))
+	case variant.Present(): // the latest formula, with the current values
+		e.Verified = Yes
+		e.Why = "the payload in " + e.Secret.Name + " matches the hash in its name"
 	default:
-		x.Verified = Yes
-		x.Why = "the payload in " + x.Secret.Name + " matches the hash in its name with " + fit.Notes()
+		e.Verified = Yes
+		e.Why = "the payload in " + e.Secret.Name + " matches the hash in its name with " + variant.Notes()
 	}
 }
 
-// suffixInputs collects what follows the machine configuration in a hash, for
-// a payload; why says what is missing.
-func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, why string) {
+// suffixInputs collects the values that the operator hashes after the machine configuration, such as
+// the release and the pull secret's name. If it cannot, missing says why.
+func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, missing string) {
 	if p.HostedCluster == nil {
 		return in, "the hash includes names from HostedCluster " + p.ClusterName + ", which is not in the input"
 	}
@@ -142,65 +142,65 @@ func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, why string
 	}, ""
 }
 
-// payloadVersions lists the releases that a payload may be made for, the one
-// that its own secret names first.
+// payloadVersions returns the releases for which a payload may have been generated, the most likely
+// first.
 func (p *Pool) payloadVersions(s *Secret) []string {
-	own := ""
+	versionInSecret := ""
 	if s != nil {
 		if text, ok := payload.Text(s.Object, "release-version"); ok && versionPattern.MatchString(text) {
-			own = text
+			versionInSecret = text
 		}
 	}
 
 	v := p.Versions
-	list := []string{own, v.Requested.Value, v.Deployed.Value, v.Completed.Value}
+	list := []string{versionInSecret, v.Requested.Value, v.Deployed.Value, v.Completed.Value}
 	if s != nil && s.Hash == p.Hashes.Deployed.Value {
-		list = []string{own, v.Deployed.Value, v.Requested.Value, v.Completed.Value}
+		list = []string{versionInSecret, v.Deployed.Value, v.Requested.Value, v.Completed.Value}
 	}
-	return named(list...)
+	return distinctNonEmpty(list...)
 }
 
 // maxNames bounds the names that are tried for pull secret and trust bundle.
 const maxNames = 16
 
-// otherPullSecrets are names that the cluster may have used for its pull
-// secret before, otherTrustBundles for its trust bundle.
+// otherPullSecrets returns the names that the cluster's pull secret may have had earlier.
 func (p *Pool) otherPullSecrets() []string {
-	return p.others(SecretKind, payload.Cluster.PullSecret, func(o *model.Object) bool { return o.Get("type").Text() == "kubernetes.io/dockerconfigjson" })
+	return p.otherNames(SecretKind, payload.Cluster.PullSecret, func(o *model.Object) bool { return o.Get("type").Text() == "kubernetes.io/dockerconfigjson" })
 }
 
 func (p *Pool) otherTrustBundles() []string {
-	return p.others(ConfigMapKind, payload.Cluster.TrustBundle, func(o *model.Object) bool { return o.Get("data", "ca-bundle.crt").Present() })
+	return p.otherNames(ConfigMapKind, payload.Cluster.TrustBundle, func(o *model.Object) bool { return o.Get("data", "ca-bundle.crt").Present() })
 }
 
-func (p *Pool) others(gk model.GroupKind, present func(payload.Cluster) string, fits func(*model.Object) bool) []string {
-	now := present(payload.NewCluster(p.HostedCluster))
-	out := lists.Pick(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != now && fits(o) })
+func (p *Pool) otherNames(gk model.GroupKind, currentName func(payload.Cluster) string, isCandidate func(*model.Object) bool) []string {
+	current := currentName(payload.NewCluster(p.HostedCluster))
+	out := lists.Pick(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != current && isCandidate(o) })
 	return out[:min(len(out), maxNames)]
 }
 
-// comparePayloads compares what nodes run with what they get: the deployed with
-// the effective payload or, once that is deployed, the completed with it.
-func (p *Pool) comparePayloads(texts map[string]*payload.Payload) {
+// comparePayloads compares the payload that nodes run with the one that they get. The former is the
+// deployed payload or, once the rollout has started, the completed one.
+func (p *Pool) comparePayloads(payloadsByHash map[string]*payload.Payload) {
 	from := p.Hashes.Deployed.Value
 	to := p.EffectiveHash
 	if from == to {
 		from = p.Hashes.Completed.Value
 	}
 
-	hasBoth := texts[from] != nil && texts[to] != nil
+	hasBoth := payloadsByHash[from] != nil && payloadsByHash[to] != nil
 	if from == to || !hasBoth {
 		return
 	}
 
 	p.Payload.From = from
 	p.Payload.To = to
-	if list := payload.Difference(texts[from], texts[to]); list != nil {
+	if list := payload.Difference(payloadsByHash[from], payloadsByHash[to]); list != nil {
 		p.Payload.Difference = list
 	}
 }
 
-// InUse reports whether a secret is of the deployed or the effective payload.
+// InUse reports whether a Secret belongs to the payload that the workload references or that the
+// operator maintains.
 func (p *Pool) InUse(s *Secret) bool {
 	effective := p.EffectiveHash != "" && s.Hash == p.EffectiveHash
 	return effective || p.Hashes.Deployed.Is(s.Hash)

@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// hashNotes are the conclusions that need no secret: hashes can be walked back
-// to the machine configuration they start with, because what follows it is
-// known from the HostedCluster.
+// hashNotes returns what the pool's hashes show without any Secret. A payload hash covers the machine
+// configuration followed by a suffix that is known from the HostedCluster. The hash function is
+// reversible, so removing the suffix gives the hash of the machine configuration.
 func hashNotes(p *Pool) []string {
 	if p.HostedCluster == nil || p.Ended() {
 		return nil
@@ -29,16 +29,15 @@ func hashNotes(p *Pool) []string {
 	}
 
 	var out []string
-	known := p.completionFits(completed, variants)
-	if known {
+	formulaConfirmed := p.completedHashesAgree(completed, variants)
+	if formulaConfirmed {
 		out = append(out, "the two annotations of the last completion are consistent with one payload under the current pull secret, trust bundle and cluster configuration")
 	}
-	out = append(out, p.deployedNote(completed, variants, known)...)
-	return append(out, p.ownerNotes(completed, variants[0].Suffix)...)
+	out = append(out, p.deployedNote(completed, variants, formulaConfirmed)...)
+	return append(out, p.otherReleaseNotes(completed, variants[0].Suffix)...)
 }
 
-// userDataNotes tell about user-data that asks for something else than its
-// name says.
+// userDataNotes describes user-data Secrets whose content names another payload or pool than their own.
 func userDataNotes(p *Pool) []string {
 	var out []string
 	for _, u := range p.UserData() {
@@ -55,74 +54,72 @@ func userDataNotes(p *Pool) []string {
 	return out
 }
 
-// Formulas are the suffixes of a version under the present inputs, none where the
-// scheme of the pool's hashes is not known.
+// Formulas returns the possible hash suffixes for a release and the HostedCluster's current
+// configuration. It returns nil if the pool's hash scheme is not known.
 func (p *Pool) Formulas(version string) []payload.Variant {
 	if ContentCounts(p.Object) {
 		return nil
 	}
 
-	type question struct {
+	type cacheKey struct {
 		cluster         *model.Object
 		version, stream string
 	}
-	q := question{p.HostedCluster, version, p.Object.Find("spec", "osImageStream", "name").Text()}
-	if known, ok := p.formulas.Load(q); ok {
-		return known.([]payload.Variant)
+	key := cacheKey{p.HostedCluster, version, p.Object.Find("spec", "osImageStream", "name").Text()}
+	if cached, ok := p.formulaCache.Load(key); ok {
+		return cached.([]payload.Variant)
 	}
 
-	variants, err := payload.FormulaVariants(payload.Inputs{Cluster: payload.NewCluster(q.cluster), Version: q.version, Stream: q.stream})
+	variants, err := payload.FormulaVariants(payload.Inputs{Cluster: payload.NewCluster(key.cluster), Version: key.version, Stream: key.stream})
 	if err != nil {
 		variants = nil
 	}
-	p.formulas.Store(q, variants)
+	p.formulaCache.Store(key, variants)
 	return variants
 }
 
-// completionFits reports whether both annotations of a completion, walked back,
-// meet in one machine configuration. Then the formula is the operator's and the
-// inputs have not changed since.
-func (p *Pool) completionFits(full payload.Hash, variants []payload.Variant) bool {
-	short, ok := payload.ParseHash(p.Hashes.CompletedConfig.Value)
+// completedHashesAgree reports whether the completed hashes with and without version come from the same
+// machine configuration. If so, the formula is the operator's and its inputs have not changed since.
+func (p *Pool) completedHashesAgree(full payload.Hash, variants []payload.Variant) bool {
+	withoutVersion, ok := payload.ParseHash(p.Hashes.CompletedConfig.Value)
 	return ok && slices.ContainsFunc(variants, func(v payload.Variant) bool {
-		return v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(short)
+		return v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(withoutVersion)
 	})
 }
 
-// deployedNote tells whether deployed and completed payload hold the same
-// machine configuration. That they do is good evidence by itself; that they do
-// not counts only where the formula is known to be the operator's.
-func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, known bool) []string {
+// deployedNote says whether the deployed and the completed payload have the same machine configuration.
+// A match is good evidence by itself. A mismatch counts only if the formula is confirmed.
+func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, formulaConfirmed bool) []string {
 	deployed, ok := payload.ParseHash(p.Hashes.Deployed.Value)
 	differs := ok && deployed != completed
 	if !differs || !p.Versions.Deployed.Set() {
 		return nil
 	}
 
-	later := p.Formulas(p.Versions.Deployed.Value)
-	for i := range min(len(variants), len(later)) {
-		if payload.SameConfig(completed, variants[i].Suffix, deployed, later[i].Suffix) {
+	deployedVariants := p.Formulas(p.Versions.Deployed.Value)
+	for i := range min(len(variants), len(deployedVariants)) {
+		if payload.SameConfig(completed, variants[i].Suffix, deployed, deployedVariants[i].Suffix) {
 			return []string{fmt.Sprintf("the deployed and completed hashes are consistent with the same machine configuration; only the release differs (%s and %s)",
 				p.Versions.Deployed.Value, p.Versions.Completed.Value)}
 		}
 	}
 
-	if !known {
+	if !formulaConfirmed {
 		return nil
 	}
 	return []string{"the hashes of deployed and completed payload are not consistent with the same machine and cluster configuration"}
 }
 
-// ownerNotes recognises observed hashes as the completed payload in another
-// release that the pool knows of.
-func (p *Pool) ownerNotes(completed payload.Hash, from payload.Suffix) []string {
-	owners := map[string]string{}
+// otherReleaseNotes names the token Secrets whose hash is that of the completed machine configuration
+// in the requested or deployed release.
+func (p *Pool) otherReleaseNotes(completed payload.Hash, from payload.Suffix) []string {
+	releaseByHash := map[string]string{}
 	for _, version := range []string{p.Versions.Requested.Value, p.Versions.Deployed.Value} {
 		if version == "" || version == from.Version {
 			continue
 		}
 		if to := p.Formulas(version); len(to) > 0 {
-			owners[payload.Predict(completed, from, to[0].Suffix).String()] = version
+			releaseByHash[payload.Predict(completed, from, to[0].Suffix).String()] = version
 		}
 	}
 
@@ -131,7 +128,7 @@ func (p *Pool) ownerNotes(completed payload.Hash, from payload.Suffix) []string 
 		if s.Role != TokenSecret || s.Hash == p.Hashes.Deployed.Value {
 			continue
 		}
-		if version, ok := owners[s.Hash]; ok {
+		if version, ok := releaseByHash[s.Hash]; ok {
 			out = append(out, fmt.Sprintf("%s fits the completed machine configuration in release %s", s.Name, version))
 		}
 	}
@@ -151,7 +148,7 @@ func payloadActions(p *Pool) []string {
 	return []string{fmt.Sprintf("On the nodes the change from %s to %s is: %s.", e.From, e.To, strings.Join(parts, "; "))}
 }
 
-// ChangeText says in a few words what of the nodes a change of the payload touches.
+// ChangeText summarizes a change of the payload, including changed container images.
 func ChangeText(c payload.Change) string {
 	images := lists.Pick(c.Files, func(f payload.FileChange) (string, bool) {
 		return fmt.Sprintf("image of container %s from %s to %s", f.Container, f.From, f.To), f.From != ""
@@ -163,14 +160,15 @@ func ChangeText(c payload.Change) string {
 	return text
 }
 
-// Inspected is a user-data secret with what it would make machines do.
+// Inspected is a user-data Secret with what its content asks of the ignition server.
 type Inspected struct {
 	Secret *Secret
 	State  payload.State
 	payload.UserData
 }
 
-// UserData looks into the user-data of the deployed and the effective payload.
+// UserData inspects the user-data Secrets of the payloads that the workload references and that the
+// operator maintains.
 func (p *Pool) UserData() []Inspected {
 	var out []Inspected
 	for _, h := range []string{p.Hashes.Deployed.Value, p.EffectiveHash} {

@@ -2,14 +2,15 @@ package nodepool
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 
-// plan is what the secret state says about the pool's rollout.
-func (p *Pool) plan(counts health.Counts) health.Plan {
-	plan := health.Plan{Stage: p.stage()}
+// rolloutPlan returns the stage of the pool's rollout and the number of machines that it has yet to
+// update.
+func (p *Pool) rolloutPlan(counts health.Counts) health.Plan {
+	plan := health.Plan{Stage: p.rolloutStage()}
 	if counts.Total == nil {
 		return plan
 	}
 
-	// Until the workload has its new target, its counters call every machine up to date.
+	// Until the workload has its new target, its counters show every machine as up to date.
 	outdated := 0
 	if plan.Stage == health.AboutToBegin {
 		outdated = *counts.Total
@@ -25,7 +26,7 @@ func (p *Pool) plan(counts health.Counts) health.Plan {
 	return plan
 }
 
-func (p *Pool) stage() health.Stage {
+func (p *Pool) rolloutStage() health.Stage {
 	// A reconcile may write only the version, and leave the payload as it is.
 	switchesPayload := p.WillWrite() == Yes && !p.Hashes.Deployed.Is(p.EffectiveHash)
 
@@ -36,7 +37,7 @@ func (p *Pool) stage() health.Stage {
 		return health.StageUnknown
 	case switchesPayload && p.State != Undetermined:
 		return health.AboutToBegin
-	case p.onlyScales() && !updateRuns(p):
+	case p.onlyScales() && !conditionsShowUpdate(p):
 		return health.NoRollout
 	case p.Rollout.Active == Yes:
 		return health.Running

@@ -19,8 +19,8 @@ func TestPassOfANewRelease(t *testing.T) {
 		World
 		retires bool
 	}{"with a baseline": {w, true}, "migrated": {migrated, false}, "migrated while nodes roll": {moving, true}} {
-		pl, d := &player{Pool: &Pool{}, World: v.World}, Decide(v.World)
-		assert.True(t, pl.writes(d), name)
-		assert.Equal(t, v.retires, pl.retire(d) != nil, name)
+		pl, d := &simulator{Pool: &Pool{}, World: v.World}, Decide(v.World)
+		assert.True(t, pl.updatesWorkload(d), name)
+		assert.Equal(t, v.retires, pl.retireOldSecrets(d) != nil, name)
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Pool is one NodePool with everything of the input that belongs to it and,
-// after Explain, what follows from that. Rules read it; they change nothing.
+// Pool is a NodePool with the objects that belong to it and, after Explain, the conclusions about it.
+// Rules only read it.
 type Pool struct {
 	Namespace, Name string
 	// Object is the NodePool.
@@ -23,7 +23,7 @@ type Pool struct {
 	// ControlPlane is the HostedControlPlane, nil likewise.
 	ClusterName                 string
 	HostedCluster, ControlPlane *model.Object
-	// ControlPlaneNamespace holds workload, machines and secrets.
+	// ControlPlaneNamespace is the namespace of the workload, the Machines and the Secrets.
 	ControlPlaneNamespace string
 	// Platform is spec.platform.type of the pool, ClusterPlatform that of the
 	// HostedCluster (of the pool when the cluster is not in the input).
@@ -34,8 +34,8 @@ type Pool struct {
 	// such a pool has no workload.
 	Automated bool
 
-	// Workload is nil when the input has none; Has.Workload then tells whether
-	// that proves that there is none.
+	// Workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool. It is nil if the
+	// input lacks it.
 	Workload *Workload
 	// Revisions are the MachineSets below the MachineDeployment.
 	Revisions []*Workload
@@ -44,24 +44,21 @@ type Pool struct {
 	// sorted by name.
 	Secrets    []*Secret
 	Conditions Conditions
-	// Pass is the operator's last pass, of which its conditions and secrets
-	// speak.
+	// Pass describes the operator's last reconcile.
 	Pass Pass
-	// Unread are objects of the pool that were left alone because keys stand
-	// twice in them.
+	// Unread are the pool's objects that are ignored because their YAML has duplicate keys.
 	Unread []*model.Object
-	// Has says which kinds the input proves complete for this pool.
+	// Has says for which kinds the input has all objects.
 	Has Completeness
 
-	// Params are those of the fleet; Snapshot is the whole input, for rules
-	// that look further (ConfigMaps, pull secrets).
+	// Params are those of the Fleet. Snapshot is the whole input, for rules that need other objects.
 	Params   Parameters
 	Snapshot *model.Snapshot
-	// payloadKinds are those of IgnitionPayloads in the snapshot, in any group.
+	// payloadKinds are the snapshot's kinds named IgnitionPayload, in any API group.
 	payloadKinds []model.GroupKind
-	// formulas are those of hashes, which the pools of a cluster share.
-	formulas *sync.Map
-	// releases are what the operator compares the pool's release with.
+	// formulaCache has the results of Formulas, and is shared between pools.
+	formulaCache *sync.Map
+	// releases are the versions against which the operator validates the pool's release.
 	releases *Releases
 	// SharedNamespace lists other HostedClusters ("namespace/name") that map
 	// to the same control-plane namespace.
@@ -76,7 +73,8 @@ type Pool struct {
 	// inputEditedAt is the time of Pass.InputEdited, zero if that is not recorded.
 	inputEditedAt time.Time
 	timer         clock.Timer
-	// silentStop fails every reconcile without a condition. It is zero if the input shows none.
+	// silentStop is a mistake that fails every reconcile without setting a condition. It is zero if the
+	// input shows none.
 	silentStop reconcile.Stop
 
 	// Evidence and Explanation are filled by Explain.
@@ -90,13 +88,15 @@ type Completeness struct {
 	HostedCluster, Workload, Revisions, Machines, Secrets bool
 }
 
-// ID is "namespace/name", as the back link annotation has it.
+// ID returns "namespace/name", the value of AnnotationNodePool on the pool's objects.
 func (p *Pool) ID() string { return p.Namespace + "/" + p.Name }
 
-// Now is the time that ages are judged at. Rules ask Timer, or a watch repeats them every 30 seconds.
+// Now returns the evaluation time. Rules should prefer Timer, because a watch must repeat a rule that
+// calls Now every 30 seconds.
 func (p *Pool) Now() time.Time { return p.Timer().Now() }
 
-// Timer compares the time with dates and limits, and records the next one.
+// Timer returns a timer that compares the evaluation time with deadlines, and records the next deadline
+// for a watch.
 func (p *Pool) Timer() clock.Timer { return p.timer.At(p.Params.Now) }
 
 // Secret finds the pool's secret of a role and hash.
@@ -128,22 +128,21 @@ func (p *Pool) ClusterDeleting() bool {
 // ClusterMissing reports whether the HostedCluster is known not to exist.
 func (p *Pool) ClusterMissing() bool { return p.HostedCluster == nil && p.Has.HostedCluster }
 
-// Paused reports whether spec.pausedUntil of the pool holds now: "true" or a
-// time in the future. Other texts do not pause, and the HostedCluster's
-// pausedUntil does not concern its pools.
+// Paused reports whether the pool's spec.pausedUntil is "true" or a time in the future. The
+// HostedCluster's pausedUntil does not affect its pools.
 func (p *Pool) Paused() bool { return p.pause().Active() }
 
-// Resumes is the time at which a pause of the pool ends, zero when there is none or
-// somebody has to end it.
+// Resumes returns when the pool's pause ends, or zero if it is not paused or is paused indefinitely.
 func (p *Pool) Resumes() time.Time { return p.pause().Until }
 
-// pause asks the timer about its end, so that a watch evaluates the pool again then.
+// pause returns the pause that is in effect. It checks the end time through the timer, so that a watch
+// evaluates the pool again then.
 func (p *Pool) pause() poolspec.Pause {
-	written := poolspec.PausedUntil(p.Object, time.Time{})
-	if !written.Until.IsZero() && p.Timer().Reached(written.Until) {
+	specified := poolspec.PausedUntil(p.Object, time.Time{})
+	if !specified.Until.IsZero() && p.Timer().Reached(specified.Until) {
 		return poolspec.Pause{}
 	}
-	return written
+	return specified
 }
 
 // Fresh reports whether a condition was written for the present generation of
@@ -153,9 +152,10 @@ func (p *Pool) Fresh(c Condition) bool {
 	return !ok || c.ObservedGeneration >= generation
 }
 
-// Current returns a condition that can be relied on: written for the present
-// generation before anything stopped the pass, and with nothing edited since that
-// it speaks of. Only the version depends on the NodePool alone.
+// Current returns the condition of the given type if it is up to date. It must be for the pool's
+// present generation, and no failure or pause may keep the operator from writing it. No other input of
+// the payload may have been edited since, except for UpdatingVersion, which depends on the NodePool
+// alone.
 func (p *Pool) Current(typ string) (Condition, bool) {
 	c, ok := p.Conditions.Get(typ)
 	stop := p.lastStop()
@@ -163,7 +163,7 @@ func (p *Pool) Current(typ string) (Condition, bool) {
 	switch {
 	case !ok, !p.Fresh(c), !stop.ReportsUpdates():
 		return Condition{}, false
-	case stop != reconcile.None && slices.Contains(afterPause, typ):
+	case stop != reconcile.None && slices.Contains(conditionsSkippedByPause, typ):
 		return Condition{}, false
 	case typ != UpdatingVersion && p.Pass.InputEdited != "":
 		return Condition{}, false
@@ -172,7 +172,9 @@ func (p *Pool) Current(typ string) (Condition, bool) {
 }
 
 // Suspended reports whether a pause keeps a condition from being written.
-func (p *Pool) Suspended(typ string) bool { return p.Paused() && slices.Contains(afterPause, typ) }
+func (p *Pool) Suspended(typ string) bool {
+	return p.Paused() && slices.Contains(conditionsSkippedByPause, typ)
+}
 
 // ReleaseImage is spec.release.image.
 func (p *Pool) ReleaseImage() string { return p.Object.Find("spec", "release", "image").Text() }
@@ -188,6 +190,6 @@ func (p *Pool) workloadKind() model.GroupKind {
 	return MachineDeploymentKind
 }
 
-// Ended reports whether a pool has no rollout state to judge: it is being
-// deleted or belongs to an architecture that is not understood.
+// Ended reports whether the pool has no rollout state, because it is being deleted or its operator is
+// unsupported.
 func (p *Pool) Ended() bool { return p.Deleting() || p.State == Unsupported }

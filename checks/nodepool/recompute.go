@@ -8,11 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// recomputeRollout finds the rollout hash wanted now where that follows from
-// payloads. Builds of the operator differ in their formula,
-// so the completed payload calibrates it: a formula counts only when it gives the
-// recorded baseline.
-func recomputeRollout(p *Pool) {
+// computeRolloutHash computes the current rollout hash (the hash of what users request) from readable
+// payloads, if possible. Operator builds differ in their formula, so a formula counts only if it turns
+// the completed payload into the baseline hash that the pool records.
+func computeRolloutHash(p *Pool) {
 	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() {
 		return
 	}
@@ -21,34 +20,34 @@ func recomputeRollout(p *Pool) {
 	}
 
 	baseline, ok := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
-	completed, text, found := p.readPayload(p.Hashes.Completed.Value)
+	completedToken, completedPayload, found := p.readPayload(p.Hashes.Completed.Value)
 	if !ok || !found {
 		return
 	}
 
-	in, err := p.rolloutInputs(p.Versions.Completed.Value, text)
+	in, err := p.rolloutInputs(p.Versions.Completed.Value, completedPayload)
 	if err != nil {
 		return
 	}
 
-	calibration := payload.Calibrate(text.HashWithoutProxy(), in, baseline, nil)
-	source, target := p.wantedPayload(calibration, in, completed, text)
-	if target == nil {
+	calibration := payload.Calibrate(completedPayload.HashWithoutProxy(), in, baseline, nil)
+	wantedToken, wanted := p.findRequestedPayload(calibration, in, completedToken, completedPayload)
+	if wanted == nil {
 		return
 	}
 
-	in, err = p.rolloutInputs(p.Versions.Requested.Value, target)
+	in, err = p.rolloutInputs(p.Versions.Requested.Value, wanted)
 	if err != nil {
 		return
 	}
-	if h, ok := calibration.Hash(target.HashWithoutProxy(), in); ok {
-		p.Hashes.Rollout = known(h.String(), fmt.Sprintf(
-			"computed from the payload of %s with the formula that turns %s into the recorded baseline", source.Name, completed.Name))
+	if h, ok := calibration.Hash(wanted.HashWithoutProxy(), in); ok {
+		p.Hashes.Rollout = knownFact(h.String(), fmt.Sprintf(
+			"computed from the payload of %s with the formula that turns %s into the recorded baseline", wantedToken.Name, completedToken.Name))
 	}
 }
 
-func (p *Pool) rolloutInputs(version string, text *payload.Payload) (payload.RolloutInputs, error) {
-	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, text.Runc())
+func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
+	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
 	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)
 }
 
@@ -61,10 +60,10 @@ func (p *Pool) readPayload(hash string) (*Secret, *payload.Payload, bool) {
 	return s, text, state == payload.Readable
 }
 
-// wantedPayload finds a payload whose rollout inputs are those wanted now: the
-// completed one while UpdatingConfig is False, else one that gives the hash in
-// the condition's message.
-func (p *Pool) wantedPayload(c payload.Calibration, in payload.RolloutInputs, completed *Secret, text *payload.Payload) (*Secret, *payload.Payload) {
+// findRequestedPayload returns a token Secret and its payload that have the currently requested
+// configuration. That is the completed payload while UpdatingConfig is False, or else one whose hash is
+// in the condition's message.
+func (p *Pool) findRequestedPayload(calibration payload.Calibration, in payload.RolloutInputs, completedToken *Secret, completedPayload *payload.Payload) (*Secret, *payload.Payload) {
 	updating, ok := p.Current(UpdatingConfig)
 	switch {
 	case !ok:
@@ -73,7 +72,7 @@ func (p *Pool) wantedPayload(c payload.Calibration, in payload.RolloutInputs, co
 		if updating.Reason == InPlaceFailed {
 			return nil, nil
 		}
-		return completed, text
+		return completedToken, completedPayload
 	}
 
 	for _, s := range p.Secrets {
@@ -81,15 +80,16 @@ func (p *Pool) wantedPayload(c payload.Calibration, in payload.RolloutInputs, co
 		if s.Role != TokenSecret || state != payload.Readable {
 			continue
 		}
-		if h, ok := c.HashWithoutVersion(candidate.HashWithoutProxy(), in); ok && h.String() == lastWord(updating.Message) {
+		if h, ok := calibration.HashWithoutVersion(candidate.HashWithoutProxy(), in); ok && h.String() == lastWord(updating.Message) {
 			return s, candidate
 		}
 	}
 	return nil, nil
 }
 
-// AppendedEndpoint finds the text that turns an explained pool's baseline into its rollout
-// hash. If there is one, the operator's formula has changed and the configuration has not.
+// AppendedEndpoint returns the API endpoint that, when appended, turns an explained pool's baseline
+// into its rollout hash. If there is one, the operator's formula has changed and the configuration has
+// not.
 func (p *Pool) AppendedEndpoint() (string, bool) {
 	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
 	wanted, hasWanted := payload.ParseHash(p.Hashes.RolloutWithoutVersion.Value)

@@ -8,28 +8,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Releases are what the operator compares when it validates the release of a
-// pool. It does so before everything else, and a failure ends its pass. Versions
-// that are not known are zero.
+// Releases are the versions that the operator compares to validate a pool's release. It does so first,
+// and a failure ends the reconcile. Unknown versions are zero.
 type Releases struct {
-	// Wanted is that of spec.release.image, Completed is status.version, Cluster
-	// the one that the HostedCluster has reached.
+	// Wanted is the version of spec.release.image, Completed is status.version, and Cluster is the
+	// version that the HostedCluster has reached.
 	Wanted, Completed, Cluster version.Version
-	// Oldest and Newest bound what the operator supports; on IBM Cloud more is.
+	// Oldest and Newest bound what the operator supports. Oldest does not apply on IBM Cloud.
 	Oldest, Newest version.Version
-	// HostedCluster says with its annotation that nothing is validated, and with
-	// its network type that no minor can be raised; nil when not known.
+	// HostedCluster is read for AnnotationSkipValidation, its platform and its network type. It may be
+	// nil.
 	HostedCluster *model.Object
 }
 
 // AnnotationSkipValidation on a HostedCluster lets its pools have any release.
 const AnnotationSkipValidation = annotationPrefix + "skip-release-image-validation"
 
-// oldestEver is below what any operator supports.
-var oldestEver = Version("4.8.0")
+var oldestEverSupported = Version("4.8.0")
 
-// Refusal says why the operator refuses the wanted release, "" when it does not
-// as far as is known. Only minors count.
+// Refusal returns why the operator refuses the wanted release, or "" if no reason is known. Only minor
+// versions are compared.
 func (r Releases) Refusal() string {
 	if r.HostedCluster != nil {
 		if _, skip := r.HostedCluster.Annotation(AnnotationSkipValidation); skip {
@@ -48,7 +46,7 @@ func (r Releases) Refusal() string {
 		return fmt.Sprintf("release %s is a newer minor than the HostedCluster's %s", w, r.Cluster)
 	case olderMinor(r.Completed, w) && usesSDN:
 		return fmt.Sprintf("release %s is a newer minor than the pool's %s, which OpenShiftSDN does not allow", w, r.Completed)
-	case olderMinor(w, oldestEver), olderMinor(w, r.Oldest):
+	case olderMinor(w, oldestEverSupported), olderMinor(w, r.Oldest):
 		return fmt.Sprintf("release %s is older than the operator supports", w)
 	case olderMinor(r.Newest, w):
 		return fmt.Sprintf("release %s is newer than the operator supports (up to %s)", w, r.Newest)
@@ -64,22 +62,22 @@ func olderMinor(a, b version.Version) bool {
 	return Minor(a) < Minor(b)
 }
 
-// Version reads a release version, zero when it is none.
+// Version parses a release version. It returns zero for invalid text.
 func Version(text string) version.Version { return version.Read(text) }
 
-// fiveIs is the 4.x minor that 5.0 is level with.
-const fiveIs = 23
+// minorOfVersion5 is the 4.x minor version that is equivalent to 5.0.
+const minorOfVersion5 = 23
 
-// Minor is the minor of a release on the scale of OpenShift 4: 5.x continues 4.23.
+// Minor returns a release's minor version on the scale of OpenShift 4, where 5.0 is 23.
 func Minor(v version.Version) int {
 	if v.Major() == 5 {
-		return fiveIs + v.Minor()
+		return minorOfVersion5 + v.Minor()
 	}
 	return v.Minor()
 }
 
-// ClusterVersion is the version that a HostedCluster has reached by its status:
-// the newest completed one, else the newest one, else the desired one.
+// ClusterVersion returns the newest completed version in a HostedCluster's history. It falls back to
+// the newest entry, and then to the desired version.
 func ClusterVersion(hc *model.Object) version.Version {
 	status := hc.Get("status", "version")
 	history := status.Get("history").Items()
@@ -95,8 +93,8 @@ func ClusterVersion(hc *model.Object) version.Version {
 	return Version(status.Find("desired", "version").Text())
 }
 
-// Supported finds the range of releases that the operator publishes; both are
-// zero when a snapshot does not hold it.
+// Supported returns the range of releases in the operator's supported-versions ConfigMap. Both are zero
+// if the snapshot lacks it.
 func Supported(s *model.Snapshot) (oldest, newest version.Version) {
 	if s == nil {
 		return oldest, newest
@@ -121,12 +119,12 @@ func Supported(s *model.Snapshot) (oldest, newest version.Version) {
 	return oldest, newest
 }
 
-// refusal predicts that the next pass refuses the release. Conditions of the
-// present generation know better.
-func (p *Pool) refusal() string {
-	seen := len(p.Conditions) > 0 && p.Pass.PoolEdited == ""
+// predictRefusal returns why the next reconcile will refuse the pool's release, or "". It predicts
+// nothing if the operator has already seen the spec, because the conditions then show the result.
+func (p *Pool) predictRefusal() string {
+	operatorHasSeenSpec := len(p.Conditions) > 0 && p.Pass.PoolEdited == ""
 	predictable := p.HostedCluster != nil && !p.Object.Rendered()
-	if seen || !predictable {
+	if operatorHasSeenSpec || !predictable {
 		return ""
 	}
 
@@ -141,8 +139,7 @@ func (p *Pool) refusal() string {
 	return r.Refusal()
 }
 
-// releasesOf are those that the pools of each HostedCluster are validated against.
-func releasesOf(s *model.Snapshot) map[*model.Object]*Releases {
+func releasesByCluster(s *model.Snapshot) map[*model.Object]*Releases {
 	out := map[*model.Object]*Releases{}
 	oldest, newest := Supported(s)
 	for _, hc := range s.List(HostedClusterKind, "") {

@@ -7,9 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// requestedVersion finds V, the release version of spec.release.image, in the
-// places that can tell it, best first. That it equals status.version because
-// nothing is updating is found by narrowing.
+// requestedVersion returns the release version of spec.release.image, trying the most reliable source
+// first.
 func requestedVersion(p *Pool) Fact {
 	if f := p.assumption(KeyVersion); f.Known {
 		return f
@@ -19,7 +18,7 @@ func requestedVersion(p *Pool) Fact {
 			return f
 		}
 	}
-	return unknown("the release image " + p.ReleaseImage() + " does not show its version")
+	return unknownFact("the release image " + p.ReleaseImage() + " does not show its version")
 }
 
 func versionFromCondition(p *Pool) (Fact, bool) {
@@ -28,10 +27,10 @@ func versionFromCondition(p *Pool) (Fact, bool) {
 		return Fact{}, false
 	}
 	v := lastWord(c.Message)
-	return known(v, "message of condition UpdatingVersion"), versionPattern.MatchString(v)
+	return knownFact(v, "message of condition UpdatingVersion"), versionPattern.MatchString(v)
 }
 
-// versionFromToken uses a token secret that was made for the same image.
+// versionFromToken reads the version from a token Secret that was created for the same release image.
 func versionFromToken(p *Pool) (Fact, bool) {
 	for _, s := range p.Secrets {
 		image, ok := s.Data("release")
@@ -40,7 +39,7 @@ func versionFromToken(p *Pool) (Fact, bool) {
 			continue
 		}
 		if v, ok := s.Data("release-version"); ok && versionPattern.Match(v) {
-			return known(string(v), "token secret "+s.Name+" was created for the same release image"), true
+			return knownFact(string(v), "token secret "+s.Name+" was created for the same release image"), true
 		}
 	}
 	return Fact{}, false
@@ -56,7 +55,7 @@ func versionFromHistory(p *Pool) (Fact, bool) {
 			entries := append(status.Get("history").Items(), status.Get("desired"))
 			for _, e := range entries {
 				if e.Find("image").Text() == p.ReleaseImage() && versionPattern.MatchString(e.Find("version").Text()) {
-					return known(e.Find("version").Text(), o.Kind+" "+o.Name+" lists the same release image in its version history"), true
+					return knownFact(e.Find("version").Text(), o.Kind+" "+o.Name+" lists the same release image in its version history"), true
 				}
 			}
 		}
@@ -64,17 +63,15 @@ func versionFromHistory(p *Pool) (Fact, bool) {
 	return Fact{}, false
 }
 
-// releaseTag is a tag as the release pipeline makes them: the version, and
-// maybe an architecture.
+// releaseTag matches a release image's tag: the version and an optional architecture.
 var releaseTag = regexp.MustCompile(`^(\d+\.\d+\.\d+(?:-[0-9A-Za-z.-]+?)??)(?:-(?:x86_64|amd64|aarch64|arm64|ppc64le|s390x|multi))?$`)
 
 func versionFromTag(p *Pool) (Fact, bool) {
 	v := TagVersion(p.ReleaseImage())
-	return known(v, "tag of spec.release.image"), v != ""
+	return knownFact(v, "tag of spec.release.image"), v != ""
 }
 
-// TagVersion reads the version in the tag of a release image, "" when the
-// image is named by digest or its tag is no release.
+// TagVersion returns the version in the tag of a release image, or "" for a digest or another tag.
 func TagVersion(image string) string {
 	colon := strings.LastIndexByte(image, ':')
 	if colon < 0 || strings.Contains(image, "@") {
@@ -94,9 +91,8 @@ func lastWord(message string) string {
 	return strings.TrimRight(words[len(words)-1], ".,")
 }
 
-// RequestedVersion is V, the release version of spec.release.image, as far as
-// the pool's objects tell it without an explanation. It also uses that V equals
-// the completed version when nothing is updating.
+// RequestedVersion returns the release version of spec.release.image, and does not need Explain. If no
+// object names that version and UpdatingVersion is False, it is the completed version.
 func (p *Pool) RequestedVersion() Fact {
 	f := requestedVersion(p)
 	if f.Known {
@@ -108,7 +104,7 @@ func (p *Pool) RequestedVersion() Fact {
 		return f
 	}
 	if done := p.completedVersion(); c.False() && done.Set() {
-		return known(done.Value, "status.version, because condition UpdatingVersion is False")
+		return knownFact(done.Value, "status.version, because condition UpdatingVersion is False")
 	}
 	return f
 }

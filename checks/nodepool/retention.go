@@ -2,59 +2,61 @@ package nodepool
 
 import "slices"
 
-// unattended is the fate where the janitor does not work.
-func (j judge) unattended(s slot, w *possibility) fate {
+// outcomeWithoutJanitor predicts what happens to a Secret on a platform where the operator's secret
+// cleanup (janitor) does not run. w has one possible set of payload hashes: current (which the operator
+// would generate now), deployed (on the workload) and completed (on all nodes).
+func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.of(w.deployedHash()):
-		return j.deployed(w)
-	case j.inUse(s):
-		return fate{Kept, "", "a Machine or MachineSet references it, and secret cleanup does not run on this platform"}
-	case accepted(s, w):
-		return fate{Kept, "", "it belongs to a recorded hash, and secret cleanup does not run on this platform"}
+	case s.hasHash(w.deployedHash()):
+		return sp.outcomeOfDeployed(w)
+	case sp.isReferenced(s):
+		return secretOutcome{Kept, "", "a Machine or MachineSet references it, and secret cleanup does not run on this platform"}
+	case hasRecognizedHash(s, w):
+		return secretOutcome{Kept, "", "it belongs to a recorded hash, and secret cleanup does not run on this platform"}
 	}
-	return fate{Leftover, "", "it is unused, but stays forever because secret cleanup does not run on this platform"}
+	return secretOutcome{Leftover, "", "it is unused, but stays forever because secret cleanup does not run on this platform"}
 }
 
-// janitor is the fate where the janitor works: it accepts the recorded hashes
-// and retires everything else at the secret's next event.
-func (j judge) janitor(s slot, w *possibility) fate {
+// outcomeWithJanitor predicts what secret cleanup does: it keeps the Secrets of recognized hashes, and
+// removes any other at that Secret's next event.
+func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.of(w.deployedHash()) && accepted(s, w):
-		return j.deployed(w)
-	case accepted(s, w):
-		return fate{Kept, "", "secret cleanup keeps this hash"}
+	case s.hasHash(w.deployedHash()) && hasRecognizedHash(s, w):
+		return sp.outcomeOfDeployed(w)
+	case hasRecognizedHash(s, w):
+		return secretOutcome{Kept, "", "secret cleanup keeps this hash"}
 	case s.role == TokenSecret:
-		return fate{Expiring, "", "its hash is not in use: secret cleanup sets it to expire in 2 h when it next runs"}
+		return secretOutcome{Expiring, "", "its hash is not in use: secret cleanup sets it to expire in 2 h when it next runs"}
 	}
-	return fate{Deleted, "", "its hash is not in use: secret cleanup deletes it when it next runs"}
+	return secretOutcome{Deleted, "", "its hash is not in use: secret cleanup deletes it when it next runs"}
 }
 
-// accepted reports whether the hash is one that the operator recognises: the
-// wanted one, in dual-hash generations also the completed and deployed ones.
-func accepted(s slot, w *possibility) bool {
-	if s.of(w.currentHash()) {
+// hasRecognizedHash reports whether the Secret has the current hash or, for operators with a rollout
+// hash, the completed or deployed one.
+func hasRecognizedHash(s secretRef, w *possibleWorld) bool {
+	if s.hasHash(w.currentHash()) {
 		return true
 	}
 
-	recorded := s.of(w.completedHash()) || s.of(w.deployedHash())
-	return recorded && w.dualHash()
+	recorded := s.hasHash(w.completedHash()) || s.hasHash(w.deployedHash())
+	return recorded && w.hasRolloutHash()
 }
 
-// inUse reports whether the workload, a revision with replicas or a machine
-// names the secret; a token counts for machines that have not joined yet.
-func (j judge) inUse(s slot) bool {
-	name := SecretName(UserDataSecret, j.Name, s.hash)
-	for _, m := range j.Machines {
+// isReferenced reports whether a Machine, or a MachineSet with replicas, needs the Secret. A Machine
+// needs the token only until it has joined.
+func (sp secretPredictor) isReferenced(s secretRef) bool {
+	name := SecretName(UserDataSecret, sp.Name, s.hash)
+	for _, m := range sp.Machines {
 		needsIt := s.role == UserDataSecret || m.Node == ""
 		if m.Reference == name && needsIt {
 			return true
 		}
 	}
-	return slices.ContainsFunc(j.Revisions, func(r *Workload) bool { return r.Reference == name && r.inUse() })
+	return slices.ContainsFunc(sp.Revisions, func(r *Workload) bool { return r.Reference == name && r.hasReplicas() })
 }
 
-// inUse reports whether a revision has or wants replicas.
-func (w *Workload) inUse() bool {
+// hasReplicas reports whether a MachineSet has or wants replicas.
+func (w *Workload) hasReplicas() bool {
 	positive := func(n *int) bool { return n != nil && *n > 0 }
 	return positive(w.Counters.Desired) || positive(w.Counters.Total)
 }

@@ -7,16 +7,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// readRollout judges the progress of the workload.
+// readRollout returns the progress of the pool's workload (its MachineDeployment, or the MachineSet of
+// an InPlace pool).
 func readRollout(p *Pool) Rollout {
 	r := Rollout{Active: Unknown, Complete: Unknown}
 	if p.Workload == nil {
-		return withoutWorkload(p, r)
+		return rolloutWithoutWorkload(p, r)
 	}
 
 	c := p.Workload.Counters
 	if conditions.KubeletsDiffer(p.Workload.Object) {
-		c.Updated = p.updatedByTemplate()
+		c.Updated = p.countUpdatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}
 
@@ -34,20 +35,21 @@ func readRollout(p *Pool) Rollout {
 		r.Complete, r.Because = replaceComplete(c)
 	}
 
-	r.Active = active(p, r)
+	r.Active = isRolloutActive(p, r)
 	return r
 }
 
-// updatedByTemplate counts the machines that were made from the workload's template. Cluster API's
-// own counter stays 0 from v1.14, which compares their kubelets with the version of OpenShift.
-func (p *Pool) updatedByTemplate() *int {
+// countUpdatedByTemplate counts the machines that were created from the workload's template. Cluster
+// API's own counter stays 0 from v1.14 on, because it compares the kubelet's version with that of
+// OpenShift.
+func (p *Pool) countUpdatedByTemplate() *int {
 	w := p.Workload
 	all := 0
 	current := 0
 	for _, set := range p.Revisions {
 		if n := set.Counters.Total; n != nil {
 			all += *n
-			if set.matches(w) && set.Version == w.Version {
+			if set.hasSameTemplate(w) && set.Version == w.Version {
 				current += *n
 			}
 		}
@@ -57,18 +59,18 @@ func (p *Pool) updatedByTemplate() *int {
 		return &current
 	}
 
-	// The older counter goes by the template too.
+	// The input lacks some MachineSets, so use the v1beta1 counter, which also compares templates.
 	status := w.Object.Get("status")
 	return cmp.Or(status.Get("deprecated", "v1beta1", "updatedReplicas").Count(), status.Get("updatedReplicas").Count())
 }
 
-func withoutWorkload(p *Pool, r Rollout) Rollout {
+func rolloutWithoutWorkload(p *Pool, r Rollout) Rollout {
 	switch {
 	case !p.Automated:
 		r.Active = No
 		r.Complete = Yes
 		r.Because = "platform " + p.Platform + " has no machines to replace"
-	case p.Has.Workload:
+	case p.Has.Workload: // the input has all workloads, so this one does not exist
 		r.Active = No
 		r.Complete = No
 		r.Because = p.WorkloadName() + " does not exist"
@@ -78,10 +80,9 @@ func withoutWorkload(p *Pool, r Rollout) Rollout {
 	return r
 }
 
-// active tells whether machines are being replaced or updated. A workload that
-// is incomplete only because it scales or a node is not available, with every
-// machine at the completed target, is not rolling.
-func active(p *Pool, r Rollout) Answer {
+// isRolloutActive returns whether machines are being replaced or updated. A workload that only scales
+// or lacks an available node is incomplete, but not rolling.
+func isRolloutActive(p *Pool, r Rollout) Answer {
 	switch r.Complete {
 	case Yes:
 		return No
@@ -90,8 +91,8 @@ func active(p *Pool, r Rollout) Answer {
 	}
 
 	h := p.Hashes
-	settled := h.deployedCompleted() && h.InProgress.Absent()
-	if p.UpgradeType == "InPlace" || !settled {
+	targetCompleted := h.deployedIsCompleted() && h.InProgress.Absent()
+	if p.UpgradeType == "InPlace" || !targetCompleted {
 		return Yes
 	}
 	return AnswerOf(!r.allUpdated())
@@ -105,17 +106,17 @@ func (r Rollout) allUpdated() bool {
 	return *r.Updated == *r.Total
 }
 
-// rollsByConditions fills in that a pool is rolling where the workload is missing from the
-// input, but the operator reports an update. It runs after the state is decided, because the
-// conditions do not say whether the workload has been written yet.
-func (p *Pool) rollsByConditions() {
-	if p.Rollout.Active != Unknown || p.held() {
+// inferRolloutFromConditions marks the rollout as active if the workload does not show its progress but
+// the operator reports an update. It must run after the state is decided, because conditions do not say
+// whether the workload has been written yet.
+func (p *Pool) inferRolloutFromConditions() {
+	if p.Rollout.Active != Unknown || p.isPausedOrBlocked() {
 		return
 	}
 	if !p.Hashes.Completed.Set() {
 		return
 	}
-	if c, _ := p.Current(UpdatingTemplate); c.True() || updateRuns(p) {
+	if c, _ := p.Current(UpdatingTemplate); c.True() || conditionsShowUpdate(p) {
 		p.Rollout.Active = Yes
 	}
 
@@ -125,9 +126,9 @@ func (p *Pool) rollsByConditions() {
 	}
 }
 
-// replaceComplete is the operator's formula for a MachineDeployment: every
-// replica counter equals the wanted number and the status is of the present
-// generation. v1beta1 objects with the native counters must agree in both.
+// replaceComplete is the operator's completion test for a MachineDeployment: its status is current, and
+// every replica counter equals spec.replicas. That includes the native counters (status.v1beta2) of a
+// v1beta1 object. It also returns the reason.
 func replaceComplete(c Counters) (Answer, string) {
 	if c.Observed < c.Generation {
 		return No, fmt.Sprintf("its status is for generation %d, but its spec is at %d", c.Observed, c.Generation)
@@ -165,8 +166,8 @@ func compareCounters(desired *int, counters []counter) (Answer, string) {
 	return Yes, fmt.Sprintf("all counters equal the desired %d", *desired)
 }
 
-// inPlaceComplete compares the two annotations of an in-place MachineSet. Both
-// absent counts as complete.
+// inPlaceComplete compares the target and the reached hash of an in-place MachineSet. If both are
+// absent, it is complete.
 func inPlaceComplete(w *Workload) (Answer, string) {
 	target, _ := w.Object.Annotation(AnnotationInPlaceTarget)
 	current, _ := w.Object.Annotation(AnnotationCompleted)

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Route is one way through the state machine that the evidence admits.
+// Route is a path through the operator's state machine that fits the evidence.
 type Route struct {
 	// Path has the questions asked, in order, with their answers.
 	Path []Asked
@@ -15,12 +15,13 @@ type Route struct {
 	State State
 }
 
-// routes lists the different ways that the worlds take, in the order of their
-// answers. A pool whose state is certain can still have several.
-func routes(possible []*possibility) []Route {
+// distinctRoutes returns the different routes of the possible worlds (values of the operator's unknown
+// inputs), ordered by their answers. Several routes can end in the same state.
+func distinctRoutes(possible []*possibleWorld) []Route {
 	found := map[uint32]Route{}
 	questions := Questions()
 	for _, w := range possible {
+		// The key has two bits for each question: 0 if it is not asked, 1 for no and 2 for yes.
 		var key uint32
 		secretState(&w.World, w.Decision.Outdated, func(q Question, yes bool) bool {
 			bit := uint32(1)
@@ -37,13 +38,13 @@ func routes(possible []*possibility) []Route {
 	return lists.Map(slices.Sorted(maps.Keys(found)), func(key uint32) Route { return found[key] })
 }
 
-// likelihood orders candidates: a pool whose deployed payload has completed is
-// most often quiet, one whose deployed payload has not is most often rolling.
-func likelihood(p *Pool) []State {
+// statesByLikelihood returns all states, the most likely first. A pool whose deployed payload has
+// completed is usually idle; any other is usually rolling.
+func statesByLikelihood(p *Pool) []State {
 	h := p.Hashes
 	rolling := h.Completed.Known && h.deployedAhead()
 	if !h.Deployed.Known {
-		rolling = updateRuns(p)
+		rolling = conditionsShowUpdate(p)
 	}
 
 	if rolling {
@@ -59,9 +60,9 @@ func likelihood(p *Pool) []State {
 	}
 }
 
-// candidates lists the states of all worlds, most likely first.
-func candidates(p *Pool, possible []*possibility) []State {
-	return lists.Filter(likelihood(p), func(s State) bool {
-		return slices.ContainsFunc(possible, func(w *possibility) bool { return w.State == s })
+// candidateStates lists the states of all worlds, most likely first.
+func candidateStates(p *Pool, possible []*possibleWorld) []State {
+	return lists.Filter(statesByLikelihood(p), func(s State) bool {
+		return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return w.State == s })
 	})
 }

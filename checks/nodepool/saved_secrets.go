@@ -6,25 +6,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// `kubectl get -o yaml` saves a List, which does not say whether it has the whole namespace or
-// a selection. So it never proves that a Secret is missing, but it does tell about the state.
+// This file draws conclusions from Secrets that were saved with `kubectl get -o yaml`. Such a List does
+// not say whether it has the whole namespace or a selection, so it never proves that a Secret is missing.
 
-// savedWithNamespace reports whether the pool's Secrets are in one List with Secrets of their
-// namespace that have nothing to do with any pool, which shows that they were not picked by name.
-// A List without the deployed payload is a selection, whatever else it has.
-func (p *Pool) savedWithNamespace() bool {
+// savedWithWholeNamespace reports whether the pool's Secrets are in one List with Secrets that are
+// unrelated to any pool, which shows that they were not picked by name. A List that lacks the deployed
+// payload's Secrets always counts as a selection.
+func (p *Pool) savedWithWholeNamespace() bool {
 	if !p.hasDeployedSecrets() || len(p.Unread) > 0 {
 		return false
 	}
 
-	list := p.Secrets[0].Object.Origin
-	elsewhere := slices.ContainsFunc(p.Secrets, func(s *Secret) bool { return s.Object.Origin != list })
-	if list.File == "" || elsewhere {
+	origin := p.Secrets[0].Object.Origin
+	elsewhere := slices.ContainsFunc(p.Secrets, func(s *Secret) bool { return s.Object.Origin != origin })
+	if origin.File == "" || elsewhere {
 		return false
 	}
 
 	return slices.ContainsFunc(p.Snapshot.List(SecretKind, p.ControlPlaneNamespace), func(o *model.Object) bool {
-		return o.Origin == list && unrelatedToPools(o)
+		return o.Origin == origin && unrelatedToPools(o)
 	})
 }
 
@@ -38,22 +38,24 @@ func (p *Pool) hasDeployedSecrets() bool {
 	return true
 }
 
-// unrelatedToPools reports whether a Secret from a cluster is neither a payload nor its pull secret.
+// unrelatedToPools reports whether a Secret from a cluster is neither a token, user-data nor the pull
+// secret.
 func unrelatedToPools(secret *model.Object) bool {
 	if secret.Rendered() || secret.Name == "pull-secret" {
 		return false
 	}
-	_, boots := newSecret(secret, "")
-	return !boots
+	_, isPayloadSecret := newSecret(secret, "")
+	return !isPayloadSecret
 }
 
-// hasAllTokens reports whether the newest token of the input can be taken for the pool's newest.
-func (p *Pool) hasAllTokens() bool { return p.Has.Secrets || p.savedWithNamespace() }
+// hasAllTokens reports whether the input is taken to have all token Secrets of the pool.
+func (p *Pool) hasAllTokens() bool { return p.Has.Secrets || p.savedWithWholeNamespace() }
 
-// selectionConstraints are what some of the Secrets prove during an update, whatever the others are.
-func selectionConstraints(p *Pool) []constraint {
+// partialSecretConstraints returns what an incomplete set of Secrets proves during an update about the
+// effective payload, which is the one whose Secrets the operator maintains.
+func partialSecretConstraints(p *Pool) []constraint {
 	var out []constraint
-	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.Marked {
+	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.Marked { // it has an expiry
 		out = append(out, completedIsRetired(token))
 	}
 	if token, ok := p.successorOfDeployed(); ok {
@@ -62,17 +64,19 @@ func selectionConstraints(p *Pool) []constraint {
 	return out
 }
 
-// completedIsRetired holds because a return to the completed payload removes the expiry of its token.
+// completedIsRetired concludes from an expiring token that the completed payload is not the effective
+// one. A return to that payload would have removed the expiry.
 func completedIsRetired(token *Secret) constraint {
 	return constraint{
 		source: "token secret " + token.Name + " has an expiry annotation",
-		about:  []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool { return !w.deployedAhead() || outcome(w).Effective != token.Hash },
+		inputs: []string{"H"}, kind: circumstantial,
+		allows: func(w *World) bool { return !w.deployedAhead() || decideWithoutPath(w).Effective != token.Hash },
 	}
 }
 
-// successorOfDeployed finds a live token that was selected after the deployed one. That takes both
-// Secrets of the deployed payload, and a janitor that marks the tokens of abandoned payloads.
+// successorOfDeployed returns an unexpiring token that the operator selected after the deployed one. It
+// needs both Secrets of the deployed payload, and secret cleanup that expires the tokens of abandoned
+// payloads.
 func (p *Pool) successorOfDeployed() (*Secret, bool) {
 	if !p.hasDeployedSecrets() {
 		return nil, false
@@ -85,15 +89,16 @@ func (p *Pool) successorOfDeployed() (*Secret, bool) {
 	return newest, newest.Hash != p.Hashes.Deployed.Value
 }
 
+// deployedIsSuperseded concludes from a newer token that the deployed payload is not the effective one.
 func deployedIsSuperseded(successor *Secret) constraint {
 	return constraint{
 		source: "token secret " + successor.Name + " is newer than the deployed one",
-		about:  []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool {
-			if !w.dualHash() || !w.deployedAhead() {
+		inputs: []string{"H"}, kind: circumstantial,
+		allows: func(w *World) bool {
+			if !w.hasRolloutHash() || !w.deployedAhead() {
 				return true
 			}
-			return outcome(w).Effective != w.deployedHash()
+			return decideWithoutPath(w).Effective != w.deployedHash()
 		},
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// SecretRole tells the two secrets of a payload apart.
+// SecretRole distinguishes the two Secrets of an ignition payload.
 type SecretRole string
 
 // The roles.
@@ -17,7 +17,6 @@ const (
 	UserDataSecret SecretRole = "userData"
 )
 
-// prefix of the names of the role.
 func (r SecretRole) prefix() string {
 	if r == TokenSecret {
 		return "token-"
@@ -25,12 +24,12 @@ func (r SecretRole) prefix() string {
 	return "user-data-"
 }
 
-// SecretName is the name of a pool's secret. The operator shortens nothing.
+// SecretName returns the name of a pool's Secret. The operator never truncates it.
 func SecretName(role SecretRole, pool, hash string) string { return role.prefix() + pool + "-" + hash }
 
-// referenceHash extracts the deployed hash from a bootstrap reference as the
-// dual-hash operator does: at least four segments between dashes, the last one
-// counts, whatever it is. Other names give "".
+// referenceHash returns the payload hash in the name of a bootstrap Secret. Like the operator, it takes
+// the last of at least four dash-separated segments without validating it, and returns "" for shorter
+// names.
 func referenceHash(name string) string {
 	parts := strings.Split(name, "-")
 	if len(parts) < 4 {
@@ -44,21 +43,21 @@ type Secret struct {
 	Object *model.Object
 	Name   string
 	Role   SecretRole
-	// Hash is the one in the name, "" when the name is not exactly the
-	// pool's prefix and 8 lower-case hexadecimal digits.
+	// Hash is the payload hash in the name. It is empty unless the name is the pool's prefix followed
+	// by 8 lower-case hexadecimal digits.
 	Hash string
 	// Created is the creation time, zero when unknown.
 	Created time.Time
-	// Rotated is when the token was made last, zero when not recorded.
+	// Rotated is when the token was last generated, or zero.
 	Rotated time.Time
-	// Marked tells that the token carries an expiry; Expires is its time, zero
-	// when it cannot be read, which counts as over.
+	// Marked is true if the token has an expiry annotation. Expires is its time; it is zero if the
+	// annotation is unreadable, which counts as expired.
 	Marked  bool
 	Expires time.Time
 }
 
-// newSecret reads a secret of a pool; ok is false for names that are none of
-// the pool's business, such as copies that infrastructure providers make.
+// newSecret reads a token or user-data Secret. It returns false for other Secrets, such as the copies
+// that infrastructure providers make.
 func newSecret(o *model.Object, pool string) (*Secret, bool) {
 	s := &Secret{Object: o, Name: o.Name, Created: o.Find("metadata", "creationTimestamp").Time()}
 	switch {
@@ -81,13 +80,11 @@ func newSecret(o *model.Object, pool string) (*Secret, bool) {
 	return s, true
 }
 
-// isToken reports whether this is the token of a payload.
 func (s *Secret) isToken() bool { return s.Role == TokenSecret && s.Hash != "" }
 
-// liveToken reports whether this is a token that is not set to expire.
-func (s *Secret) liveToken() bool { return s.isToken() && !s.Marked }
+func (s *Secret) isUnexpiringToken() bool { return s.isToken() && !s.Marked }
 
-// Expired reports whether the mark's time is over.
+// Expired reports whether the token's expiry time has been reached.
 func (s *Secret) Expired(now time.Time) bool { return s.Marked && !now.Before(s.Expires) }
 
 // Data returns the decoded value of a key and whether it is readable: not

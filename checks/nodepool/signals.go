@@ -1,18 +1,21 @@
 package nodepool
 
-// These are the comparisons by which the operator decides, under its own names where it has any.
+// This file names the comparisons by which the HyperShift operator decides what to roll out, using the
+// operator's own names where it has any. V, DV and S are the requested, deployed and completed release.
+// R and Rw are the current rollout hash with and without the version.
 
-// currentHash is the operator's Hash(): that of the payload which it would make now.
+// currentHash is the operator's Hash(): the hash of the ignition payload that it would generate now.
 func (w *World) currentHash() string { return w.H }
 
-// deployedHash ends the name of the user data that the workload references.
+// deployedHash is the hash of the payload that the workload (MachineDeployment or MachineSet)
+// references.
 func (w *World) deployedHash() string { return w.D }
 
-// completedHash is that of the last rollout which reached every node.
+// completedHash is the hash of the last payload that reached every node.
 func (w *World) completedHash() string { return w.C }
 
-// dualHash reports whether the operator has a rollout hash beside the full one.
-func (w *World) dualHash() bool { return w.Generation != GenerationA }
+// hasRolloutHash reports whether the operator keeps a second hash that covers only what users request.
+func (w *World) hasRolloutHash() bool { return w.Generation != GenerationA }
 
 // deployedDiffers reports whether a payload other than the current one is deployed.
 func (w *World) deployedDiffers() bool {
@@ -21,18 +24,18 @@ func (w *World) deployedDiffers() bool {
 
 // completedDiffers reports whether a payload other than the current one has completed.
 func (w *World) completedDiffers() bool {
-	return w.completedHash() != "" && !w.currentCompleted()
+	return w.completedHash() != "" && !w.currentIsCompleted()
 }
 
-func (w *World) currentCompleted() bool { return w.currentHash() == w.completedHash() }
+func (w *World) currentIsCompleted() bool { return w.currentHash() == w.completedHash() }
 
-func (w *World) currentDeployed() bool { return w.currentHash() == w.deployedHash() }
+func (w *World) currentIsDeployed() bool { return w.currentHash() == w.deployedHash() }
 
-// deployedAhead reports whether the workload has left the completed payload.
+// deployedAhead reports whether the deployed payload is not the completed one.
 func (w *World) deployedAhead() bool { return w.deployedHash() != w.completedHash() }
 
-// deployedCompleted reports whether a payload is deployed, and has completed.
-func (w *World) deployedCompleted() bool { return w.deployedHash() != "" && !w.deployedAhead() }
+// deployedIsCompleted reports whether a payload is deployed, and has completed.
+func (w *World) deployedIsCompleted() bool { return w.deployedHash() != "" && !w.deployedAhead() }
 
 // versionPending reports whether the requested release is not the one in status.version.
 func (w *World) versionPending() bool { return w.V != w.S }
@@ -45,34 +48,35 @@ func (w *World) deployedVersionDiffers() bool { return w.DV != "" && w.versionCh
 
 func (w *World) rolloutInProgress() bool { return w.deployedAhead() || w.versionPending() }
 
-// migrating reports whether an operator with a rollout hash has yet to record the pool's baseline.
-func (w *World) migrating() bool { return w.dualHash() && w.Baseline == "" }
+// awaitsFirstBaseline reports whether the operator has yet to record the pool's first baseline (completed rollout
+// hash).
+func (w *World) awaitsFirstBaseline() bool { return w.hasRolloutHash() && w.Baseline == "" }
 
-// rolloutConfigChanged reports whether the requested configuration has left the baseline.
+// rolloutConfigChanged reports whether the requested configuration differs from the baseline.
 func (w *World) rolloutConfigChanged() bool { return w.Baseline != "" && w.Rw != w.Baseline }
 
-// updating reports whether UpdatingVersion or UpdatingConfig is True.
-func (w *World) updating() bool { return w.versionPending() || w.rolloutConfigChanged() }
+// isUpdating reports whether UpdatingVersion or UpdatingConfig is True.
+func (w *World) isUpdating() bool { return w.versionPending() || w.rolloutConfigChanged() }
 
-// request is the operator's inProgress: the rollout hash for which the last rollout was started.
+// recordedRequest is the operator's inProgress: the rollout hash for which the last rollout was started.
 // Generation C trusts the workload first, so that a lost patch of the pool does not matter.
-func (w *World) request() string {
+func (w *World) recordedRequest() string {
 	if w.Generation == GenerationC && w.Target != "" {
 		return w.Target
 	}
 	return w.InProgress
 }
 
-func (w *World) requestRecorded() bool { return w.request() != "" }
+func (w *World) requestRecorded() bool { return w.recordedRequest() != "" }
 
 // requestChanged is the operator's revertPending: the spec no longer gives the recorded rollout hash.
-func (w *World) requestChanged() bool { return w.requestRecorded() && w.R != w.request() }
+func (w *World) requestChanged() bool { return w.requestRecorded() && w.R != w.recordedRequest() }
 
-// cleanupOutdated reports whether a reconcile retires the Secrets of the completed payload. During
-// migration it spares them while the workload references them.
+// cleanupOutdated reports whether a reconcile retires the Secrets of the completed payload. Until the
+// pool has a baseline, it spares them while the workload references them.
 func (w *World) cleanupOutdated(outdated bool) bool {
 	if !outdated || w.completedHash() == "" {
 		return false
 	}
-	return !w.migrating() || w.deployedAhead()
+	return !w.awaitsFirstBaseline() || w.deployedAhead()
 }

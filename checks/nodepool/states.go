@@ -6,11 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// State says which payload's Secrets the operator maintains, and why. Every reconcile
-// decides it anew; the previous state is no input.
+// State says which ignition payload's Secrets the operator maintains, and why. Every reconcile decides
+// it anew, from three payloads: the current one (which the operator would generate now), the deployed
+// one (which the pool's MachineDeployment or MachineSet references), and the completed one (which last
+// reached all nodes).
 type State string
 
-// The seven states of an operator with a rollout hash (generations B and C).
+// The seven states of an operator with a rollout hash (generations B and C). That hash covers only what
+// users request, and omits the management-side content that the operator adds.
 const (
 	// Steady means that no change is requested, and that no recorded payload differs from the current one.
 	Steady State = "Steady"
@@ -50,13 +53,13 @@ func JoinStates(states []State) string {
 	return strings.Join(lists.Map(states, func(s State) string { return string(s) }), ", ")
 }
 
-// recorder notes the answer to a question for the report, and returns it unchanged.
+// recorder records the answer to a question for the report, and returns it unchanged.
 type recorder func(q Question, yes bool) bool
 
-// secretState is the choice that the operator makes in resolveEffectiveHash. Outdated is
-// the result of isOutdated: the user has requested a change that has not completed.
+// secretState mirrors the operator's resolveEffectiveHash. outdated is true if a requested change has
+// not completed.
 func secretState(w *World, outdated bool, ask recorder) State {
-	if !w.dualHash() {
+	if !w.hasRolloutHash() {
 		return singleHashState(w, outdated, ask)
 	}
 	if ask(AskOutdated, outdated) {

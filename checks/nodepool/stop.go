@@ -6,9 +6,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
-// findSilentStop looks for a mistake that fails every reconcile, and that no condition would show.
+// findSilentStop looks for a stop (a mistake that fails every reconcile at some step) that sets no
+// condition.
 func (p *Pool) findSilentStop() reconcile.Stop {
-	if p.Deleting() || unread(p.Object) {
+	if p.Deleting() || hasDuplicateKeys(p.Object) {
 		return reconcile.Stop{}
 	}
 
@@ -32,7 +33,7 @@ func (p *Pool) lastStop() reconcile.Step {
 	return step
 }
 
-// nextStop is where the next reconcile ends, with the reason as a clause.
+// nextStop returns the earliest step at which the next reconcile stops, and why.
 func (p *Pool) nextStop() reconcile.Stop {
 	stops := []reconcile.Stop{p.silentStop}
 	if b, _ := p.Blocked(); b.Holds() {
@@ -51,8 +52,9 @@ func (p *Pool) nextStop() reconcile.Stop {
 	return first
 }
 
-// held reports whether a pause or a failure has kept the last reconcile from writing the workload.
-func (p *Pool) held() bool { return p.Paused() || p.lastStop() != reconcile.None }
+// isPausedOrBlocked reports whether a pause or a failure kept the last reconcile from writing the
+// workload.
+func (p *Pool) isPausedOrBlocked() bool { return p.Paused() || p.lastStop() != reconcile.None }
 
 func (p *Pool) silentStopFault() health.Fault {
 	message := p.silentStop.Message + ", so every reconcile fails"

@@ -7,206 +7,208 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
-// fate is a verdict in one world.
-type fate struct {
+// secretOutcome is what happens to a Secret in one possible world (one combination of values for the
+// operator's unknown inputs).
+type secretOutcome struct {
 	Fate
-	at, because string
+	expiresAt, because string
 }
 
-// joinVerdicts judges every secret in every world and keeps what they agree on.
-func joinVerdicts(p *Pool, possible []*possibility) []Verdict {
-	j := newJudge(p)
+// predictSecrets predicts what happens to each token and user-data Secret of a pool.
+func predictSecrets(p *Pool, possible []*possibleWorld) []Verdict {
+	sp := newSecretPredictor(p)
 	out := []Verdict{}
-	for _, s := range slots(p, possible) {
-		out = append(out, j.join(s, possible))
+	for _, s := range secretsToPredict(p, possible) {
+		out = append(out, sp.verdict(s, possible))
 	}
 	return out
 }
 
-// judge knows the pool that verdicts are about.
-type judge struct {
+// secretPredictor predicts what happens to a pool's Secrets. Three payload hashes matter: the effective
+// one (whose Secrets the operator maintains), the deployed one (which the workload references) and the
+// completed one (which last reached all nodes).
+type secretPredictor struct {
 	*Pool
+	// stop is the step at which the next reconcile ends.
 	stop reconcile.Stop
 }
 
-func newJudge(p *Pool) judge { return judge{Pool: p, stop: p.nextStop()} }
+func newSecretPredictor(p *Pool) secretPredictor { return secretPredictor{Pool: p, stop: p.nextStop()} }
 
-func (j judge) join(s slot, possible []*possibility) Verdict {
+// verdict merges a Secret's outcomes in all possible worlds. If they differ, it lists each as a
+// possibility.
+func (sp secretPredictor) verdict(s secretRef, possible []*possibleWorld) Verdict {
 	v := Verdict{Name: s.name, Role: s.role, Hash: s.hash, Observed: s.observed != nil}
-	var fates []fate
+	var outcomes []secretOutcome
 	for _, w := range possible {
-		if f := j.fate(s, w); !slices.Contains(fates, f) {
-			fates = append(fates, f)
+		if outcome := sp.outcome(s, w); !slices.Contains(outcomes, outcome) {
+			outcomes = append(outcomes, outcome)
 		}
 	}
 
-	same := !slices.ContainsFunc(fates, func(f fate) bool { return f.Fate != fates[0].Fate })
-	if v.Fate = UnknownFate; same {
-		v.Fate = fates[0].Fate
-		v.At = fates[0].at
+	same := !slices.ContainsFunc(outcomes, func(outcome secretOutcome) bool { return outcome.Fate != outcomes[0].Fate })
+	v.Fate = UnknownFate
+	if same {
+		v.Fate = outcomes[0].Fate
+		v.At = outcomes[0].expiresAt
 	}
 
-	for _, f := range fates {
-		text := f.because
+	for _, outcome := range outcomes {
+		text := outcome.because
 		if !same {
-			text = "possibly " + string(f.Fate) + ": " + text
+			text = "possibly " + string(outcome.Fate) + ": " + text
 		}
 		if !slices.Contains(v.Because, text) {
 			v.Because = append(v.Because, text)
 		}
 	}
 
-	v.Because = append(v.Because, j.remarks(s)...)
+	v.Because = append(v.Because, sp.remarks(s)...)
 	return v
 }
 
-// remarks apply to a verdict whatever the world.
-func (j judge) remarks(s slot) []string {
+// remarks returns the reasons that apply in every world.
+func (sp secretPredictor) remarks(s secretRef) []string {
 	var out []string
-	if s.observed == nil && !j.Has.Secrets {
-		out = append(out, "expected, not observed: the input does not contain all secrets of "+j.ControlPlaneNamespace)
+	if s.observed == nil && !sp.Has.Secrets {
+		out = append(out, "expected, not observed: the input does not contain all secrets of "+sp.ControlPlaneNamespace)
 	}
-	if j.Paused() {
+	if sp.Paused() {
 		out = append(out, "the pool is paused: only secret cleanup runs until it is unpaused")
 	}
 	return out
 }
 
-// fate judges one secret in one world, by the order in which the operator
-// works: maintenance of the effective hash, clean-up of the completed one, the
-// janitor. An expiry mark stays on everything but the effective token.
-func (j judge) fate(s slot, w *possibility) fate {
+// outcome follows the order in which the operator works: it maintains the effective Secrets, then
+// retires the completed ones, and leaves the rest to secret cleanup (the janitor). An expiry annotation
+// is removed only from the effective token.
+func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case !j.stop.Step.WritesSecrets():
-		return j.unmaintained(s, w)
-	case s.name == SecretName(s.role, j.Name, w.Effective):
-		return j.effective(s, w)
+	case !sp.stop.Step.WritesSecrets():
+		return sp.outcomeWhileStopped(s, w)
+	case s.name == SecretName(s.role, sp.Name, w.Effective):
+		return sp.outcomeOfEffective(s, w)
 	case s.observed == nil:
-		return j.absent(s, w)
-	case j.cleansUp(s, w):
-		if f, done := j.cleanup(s); done {
-			return f
+		return sp.outcomeIfAbsent(s, w)
+	case sp.isRetiredByReconcile(s, w):
+		if outcome, removed := sp.outcomeOfRetired(s); removed {
+			return outcome
 		}
 	}
 
 	if s.observed.Marked {
-		return j.marked(s)
+		return sp.outcomeOfExpiringToken(s)
 	}
 	if !w.Janitor {
-		return j.unattended(s, w)
+		return sp.outcomeWithoutJanitor(s, w)
 	}
-	return j.janitor(s, w)
+	return sp.outcomeWithJanitor(s, w)
 }
 
-// unmaintained is the fate while reconciles end before they touch a secret. Only the janitor
-// and the ignition server still act.
-func (j judge) unmaintained(s slot, w *possibility) fate {
+// outcomeWhileStopped applies while reconciles stop before they write Secrets. Only the janitor and the
+// ignition server still act.
+func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case s.observed == nil:
-		if f, known := j.notWritten(s, w); known {
-			return f
+		if outcome, known := sp.outcomeIfAbsentWhileStopped(s, w); known {
+			return outcome
 		}
 	case s.observed.Marked:
-		return j.marked(s)
+		return sp.outcomeOfExpiringToken(s)
 	}
 
 	switch {
-	case j.stop.Step.StopsJanitor():
-		return fate{Kept, "", "it is neither refreshed nor cleaned up while " + j.stop.Message}
-	case j.silentStop.Step.StopsJanitor(): // the janitor skips the step at which reconciles end
-		return fate{Kept, "", "it is neither refreshed nor cleaned up while " + j.silentStop.Message}
+	case sp.stop.Step.StopsJanitor():
+		return secretOutcome{Kept, "", "it is neither refreshed nor cleaned up while " + sp.stop.Message}
+	case sp.silentStop.Step.StopsJanitor(): // a later mistake, which only the janitor reaches
+		return secretOutcome{Kept, "", "it is neither refreshed nor cleaned up while " + sp.silentStop.Message}
 	case !w.Janitor:
-		return j.unattended(s, w)
+		return sp.outcomeWithoutJanitor(s, w)
 	}
-	return j.janitor(s, w)
+	return sp.outcomeWithJanitor(s, w)
 }
 
-// notWritten is the fate of an unmaintained secret that the input lacks. It is not known for
-// one that is expected to exist.
-func (j judge) notWritten(s slot, w *possibility) (f fate, known bool) {
-	deployed := s.of(w.deployedHash())
+// outcomeIfAbsentWhileStopped handles a Secret that the input lacks. It returns false if the Secret is
+// expected to exist all the same.
+func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) (outcome secretOutcome, known bool) {
+	deployed := s.hasHash(w.deployedHash())
 	switch {
-	case deployed && !j.Has.Secrets:
-		return fate{}, false
-	case s.of(w.completedHash()) && !j.Has.Secrets:
-		return j.absent(s, w), true
-	case deployed, s.of(w.Effective):
-		return fate{Missing, "", "it is needed, but is not created while " + j.stop.Message}, true
+	case deployed && !sp.Has.Secrets:
+		return secretOutcome{}, false
+	case s.hasHash(w.completedHash()) && !sp.Has.Secrets:
+		return sp.outcomeIfAbsent(s, w), true
+	case deployed, s.hasHash(w.Effective):
+		return secretOutcome{Missing, "", "it is needed, but is not created while " + sp.stop.Message}, true
 	}
-	return j.absent(s, w), true
+	return sp.outcomeIfAbsent(s, w), true
 }
 
-// effective secrets are made and kept up to date by every pass.
-func (j judge) effective(s slot, w *possibility) fate {
+func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case s.observed != nil && s.observed.Marked:
-		return fate{Kept, "", "it belongs to the effective hash: the next reconcile removes the expiry annotation"}
+		return secretOutcome{Kept, "", "it belongs to the effective hash: the next reconcile removes the expiry annotation"}
 	case s.observed != nil:
-		return fate{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
-	case j.Has.Secrets:
-		return fate{Created, "", "it belongs to the effective hash and does not exist yet: the next reconcile creates it"}
+		return secretOutcome{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
+	case sp.Has.Secrets:
+		return secretOutcome{Created, "", "it belongs to the effective hash and does not exist yet: the next reconcile creates it"}
 	case w.Effective == w.deployedHash(), w.Effective == w.completedHash():
-		return fate{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
+		return secretOutcome{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
 	}
-	return fate{Created, "", "it belongs to the effective hash: the next reconcile creates it if it is missing"}
+	return secretOutcome{Created, "", "it belongs to the effective hash: the next reconcile creates it if it is missing"}
 }
 
-// absent secrets belong to the deployed or the completed hash. In a complete
-// list the workload's ones are missing and the completed ones are gone; else
-// the verdict is an expectation.
-func (j judge) absent(s slot, w *possibility) fate {
-	ofWorkload := s.of(w.deployedHash())
-	ofCompletion := s.of(w.completedHash())
+// outcomeIfAbsent handles a Secret of the deployed or completed hash that the input lacks. Unless the
+// input has all Secrets, it assumes that the Secret exists.
+func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
+	ofWorkload := s.hasHash(w.deployedHash())
+	ofCompletion := s.hasHash(w.completedHash())
 
 	switch {
-	case j.Has.Secrets && ofWorkload:
-		return fate{Missing, "", "the workload references this hash, but the secret does not exist and the effective hash differs"}
-	case j.Has.Secrets && ofCompletion:
-		return fate{Deleted, "", "it belongs to the completed hash and was already deleted"}
-	case j.cleansUp(s, w):
-		if f, done := j.cleanup(s); done {
-			return f
+	case sp.Has.Secrets && ofWorkload:
+		return secretOutcome{Missing, "", "the workload references this hash, but the secret does not exist and the effective hash differs"}
+	case sp.Has.Secrets && ofCompletion:
+		return secretOutcome{Deleted, "", "it belongs to the completed hash and was already deleted"}
+	case sp.isRetiredByReconcile(s, w):
+		if outcome, removed := sp.outcomeOfRetired(s); removed {
+			return outcome
 		}
-		return fate{Kept, "", "this platform keeps user-data of the completed hash while machines may use it"}
+		return secretOutcome{Kept, "", "this platform keeps user-data of the completed hash while machines may use it"}
 	case ofWorkload:
-		return j.deployed(w)
-	case ofCompletion && w.dualHash():
-		return fate{Kept, "", "secret cleanup keeps the completed hash"}
+		return sp.outcomeOfDeployed(w)
+	case ofCompletion && w.hasRolloutHash():
+		return secretOutcome{Kept, "", "secret cleanup keeps the completed hash"}
 	}
-	return fate{UnknownFate, "", "nothing requires it"}
+	return secretOutcome{UnknownFate, "", "nothing requires it"}
 }
 
-// deployed is the fate of the workload's secrets when another hash is the
-// effective one.
-func (j judge) deployed(w *possibility) fate {
+// outcomeOfDeployed handles the workload's Secrets when another hash is the effective one.
+func (sp secretPredictor) outcomeOfDeployed(w *possibleWorld) secretOutcome {
 	if w.State == SupersededRollout {
-		return fate{Kept, "", "the workload still references it; secret cleanup removes it once the workload is updated"}
+		return secretOutcome{Kept, "", "the workload still references it; secret cleanup removes it once the workload is updated"}
 	}
-	return fate{Kept, "", "the workload references it, so it is kept, but the operator does not refresh it"}
+	return secretOutcome{Kept, "", "the workload references it, so it is kept, but the operator does not refresh it"}
 }
 
-// cleansUp reports whether the pass retires the secret as one of the completed hash.
-func (j judge) cleansUp(s slot, w *possibility) bool {
-	return s.of(w.completedHash()) && w.cleanupOutdated(w.Outdated)
+func (sp secretPredictor) isRetiredByReconcile(s secretRef, w *possibleWorld) bool {
+	return s.hasHash(w.completedHash()) && w.cleanupOutdated(w.Outdated)
 }
 
-// cleanup is what a pass does to the secrets of the completed hash; done is
-// false for user-data that the platform keeps.
-func (j judge) cleanup(s slot) (f fate, done bool) {
+// outcomeOfRetired returns what a reconcile does to a Secret of the completed hash. removed is false
+// for user-data that the platform keeps.
+func (sp secretPredictor) outcomeOfRetired(s secretRef) (outcome secretOutcome, removed bool) {
 	marked := s.observed != nil && s.observed.Marked
 	switch {
 	case s.role == TokenSecret && marked:
-		return j.marked(s), true
+		return sp.outcomeOfExpiringToken(s), true
 	case s.role == TokenSecret:
-		return fate{Expiring, "", "a change was requested and this is the completed hash: the next reconcile sets it to expire in 2 h"}, true
-	case j.retainsUserData():
-		return fate{}, false
+		return secretOutcome{Expiring, "", "a change was requested and this is the completed hash: the next reconcile sets it to expire in 2 h"}, true
+	case sp.retainsUserData():
+		return secretOutcome{}, false
 	}
-	return fate{Deleted, "", "a change was requested and this is the completed hash: the next reconcile deletes it"}, true
+	return secretOutcome{Deleted, "", "a change was requested and this is the completed hash: the next reconcile deletes it"}, true
 }
 
-// marked tokens go by their time.
-func (j judge) marked(s slot) fate {
+func (sp secretPredictor) outcomeOfExpiringToken(s secretRef) secretOutcome {
 	expires := s.observed.Expires
 	at := ""
 	if !expires.IsZero() {
@@ -214,10 +216,10 @@ func (j judge) marked(s slot) fate {
 	}
 
 	switch {
-	case !s.observed.Expired(j.Timer().NowFor(expires)):
-		return fate{Expiring, at, "it has an expiry annotation: the ignition server deletes it after that time"}
+	case !s.observed.Expired(sp.Timer().NowFor(expires)):
+		return secretOutcome{Expiring, at, "it has an expiry annotation: the ignition server deletes it after that time"}
 	case expires.IsZero():
-		return fate{ExpiredFate, "", "its expiry annotation is unreadable, which counts as expired: the ignition server deletes it on its next check"}
+		return secretOutcome{ExpiredFate, "", "its expiry annotation is unreadable, which counts as expired: the ignition server deletes it on its next check"}
 	}
-	return fate{ExpiredFate, at, "it has expired: the ignition server deletes it on its next check, which can take hours"}
+	return secretOutcome{ExpiredFate, at, "it has expired: the ignition server deletes it on its next check, which can take hours"}
 }

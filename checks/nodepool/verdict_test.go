@@ -67,13 +67,13 @@ func TestFate(t *testing.T) {
 			p := &Pool{Name: "p", Platform: tt.platform, Params: Parameters{Now: now}, Has: Completeness{Secrets: !tt.partial}}
 			p.Object = manifestSnapshot(t, restingPool).List(NodePoolKind, "")[0]
 			p.Machines = []*Machine{{Reference: "user-data-p-m", Node: "n"}, {Reference: "user-data-p-j"}}
-			s := slot{name: SecretName(tt.role, "p", tt.hash), role: tt.role, hash: tt.hash}
+			s := secretRef{name: SecretName(tt.role, "p", tt.hash), role: tt.role, hash: tt.hash}
 			if !tt.absent {
 				s.observed = &Secret{Role: tt.role, Marked: !tt.expires.IsZero(), Expires: tt.expires}
 			}
-			f := newJudge(p).fate(s, &possibility{tt.w, Decide(tt.w)})
+			f := newSecretPredictor(p).outcome(s, &possibleWorld{tt.w, Decide(tt.w)})
 			assert.Equal(t, tt.want, f.Fate, f.because)
-			assert.Equal(t, tt.at, f.at != "")
+			assert.Equal(t, tt.at, f.expiresAt != "")
 			assert.NotEmpty(t, f.because)
 		})
 	}

@@ -6,35 +6,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Workload is the MachineDeployment (Replace) or MachineSet (InPlace) of a
-// pool, or a MachineSet revision below the MachineDeployment. Both API
-// versions of Cluster API are read; one dump can hold both.
+// Workload is the MachineDeployment (Replace) or MachineSet (InPlace) of a pool, or a MachineSet below
+// the MachineDeployment. It may be of either Cluster API version.
 type Workload struct {
 	Object *model.Object
 	// Reference is the bootstrap.dataSecretName as written, "" when absent.
 	Reference string
-	// Hash is D as the operator reads it from Reference.
+	// Hash is the payload hash in Reference.
 	Hash string
-	// Version is DV, "" when absent.
+	// Version is spec.template.spec.version, "" when absent.
 	Version string
-	// Target is WT, "" when absent.
+	// Target is the rollout hash in AnnotationTarget, "" when absent.
 	Target string
-	// Template names the machine template, Infra its kind.
+	// Template and Infra are the name and kind of the machine template.
 	Template, Infra string
 	Counters        Counters
-	// OnDelete tells that machines are replaced only when people delete them.
+	// OnDelete is true if machines are replaced only when users delete them.
 	OnDelete bool
 }
 
 // Counters are replica counts; nil means not reported.
 type Counters struct {
 	Desired, Total, Updated, Available *int
-	// NativeUpdated and NativeAvailable are the second pair of counters that
-	// v1beta1 objects carry below status.v1beta2; HasNative tells that the
-	// block is there.
+	// NativeUpdated and NativeAvailable are the counters below status.v1beta2 of a v1beta1 object.
+	// HasNative is true if that block exists.
 	NativeUpdated, NativeAvailable *int
 	HasNative                      bool
-	// Generation and Observed compare spec with status; 0 when absent.
+	// Generation and Observed are metadata.generation and status.observedGeneration.
 	Generation, Observed int
 }
 
@@ -75,9 +73,9 @@ func readCounters(o *model.Object) Counters {
 		return c
 	}
 
-	c.Total = legacyCount(status.Get("replicas"))
-	c.Available = legacyCount(status.Get("availableReplicas"))
-	c.Updated = legacyCount(status.Get("updatedReplicas"))
+	c.Total = countOrZero(status.Get("replicas"))
+	c.Available = countOrZero(status.Get("availableReplicas"))
+	c.Updated = countOrZero(status.Get("updatedReplicas"))
 	if native := status.Get("v1beta2"); native.Exists() {
 		c.HasNative = true
 		c.NativeUpdated = native.Get("upToDateReplicas").Count()
@@ -86,13 +84,13 @@ func readCounters(o *model.Object) Counters {
 	return c
 }
 
-func legacyCount(v model.Value) *int {
+func countOrZero(v model.Value) *int {
 	n, _ := v.Int()
 	return &n
 }
 
 // isRevision reports whether a MachineSet belongs to a MachineDeployment.
 func isRevision(o *model.Object) bool {
-	_, ok := owner(o, "MachineDeployment")
+	_, ok := ownerName(o, "MachineDeployment")
 	return ok
 }

@@ -2,14 +2,13 @@ package nodepool
 
 import "strings"
 
-// World is one complete assignment of the inputs of a decision: what the
-// evidence states plus one value for everything that it leaves open. "" means
-// absent. Values that differ from everything that is known are fresh symbols;
-// decisions compare for equality only, so symbols stand for all such values.
+// World is one set of values for all inputs of the operator's rollout decision: the known ones, and one
+// possible value for each unknown one. "" means absent. The decision only compares values for equality,
+// so a placeholder stands for any value that differs from all known ones.
 type World struct {
 	Generation Generation
 
-	// Full hashes cover the whole payload, and name its Secrets.
+	// Full hashes cover the whole ignition payload, and name its Secrets.
 	H string // current: the operator's Hash()
 	D string // deployed: in the workload's bootstrap.dataSecretName
 	C string // completed: annotation nodePoolCurrentConfigVersion
@@ -24,60 +23,59 @@ type World struct {
 	Target     string // annotation nodePoolTargetRolloutConfig of the workload
 	InProgress string // annotation nodePoolInProgressRolloutConfig of the NodePool
 
-	// The same without the version.
+	// Rollout hashes without the version.
 	Rw       string // current: the operator's RolloutHashWithoutVersion()
 	Baseline string // completed: annotation nodePoolCurrentRolloutConfig
 
-	// CompletedKey tells whether the completed annotation is there at all.
+	// CompletedKey is true if the annotation of C is present, even if empty.
 	CompletedKey bool
-	// Workload tells whether the workload exists.
+	// Workload is true if the pool's MachineDeployment or MachineSet exists.
 	Workload bool
-	// Janitor tells whether the secret janitor works on this platform.
+	// Janitor is true if the operator's secret cleanup runs on this platform.
 	Janitor bool
 	machines
 }
 
-// machines are what generation A's states depend on beside hashes.
+// machines has the inputs other than hashes on which the states of operator generation A depend.
 type machines struct {
-	// None: the platform has no machines, so there is no workload to write.
+	// None is true if the platform has no machines, and so no workload.
 	None bool
-	// Moving: machines are being replaced or updated.
+	// Moving is true while machines are being replaced or updated.
 	Moving bool
-	// Rewrite: the next pass writes the workload whatever its hash is, because
-	// of the machine template or of a reference that is no secret's name.
+	// Rewrite is true if the next reconcile writes the workload regardless of its hash, because the
+	// machine template changes or the bootstrap reference is not the expected name.
 	Rewrite bool
 }
 
-// atTarget reports whether generation A has nothing to write: it compares the
-// workload with what is wanted now, whatever has completed.
+// atTarget reports whether generation A has nothing to write to the workload.
 func (w *World) atTarget() bool {
 	if w.None {
-		return w.currentCompleted()
+		return w.currentIsCompleted()
 	}
-	return w.currentDeployed() && !w.Rewrite
+	return w.currentIsDeployed() && !w.Rewrite
 }
 
-// fresh makes the symbol of a variable. No hash or version starts with "?".
-func fresh(variable string) string { return "?" + variable }
+// placeholder returns a stand-in for an unknown value. No hash or version starts with "?".
+func placeholder(variable string) string { return "?" + variable }
 
-// concrete reports whether a value of a world is a real one.
-func concrete(value string) bool { return value != "" && !strings.HasPrefix(value, "?") }
+// isKnownValue reports whether value is neither empty nor a placeholder.
+func isKnownValue(value string) bool { return value != "" && !strings.HasPrefix(value, "?") }
 
-// isOutdated is the operator's isOutdated: does a change that was asked for
-// demand new secrets?
+// isOutdated mirrors the operator's isOutdated. It reports whether a requested change needs new
+// Secrets.
 func (w *World) isOutdated() bool {
-	for _, c := range w.causes() {
-		if c.holds {
+	for _, c := range w.outdatedChecks() {
+		if c.applies {
 			return true
 		}
 	}
 	return false
 }
 
-// cause is one reason to be outdated; it has no name where there are fewer.
-type cause struct {
-	name  string
-	holds bool
+// outdatedCause is one reason for which a pool can be outdated.
+type outdatedCause struct {
+	name    string
+	applies bool
 }
 
 // The names of the causes.
@@ -90,25 +88,25 @@ const (
 	causeDeployed = "deployed"
 )
 
-// causes lists the comparisons that isOutdated makes, in its order. A pool
-// without baseline is being migrated: config differences are absorbed then and
-// only the version counts, unless the pool has never completed at all.
-func (w *World) causes() [5]cause {
-	if !w.dualHash() {
-		return [5]cause{{causeHash, !w.currentCompleted()}}
+// outdatedChecks returns the comparisons of the operator's isOutdated in order. Unused elements are
+// zero. While a pool has no baseline, configuration changes are ignored and only the version counts,
+// unless the pool has never completed.
+func (w *World) outdatedChecks() [5]outdatedCause {
+	if !w.hasRolloutHash() {
+		return [5]outdatedCause{{causeHash, !w.currentIsCompleted()}}
 	}
 
-	version := cause{causeVersion, w.versionPending()}
-	request := cause{causeRequest, w.requestChanged()}
-	newPool := cause{causeNew, w.migrating() && !w.CompletedKey}
-	baseline := cause{causeBaseline, w.rolloutConfigChanged()}
+	version := outdatedCause{causeVersion, w.versionPending()}
+	request := outdatedCause{causeRequest, w.requestChanged()}
+	newPool := outdatedCause{causeNew, w.awaitsFirstBaseline() && !w.CompletedKey}
+	baseline := outdatedCause{causeBaseline, w.rolloutConfigChanged()}
 	switch {
-	case w.Generation == GenerationB && w.migrating():
-		return [5]cause{newPool, version}
+	case w.Generation == GenerationB && w.awaitsFirstBaseline():
+		return [5]outdatedCause{newPool, version}
 	case w.Generation == GenerationB:
-		return [5]cause{version, baseline, request}
+		return [5]outdatedCause{version, baseline, request}
 	}
 
-	deployed := cause{causeDeployed, w.Workload && w.deployedVersionDiffers()}
-	return [5]cause{deployed, request, newPool, version, baseline}
+	deployed := outdatedCause{causeDeployed, w.Workload && w.deployedVersionDiffers()}
+	return [5]outdatedCause{deployed, request, newPool, version, baseline}
 }

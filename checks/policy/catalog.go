@@ -23,16 +23,23 @@ var (
 	secrets       = metav1.GroupVersionResource{Version: "v1", Resource: "secrets"}
 )
 
-// Catalog lists the policies.
+// Catalog returns all admission policies.
 func Catalog(o Options) []Policy {
-	pins := pins(o)
-	advice := pins
-	advice.Name, advice.Title, advice.Warns = "headroom", "warns about pins that block the next minor upgrade", true
-	advice.Limits, advice.Rules = nil, enforced(o.Profile, model.Warning)
-	return []Policy{pins, advice, pools(), rollouts(o), memory(o), payloads(o)}
+	pins := pinsPolicy(o)
+
+	// The headroom policy evaluates the same requests, but only warns.
+	headroom := pins
+	headroom.Name = "headroom"
+	headroom.Title = "warns about pins that block the next minor upgrade"
+	headroom.Warns = true
+	headroom.Limits = nil
+	headroom.Rules = pinRules(o.Profile, model.Warning)
+
+	return []Policy{pins, headroom, machinePoolsPolicy(), rolloutsPolicy(o), nodePoolAnnotationsPolicy(o), nodePoolSecretsPolicy(o)}
 }
 
-func pins(o Options) Policy {
+// pinsPolicy validates pins: worker pools' own versions in a Cluster's topology.
+func pinsPolicy(o Options) Policy {
 	return Policy{
 		Name: "pins", Title: "refuses invalid edits of worker version pins",
 		Resources: []metav1.GroupVersionResource{clusters}, Operations: []admission.OperationType{admission.Create, admission.Update},
@@ -42,63 +49,63 @@ func pins(o Options) Policy {
 			{Name: "changes-versions", Expression: topology.CELChanges()},
 		},
 		Variables: topology.CELVariables(o.Profile),
-		Limits:    []admission.Validation{tooMany(topology.MostPinned, "pools are pinned")},
-		Rules:     enforced(o.Profile, model.Error), Beyond: "running versions are not checked: kubectl rollout-pin check", Sample: pinnedPools,
+		Limits:    []admission.Validation{sizeLimit(topology.MostPinned, "pools are pinned")},
+		Rules:     pinRules(o.Profile, model.Error), Beyond: "running versions are not checked: kubectl rollout-pin check", Sample: pinnedPoolsSample,
 	}
 }
 
-func tooMany(most int, are string) admission.Validation {
+func sizeLimit(limit int, description string) admission.Validation {
 	return admission.Validation{
 		Expression: "!variables.tooMany",
-		Message:    fmt.Sprintf("more than %d %s, which exceeds the CEL cost budget: use fewer, or apply as a member of the exempt group", most, are),
+		Message:    fmt.Sprintf("more than %d %s, which exceeds the CEL cost budget: use fewer, or apply as a member of the exempt group", limit, description),
 	}
 }
 
-// enforced are the rules about pins of a severity that have an expression.
-func enforced(profile topology.Profile, severity model.Severity) []model.Meta {
+// pinRules returns the rules about pins that have the given severity and a CEL expression.
+func pinRules(profile topology.Profile, severity model.Severity) []model.Meta {
 	return slices.DeleteFunc(topology.Enforced(profile), func(m model.Meta) bool { return m.Severity != severity })
 }
 
-func pools() Policy {
+func machinePoolsPolicy() Policy {
 	return Policy{
 		Name: "machinepools", Title: "refuses machine pools and topology entries with invalid autoscaling or with taints",
 		Resources: []metav1.GroupVersionResource{clusters, machinePools}, Operations: []admission.OperationType{admission.Create, admission.Update},
 		When:      []admission.MatchCondition{notTopologyController, {Name: "changes-pools", Expression: manifest.CELChanges()}},
-		Variables: manifest.CELVariables(), Limits: []admission.Validation{tooMany(manifest.MostPools, "machine pools are in one topology")}, Rules: expressed(model.Metas(manifest.Rules())),
-		Beyond: "the ClusterClass is not checked: kubectl rollout-pin check", Sample: scaledPools,
+		Variables: manifest.CELVariables(), Limits: []admission.Validation{sizeLimit(manifest.MostPools, "machine pools are in one topology")}, Rules: rulesWithCEL(model.Metas(manifest.Rules())),
+		Beyond: "the ClusterClass is not checked: kubectl rollout-pin check", Sample: autoscaledPoolsSample,
 	}
 }
 
-func rollouts(o Options) Policy {
+func rolloutsPolicy(o Options) Policy {
 	return Policy{
 		Name: "rollouts", Title: "refuses edits of plain MachineDeployments and KubeadmControlPlanes that replace machines, unless annotated with " + gate.AllowAnnotation + " and a reason",
 		Resources: []metav1.GroupVersionResource{deployments, controlPlanes}, Operations: []admission.OperationType{admission.Update},
-		When:      []admission.MatchCondition{notOfTopology, o.notOperator(), notOperatorElsewhere, notProduct, notOwningController},
-		Variables: gate.CELVariables(), Rules: expressed(model.Metas(gate.Rules())),
-		Beyond: "machines are not counted: kubectl rollout-pin check", Sample: configuredPlane,
+		When:      []admission.MatchCondition{notTopologyOwned, o.notOperator(), notOperatorElsewhere, notRancherOrEKSAnywhere, notOwningController},
+		Variables: gate.CELVariables(), Rules: rulesWithCEL(model.Metas(gate.Rules())),
+		Beyond: "machines are not counted: kubectl rollout-pin check", Sample: controlPlaneSample,
 	}
 }
 
-func memory(o Options) Policy {
+func nodePoolAnnotationsPolicy(o Options) Policy {
 	return Policy{
 		Name: "nodepool-memory", Title: "lets only the HyperShift operator edit the annotations that hold its rollout state",
 		Resources: []metav1.GroupVersionResource{nodePools}, Operations: []admission.OperationType{admission.Update},
 		When:      []admission.MatchCondition{o.notOperator()},
-		Variables: []model.Variable{hazards.CELEdited()}, Rules: expressed(model.Metas(hazards.Rules()), "nodepool/controller-annotation-in-git"), Sample: editedPool,
+		Variables: []model.Variable{hazards.CELEdited()}, Rules: rulesWithCEL(model.Metas(hazards.Rules()), "nodepool/controller-annotation-in-git"), Sample: nodePoolSample,
 	}
 }
 
-func payloads(o Options) Policy {
+func nodePoolSecretsPolicy(o Options) Policy {
 	return Policy{
 		Name: "nodepool-secrets", Title: "refuses manual deletion of a NodePool's token and user-data Secrets",
 		Resources: []metav1.GroupVersionResource{secrets}, Operations: []admission.OperationType{admission.Delete},
-		When:      []admission.MatchCondition{o.notOperator(), notControlPlane, notKarpenterOperator},
-		Variables: []model.Variable{hazards.CELPool()}, Rules: expressed(model.Metas(hazards.Rules()), "nodepool/token-missing", "nodepool/user-data-missing"),
-		Beyond: "current use is not checked: kubectl rollout-pin explain", Sample: payloadSecret,
+		When:      []admission.MatchCondition{o.notOperator(), notKubeControllerManager, notKarpenterOperator},
+		Variables: []model.Variable{hazards.CELPool()}, Rules: rulesWithCEL(model.Metas(hazards.Rules()), "nodepool/token-missing", "nodepool/user-data-missing"),
+		Beyond: "current use is not checked: kubectl rollout-pin explain", Sample: tokenSecretSample,
 	}
 }
 
-// expressed are the rules that have an expression, all or those with these ids.
-func expressed(rules []model.Meta, ids ...string) []model.Meta {
+// rulesWithCEL returns the rules that have a CEL expression, limited to ids if any are given.
+func rulesWithCEL(rules []model.Meta, ids ...string) []model.Meta {
 	return slices.DeleteFunc(rules, func(m model.Meta) bool { return m.CEL == "" || (len(ids) > 0 && !slices.Contains(ids, m.ID)) })
 }

@@ -113,7 +113,7 @@ func TestMachinePools(t *testing.T) {
 	p := programs(t, Options{Profile: topology.CAEP})["machinepools"]
 	const low, high = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: ", ", cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "
 	enforced := map[string]bool{}
-	for _, m := range pools().Rules {
+	for _, m := range machinePoolsPolicy().Rules {
 		enforced[m.ID] = true
 	}
 	for _, annotations := range []string{

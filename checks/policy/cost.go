@@ -9,30 +9,31 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// Budget is what a policy may take for one write; the API server refuses the write
-// beyond it.
+// Budget is the CEL cost that a policy may use for one request. The API server refuses a request that
+// exceeds it.
 const Budget = celconfig.RuntimeCELCostBudget
 
-// Cost is what one expression takes.
+// Cost is the cost of one CEL expression.
 type Cost struct {
 	Name string
 	// Compile is the time for one compilation, which an API server does once.
 	Compile time.Duration
-	// Run is in units of the Budget, without the variables that expressions before it
-	// have paid for.
+	// Run is in the units of Budget, and excludes variables that earlier expressions evaluated.
 	Run int64
 }
 
-// Costs measures each variable and validation over a write; now is the clock.
+// Costs measures each variable of the policy for a request. now is the clock.
 func (p *Program) Costs(ctx context.Context, w Write, now func() time.Time) ([]Cost, error) {
 	var texts []string
 	var all []cel.ExpressionAccessor
 	var out []Cost
 	for _, v := range p.Policy.Spec.Variables {
-		texts, out = append(texts, v.Expression), append(out, Cost{Name: v.Name})
+		texts = append(texts, v.Expression)
+		out = append(out, Cost{Name: v.Name})
 		all = append(all, expression{"", "variables." + v.Name, celgo.AnyType})
 	}
-	before := int64(0)
+
+	spent := int64(0)
 	for i := range out {
 		start := now()
 		p.compile([]cel.ExpressionAccessor{expression{"", texts[i], celgo.AnyType}})
@@ -41,7 +42,8 @@ func (p *Program) Costs(ctx context.Context, w Write, now func() time.Time) ([]C
 		if err != nil {
 			return nil, err
 		}
-		out[i].Run, before = Budget-left-before, Budget-left
+		out[i].Run = Budget - left - spent
+		spent = Budget - left
 	}
 	return out, nil
 }

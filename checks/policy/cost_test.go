@@ -53,7 +53,7 @@ func TestBudget(t *testing.T) {
 
 // TestCosts: the parts add up to what one pass over the validations takes.
 func TestCosts(t *testing.T) {
-	costs, err := programs(t, Options{Profile: topology.CAEP})["pins"].Costs(t.Context(), pinnedPools(3), time.Now)
+	costs, err := programs(t, Options{Profile: topology.CAEP})["pins"].Costs(t.Context(), pinnedPoolsSample(3), time.Now)
 	require.NoError(t, err)
 	for _, c := range costs {
 		require.Positive(t, c.Run, c.Name)

@@ -15,24 +15,24 @@ import (
 const (
 	managedBy = "app.kubernetes.io/managed-by"
 	program   = "kubectl-rollout-pin"
-	// OptionsAnnotation holds the Options of which a policy was made.
+	// OptionsAnnotation records the Options from which a policy was generated.
 	OptionsAnnotation = "rollout-pin.dev/admission-options"
 )
 
-// Options are what users decide.
+// Options are the user's settings for the generated admission policies.
 type Options struct {
 	Profile topology.Profile `json:"profile"`
-	// ExemptGroup is a group whose members are not judged, empty for none.
+	// ExemptGroup is a group to whose members the policies do not apply. It may be empty.
 	ExemptGroup string `json:"exemptGroup,omitempty"`
 	// NamespaceSelector limits the policies to namespaces with these labels.
 	NamespaceSelector string `json:"namespaceSelector,omitempty"`
-	// Operator is the user that the HyperShift operator is, empty for the usual one.
+	// Operator is the user name of the HyperShift operator, or empty for the default.
 	Operator string `json:"operator,omitempty"`
 
 	namespaces *metav1.LabelSelector
 }
 
-// Complete checks the options.
+// Complete validates the options and parses the namespace selector.
 func (o *Options) Complete() error {
 	for _, name := range []string{o.ExemptGroup, o.Operator} {
 		if strings.ContainsAny(name, `'\`) {
@@ -58,7 +58,7 @@ func ParseOptions(text string) (Options, error) {
 	return o, o.Complete()
 }
 
-// Args are the flags of `admission print` that say the same.
+// Args returns the equivalent flags of `admission print`.
 func (o Options) Args() []string {
 	out := []string{"--profile", string(o.Profile)}
 	for _, f := range [][2]string{{"--exempt-group", o.ExemptGroup}, {"--namespace-selector", o.NamespaceSelector}, {"--operator", o.Operator}} {
@@ -69,10 +69,10 @@ func (o Options) Args() []string {
 	return out
 }
 
-func (o Options) text() string {
+func (o Options) toJSON() string {
 	text, err := json.Marshal(o)
 	if err != nil {
-		panic(err) // strings alone
+		panic(err) // marshaling strings cannot fail
 	}
 	return string(text)
 }

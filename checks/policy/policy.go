@@ -1,5 +1,5 @@
-// Package policy makes ValidatingAdmissionPolicies of the rules that the API server can
-// decide itself, and judges writes with them as the API server does.
+// Package policy generates ValidatingAdmissionPolicies from the rules that have a CEL expression, and
+// evaluates requests with them as the API server does.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package policy
@@ -16,24 +16,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Policy is a set of rules over the same writes.
+// Policy is a set of rules that apply to the same requests.
 type Policy struct {
-	// Name follows "rollout-pin-" in the cluster; Title is a line about it.
+	// Name is prefixed with "rollout-pin-" in the cluster. Title describes the policy in one line.
 	Name, Title string
-	// Resources and Operations say which writes are looked at, When which of those are
-	// judged.
+	// Resources and Operations select the requests, and When has the match conditions.
 	Resources  []metav1.GroupVersionResource
 	Operations []admission.OperationType
 	When       []admission.MatchCondition
 	Variables  []model.Variable
-	// Limits are validations that are no rules: what the policy cannot judge is refused.
+	// Limits are extra validations that refuse objects that are too large to evaluate.
 	Limits []admission.Validation
 	Rules  []model.Meta
-	// Warns is true for a policy that lets everything through and warns.
+	// Warns is true for a policy that only warns.
 	Warns bool
-	// Sample is a write of an object with that many parts, each of which changes.
+	// Sample returns a request that changes the given number of pools, files or annotations, for
+	// measuring costs.
 	Sample func(parts int) Write
-	// Beyond names what the rules would need and a policy cannot see, and who does.
+	// Beyond says what the policy cannot check, and which command does.
 	Beyond string
 }
 
@@ -43,17 +43,19 @@ const Group = admission.GroupName
 // ObjectName is the name of the policy and its binding in the cluster.
 func (p Policy) ObjectName() string { return "rollout-pin-" + p.Name }
 
-// Objects are the policy and its binding as the API server stores them, so that
-// defaults are written out.
+// Objects returns the policy and its binding as the API server stores them, with defaults written out.
 func (p Policy) Objects(o Options) (*admission.ValidatingAdmissionPolicy, *admission.ValidatingAdmissionPolicyBinding) {
 	name := p.ObjectName()
-	fail, equivalent, action := admission.Fail, admission.Equivalent, admission.Deny
+	fail := admission.Fail
+	equivalent := admission.Equivalent
+	action := admission.Deny
 	if p.Warns {
 		action = admission.Warn
 	}
+
 	policy := &admission.ValidatingAdmissionPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: admission.SchemeGroupVersion.String(), Kind: "ValidatingAdmissionPolicy"},
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{managedBy: program}, Annotations: map[string]string{OptionsAnnotation: o.text()}},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{managedBy: program}, Annotations: map[string]string{OptionsAnnotation: o.toJSON()}},
 		Spec: admission.ValidatingAdmissionPolicySpec{
 			FailurePolicy: &fail,
 			MatchConstraints: &admission.MatchResources{
@@ -62,26 +64,30 @@ func (p Policy) Objects(o Options) (*admission.ValidatingAdmissionPolicy, *admis
 			Validations: slices.Clone(p.Limits),
 		},
 	}
+
 	for _, c := range append(o.exemptions(), p.When...) {
-		c.Expression = wrapped(c.Expression)
+		c.Expression = wrapCEL(c.Expression)
 		policy.Spec.MatchConditions = append(policy.Spec.MatchConditions, c)
 	}
+
 	define := func(name, cel string) {
-		policy.Spec.Variables = append(policy.Spec.Variables, admission.Variable{Name: name, Expression: wrapped(cel)})
+		policy.Spec.Variables = append(policy.Spec.Variables, admission.Variable{Name: name, Expression: wrapCEL(cel)})
 	}
 	for _, v := range p.Variables {
 		define(v.Name, v.CEL)
 	}
 	for _, m := range p.Rules {
-		define(variable(m.ID), m.CEL)
+		define(ruleVariableName(m.ID), m.CEL)
 		policy.Spec.Validations = append(policy.Spec.Validations, p.validation(m))
 	}
+
 	// The default reason is Invalid, on which kubectl apply --force, Flux and Argo CD delete
 	// the object and create it again.
 	forbidden := metav1.StatusReasonForbidden
 	for i := range policy.Spec.Validations {
 		policy.Spec.Validations[i].Reason = &forbidden
 	}
+
 	binding := &admission.ValidatingAdmissionPolicyBinding{
 		TypeMeta:   metav1.TypeMeta{APIVersion: admission.SchemeGroupVersion.String(), Kind: "ValidatingAdmissionPolicyBinding"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: policy.Labels},
@@ -93,8 +99,8 @@ func (p Policy) Objects(o Options) (*admission.ValidatingAdmissionPolicy, *admis
 	return policy, binding
 }
 
-// Resource is where objects of the kind are written, in the version that the policy
-// reads; ok is false when it does not look at them.
+// Resource returns the resource of a kind in the version that the policy reads, or false if the policy
+// does not cover the kind.
 func (p Policy) Resource(gk model.GroupKind) (_ schema.GroupVersionResource, ok bool) {
 	for _, r := range p.Resources {
 		if r.Group == gk.Group && r.Resource == strings.ToLower(gk.Kind)+"s" {
@@ -116,21 +122,22 @@ func (p Policy) resourceRules() []admission.NamedRuleWithOperations {
 	return out
 }
 
-// told is how many findings of a rule a message holds: the API server takes no more
-// than 5 kB.
-const told = 3
+// maxFindingsInMessage keeps a message below the API server's limit of 5 kB.
+const maxFindingsInMessage = 3
 
+// validation fails if the rule's CEL variable, a list of findings, is not empty. Its message quotes the
+// first few.
 func (p Policy) validation(m model.Meta) admission.Validation {
-	list := "variables." + variable(m.ID)
-	message := fmt.Sprintf("'%s: ' + %s.transformList(i, m, i < %d, string(m)).join('; ') + (size(%[2]s) > %[3]d ? '; and ' + string(size(%[2]s) - %[3]d) + ' more' : '')", m.ID, list, told)
+	list := "variables." + ruleVariableName(m.ID)
+	message := fmt.Sprintf("'%s: ' + %s.transformList(i, m, i < %d, string(m)).join('; ') + (size(%[2]s) > %[3]d ? '; and ' + string(size(%[2]s) - %[3]d) + ' more' : '')", m.ID, list, maxFindingsInMessage)
 	if p.Beyond != "" {
 		message += fmt.Sprintf(" + ' (%s)'", p.Beyond)
 	}
-	return admission.Validation{Expression: "size(" + list + ") == 0", Message: m.ID + ": " + m.Title, MessageExpression: wrapped(message)}
+	return admission.Validation{Expression: "size(" + list + ") == 0", Message: m.ID + ": " + m.Title, MessageExpression: wrapCEL(message)}
 }
 
-// variable is the name of a rule in CEL: pin/first-set-mismatch is pinFirstSetMismatch.
-func variable(id string) string {
+// ruleVariableName returns a rule's name in CEL: pin/first-set-mismatch becomes pinFirstSetMismatch.
+func ruleVariableName(id string) string {
 	words := strings.FieldsFunc(id, func(r rune) bool { return r == '/' || r == '-' })
 	for i, w := range words[1:] {
 		words[i+1] = strings.ToUpper(w[:1]) + w[1:]
@@ -138,12 +145,12 @@ func variable(id string) string {
 	return strings.Join(words, "")
 }
 
-// wrapped breaks an expression at blanks outside of its texts, for people who read the
-// manifest.
-func wrapped(cel string) string {
+// wrapCEL breaks a long expression into lines at spaces outside string literals.
+func wrapCEL(cel string) string {
 	const width = 100
 	var b strings.Builder
-	quote, column := rune(0), 0
+	var quote rune // the opening quote while inside a string literal
+	column := 0
 	for _, r := range cel {
 		switch {
 		case quote == r:
@@ -151,7 +158,8 @@ func wrapped(cel string) string {
 		case quote == 0 && (r == '\'' || r == '"'):
 			quote = r
 		case quote == 0 && r == ' ' && column >= width:
-			r, column = '\n', -1
+			r = '\n'
+			column = -1
 		}
 		b.WriteRune(r)
 		column++

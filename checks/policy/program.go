@@ -26,19 +26,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Oldest is the oldest API server that takes the policies: the functions for versions
-// are one release older.
+// Oldest is the oldest API server that accepts the policies. They use CEL's semver functions, which
+// were added one release earlier.
 var Oldest = version.MajorMinor(1, 34)
 
 // Program is a compiled policy.
 type Program struct {
 	Policy *admissionregistration.ValidatingAdmissionPolicy
 
-	compiler                    *cel.CompositedCompiler
-	when, validations, messages cel.ConditionEvaluator
+	compiler                               *cel.CompositedCompiler
+	matchConditions, validations, messages cel.ConditionEvaluator
 }
 
-// expression is what the API server's compiler takes.
+// expression implements the compiler's cel.NamedExpressionAccessor.
 type expression struct {
 	name, text string
 	returns    *celgo.Type
@@ -50,12 +50,13 @@ func (e expression) GetName() string { return e.name }
 
 func (e expression) ReturnTypes() []*celgo.Type { return []*celgo.Type{e.returns} }
 
-// Compile compiles a policy as an API server of that release does for a new one.
+// Compile compiles a policy as an API server of the given release compiles a new one.
 func Compile(p *admissionregistration.ValidatingAdmissionPolicy, release *version.Version) (*Program, error) {
 	compiler, err := cel.NewCompositedCompiler(environment.MustBaseEnvSet(release.SubtractMinor(1)))
 	if err != nil {
 		return nil, fmt.Errorf("policy %s: %w", p.Name, err)
 	}
+
 	var problems []error
 	for _, v := range p.Spec.Variables {
 		result := compiler.CompileAndStoreVariable(expression{v.Name, v.Expression, celgo.AnyType}, cel.OptionalVariableDeclarations{}, environment.NewExpressions)
@@ -63,16 +64,18 @@ func Compile(p *admissionregistration.ValidatingAdmissionPolicy, release *versio
 			problems = append(problems, fmt.Errorf("variable %s: %w", v.Name, result.Error))
 		}
 	}
-	var when, validations, messages []cel.ExpressionAccessor
+
+	var matchConditions, validations, messages []cel.ExpressionAccessor
 	for _, c := range p.Spec.MatchConditions {
-		when = append(when, expression{c.Name, c.Expression, celgo.BoolType})
+		matchConditions = append(matchConditions, expression{c.Name, c.Expression, celgo.BoolType})
 	}
 	for _, v := range p.Spec.Validations {
 		validations = append(validations, expression{"", v.Expression, celgo.BoolType})
 		messages = append(messages, expression{"", cmp.Or(v.MessageExpression, "''"), celgo.StringType})
 	}
+
 	program := &Program{Policy: p, compiler: compiler}
-	for target, list := range map[*cel.ConditionEvaluator][]cel.ExpressionAccessor{&program.when: when, &program.validations: validations, &program.messages: messages} {
+	for target, list := range map[*cel.ConditionEvaluator][]cel.ExpressionAccessor{&program.matchConditions: matchConditions, &program.validations: validations, &program.messages: messages} {
 		*target = program.compile(list)
 		problems = append(problems, (*target).CompilationErrors()...)
 	}
@@ -95,24 +98,25 @@ type Write struct {
 	Groups   []string
 }
 
-// Verdict is what a policy says about a write.
+// Verdict is the result of evaluating a policy for a request.
 type Verdict struct {
-	// Judged is false when the conditions leave the write alone.
+	// Judged is false if the policy does not match the request.
 	Judged bool
 	// Refusals are the messages of the validations that failed, in order.
 	Refusals []string
-	// Cost in the units of the API server's budgets: of the conditions and of the rest.
+	// ConditionCost and Cost are the CEL costs of the match conditions and of the rest.
 	ConditionCost, Cost int64
 }
 
-// Judge evaluates a write within the budgets of the API server. An error is a refusal
-// there, too, but one whose message helps nobody.
+// Judge evaluates a request within the cost budgets of the API server. An error means that the API
+// server would refuse the request without a useful message.
 func (p *Program) Judge(ctx context.Context, w Write) (Verdict, error) {
 	var v Verdict
-	if !p.watches(w) {
+	if !p.matchesOperation(w) {
 		return v, nil
 	}
-	conditions, left, err := w.evaluate(ctx, p.when, celconfig.RuntimeCELCostBudgetMatchConditions)
+
+	conditions, left, err := w.evaluate(ctx, p.matchConditions, celconfig.RuntimeCELCostBudgetMatchConditions)
 	if err != nil {
 		return v, fmt.Errorf("conditions: %w", err)
 	}
@@ -126,6 +130,7 @@ func (p *Program) Judge(ctx context.Context, w Write) (Verdict, error) {
 	if err != nil {
 		return v, fmt.Errorf("conditions: %w", err)
 	}
+
 	v.Judged = true
 	results, left, err := w.evaluate(ctx, p.validations, Budget)
 	if err != nil {
@@ -135,6 +140,7 @@ func (p *Program) Judge(ctx context.Context, w Write) (Verdict, error) {
 	if err != nil {
 		return v, fmt.Errorf("messages: %w", err)
 	}
+
 	v.Cost = Budget - left
 	for i, r := range results {
 		if r.Error != nil {
@@ -147,15 +153,14 @@ func (p *Program) Judge(ctx context.Context, w Write) (Verdict, error) {
 	return v, nil
 }
 
-// watches tells whether the policy looks at writes of that operation.
-func (p *Program) watches(w Write) bool {
+func (p *Program) matchesOperation(w Write) bool {
 	operation := admissionregistration.OperationType(w.attributes().GetOperation())
 	return slices.ContainsFunc(p.Policy.Spec.MatchConstraints.ResourceRules, func(r admissionregistration.NamedRuleWithOperations) bool {
 		return slices.Contains(r.Operations, operation)
 	})
 }
 
-// message is the evaluated one where it can be used.
+// message returns the evaluated message of validation i, or its static message if that cannot be used.
 func (p *Program) message(i int, r cel.EvaluationResult) string {
 	if r.Error == nil {
 		if text, _ := r.EvalResult.Value().(string); text != "" && len(text) <= celconfig.MaxEvaluatedMessageExpressionSizeBytes {
@@ -165,7 +170,7 @@ func (p *Program) message(i int, r cel.EvaluationResult) string {
 	return p.Policy.Spec.Validations[i].Message
 }
 
-// evaluate runs expressions over the write; left is what they leave of the budget.
+// evaluate runs expressions for the request. left is the remaining budget.
 func (w Write) evaluate(ctx context.Context, e cel.ConditionEvaluator, budget int64) (results []cel.EvaluationResult, left int64, err error) {
 	attributes := w.attributes()
 	request := cel.CreateAdmissionRequest(attributes, metav1.GroupVersionResource(w.Resource), metav1.GroupVersionKind(attributes.VersionedKind))
@@ -173,40 +178,45 @@ func (w Write) evaluate(ctx context.Context, e cel.ConditionEvaluator, budget in
 }
 
 func (w Write) attributes() *admission.VersionedAttributes {
-	object, operation := w.New, admission.Update
+	object := w.New
+	operation := admission.Update
 	switch {
 	case w.Old == nil:
 		operation = admission.Create
 	case w.New == nil:
-		object, operation = w.Old, admission.Delete
+		object = w.Old
+		operation = admission.Delete
 	}
-	// A nil pointer in an interface is no nil.
-	box := func(u *unstructured.Unstructured) runtime.Object {
+
+	// A nil pointer must become a nil interface.
+	asObject := func(u *unstructured.Unstructured) runtime.Object {
 		if u == nil {
 			return nil
 		}
 		return u
 	}
 	kind := object.GroupVersionKind()
-	record := admission.NewAttributesRecord(box(w.New), box(w.Old), kind, object.GetNamespace(), object.GetName(), w.Resource, "", operation, nil, false,
+	record := admission.NewAttributesRecord(asObject(w.New), asObject(w.Old), kind, object.GetNamespace(), object.GetName(), w.Resource, "", operation, nil, false,
 		&user.DefaultInfo{Name: w.User, Groups: w.Groups})
 	return &admission.VersionedAttributes{
 		Attributes: record, VersionedKind: kind,
-		VersionedObject: admission.NewLazyObject(box(w.New)), VersionedOldObject: admission.NewLazyObject(box(w.Old)),
+		VersionedObject: admission.NewLazyObject(asObject(w.New)), VersionedOldObject: admission.NewLazyObject(asObject(w.Old)),
 	}
 }
 
-// Found lists what the rules of the policy find, all of it, where Judge has the words
-// of the API server.
+// Found returns all findings of the rules for a request. Judge returns only the API server's shortened
+// messages.
 func (p *Program) Found(ctx context.Context, w Write, rules []model.Meta) ([]model.Finding, error) {
-	lists := make([]cel.ExpressionAccessor, len(rules))
+	expressions := make([]cel.ExpressionAccessor, len(rules))
 	for i, m := range rules {
-		lists[i] = expression{"", "variables." + variable(m.ID), celgo.AnyType}
+		expressions[i] = expression{"", "variables." + ruleVariableName(m.ID), celgo.AnyType}
 	}
-	results, _, err := w.evaluate(ctx, p.compile(lists), Budget)
+
+	results, _, err := w.evaluate(ctx, p.compile(expressions), Budget)
 	if err != nil {
 		return nil, err
 	}
+
 	var out []model.Finding
 	for i, r := range results {
 		if r.Error != nil {

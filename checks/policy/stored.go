@@ -16,7 +16,7 @@ func Stored(o *model.Object) (*unstructured.Unstructured, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", o.Kind, o.Name, err)
 	}
-	object, ok := pruned(plain).(map[string]any)
+	object, ok := withoutNulls(plain).(map[string]any)
 	if !ok {
 		return nil, fmt.Errorf("%s %s is not a map", o.Kind, o.Name)
 	}
@@ -25,7 +25,7 @@ func Stored(o *model.Object) (*unstructured.Unstructured, error) {
 	return u, nil
 }
 
-func pruned(v any) any {
+func withoutNulls(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		for key, field := range v {
@@ -33,11 +33,11 @@ func pruned(v any) any {
 				delete(v, key)
 				continue
 			}
-			v[key] = pruned(field)
+			v[key] = withoutNulls(field)
 		}
 	case []any:
 		for i := range v {
-			v[i] = pruned(v[i])
+			v[i] = withoutNulls(v[i])
 		}
 	}
 	return v

@@ -6,11 +6,11 @@ import (
 	admission "k8s.io/api/admissionregistration/v1"
 )
 
-// The match conditions in this file leave out the controllers that write pools by design.
-// Refusing one stalls its rollout, and nobody could annotate the write: the change to judge
-// is that of the object which the controller reads.
+// The match conditions in this file exempt the controllers that write pools by design. Refusing
+// such a write would stall a rollout, and no user could annotate it to allow it. The change
+// must be checked on the object that the controller reads instead.
 
-// Operator is the user that the HyperShift operator is unless it was installed otherwise.
+// Operator is the default user name of the HyperShift operator.
 const Operator = "system:serviceaccount:hypershift:operator"
 
 const (
@@ -25,7 +25,7 @@ func (o Options) notOperator() admission.MatchCondition {
 
 var (
 	// The topology controller writes what the Cluster asks for.
-	notOfTopology = admission.MatchCondition{
+	notTopologyOwned = admission.MatchCondition{
 		Name:       "not-of-a-topology",
 		Expression: "!(" + topologyLabel + " in oldObject.metadata.?labels.orValue({}))",
 	}
@@ -45,14 +45,14 @@ var (
 	}
 
 	// Rancher and EKS Anywhere generate pools from cluster objects of their own.
-	notProduct = admission.MatchCondition{
+	notRancherOrEKSAnywhere = admission.MatchCondition{
 		Name: "not-a-product",
 		Expression: "!(" + celUser + " in ['system:serviceaccount:cattle-system:rancher', " +
 			"'system:serviceaccount:eksa-system:eksa-controller-manager'])",
 	}
 
-	// Other operators say so with an owner reference. That of a Cluster proves nothing: every
-	// control plane has one.
+	// Other operators mark their pools with an owner reference. Cluster API's own references do not
+	// count, since every control plane has one.
 	notOwningController = admission.MatchCondition{
 		Name: "not-the-owning-controller",
 		Expression: "!(" + celServiceAccount + " && oldObject.metadata.?ownerReferences.orValue([])" +
@@ -60,7 +60,7 @@ var (
 	}
 
 	// Kubernetes cleans up behind deleted namespaces and owners.
-	notControlPlane = admission.MatchCondition{
+	notKubeControllerManager = admission.MatchCondition{
 		Name:       "not-the-control-plane",
 		Expression: "!" + celUser + ".startsWith('system:serviceaccount:kube-system:') && " + celUser + " != 'system:kube-controller-manager'",
 	}

@@ -15,7 +15,7 @@ type Applied struct {
 	Revision string `json:"revision,omitempty"`
 }
 
-// String words it: "from Argo CD application shop at revision 4f2c".
+// String returns text such as "from Argo CD application shop at revision 4f2c".
 func (a Applied) String() string {
 	var parts []string
 	if a.By != "" {
@@ -32,29 +32,29 @@ const (
 	revisionKey  = "rollout-pin.dev/revision"
 )
 
-// fluxLabels are the beginnings of the labels that Flux puts on what it applies.
+// fluxLabels are the prefixes of the labels that Flux puts on the objects that it applies.
 var fluxLabels = []struct{ prefix, kind string }{
 	{"kustomize.toolkit.fluxcd.io/", "Kustomization"},
 	{"helm.toolkit.fluxcd.io/", "HelmRelease"},
 }
 
-// appliedFrom is where the pool comes from, nil when nothing tells.
+// appliedFrom returns nil if neither the pool nor its Cluster records where it came from.
 func (p *Pool) appliedFrom() *Applied {
-	for _, o := range []*model.Object{p.Object, p.owner} {
+	for _, o := range []*model.Object{p.Object, p.cluster} {
 		if o == nil {
 			continue
 		}
 		revision, _ := o.Annotation(revisionKey)
-		if a := (Applied{By: cmp.Or(argo(o), flux(o)), Revision: revision}); a != (Applied{}) {
+		if a := (Applied{By: cmp.Or(argoApplicationOf(o), fluxOwnerOf(o)), Revision: revision}); a != (Applied{}) {
 			return &a
 		}
 	}
 	return nil
 }
 
-// argo reads the tracking id, which names the object itself: controllers copy
-// annotations to what they make.
-func argo(o *model.Object) string {
+// argoApplicationOf reads Argo CD's tracking ID. The ID must name the object itself, because
+// controllers copy annotations to the objects that they create.
+func argoApplicationOf(o *model.Object) string {
 	id, _ := o.Annotation(argoTracking)
 	application, object, _ := strings.Cut(id, ":")
 	if application == "" || object != o.Group()+"/"+o.Kind+":"+o.Namespace+"/"+o.Name {
@@ -63,7 +63,7 @@ func argo(o *model.Object) string {
 	return "Argo CD application " + strings.Replace(application, "_", "/", 1)
 }
 
-func flux(o *model.Object) string {
+func fluxOwnerOf(o *model.Object) string {
 	for _, l := range fluxLabels {
 		name, ok := o.Label(l.prefix + "name")
 		if namespace, _ := o.Label(l.prefix + "namespace"); ok {

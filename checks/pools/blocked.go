@@ -20,8 +20,8 @@ var blocked = model.Rule[*Pool]{Meta: model.Meta{
 		"version: v1.32.1}\nstatus: {conditions: []}", "version: v1.32.1}\nstatus: {conditions: [{type: Deleting, status: \"True\", reason: DrainingNode, message: \"cannot evict pod prod/db-0: it would violate the disruption budget\"}]}"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *model.Sink) {
-	stuckInPause := p.is(Paused) && p.health.Assessment.Health == health.Stuck
-	if !p.is(Blocked) && !stuckInPause {
+	stuckInPause := p.isInState(Paused) && p.health.Assessment.Health == health.Stuck
+	if !p.isInState(Blocked) && !stuckInPause {
 		return
 	}
 
@@ -37,7 +37,7 @@ var blocked = model.Rule[*Pool]{Meta: model.Meta{
 
 	slices.Sort(reasons)
 	what := "the rollout"
-	if !p.changes() {
+	if !p.hasPendingChange() {
 		what = "the pool"
 	}
 	out.Report(p.health.BlockerFinding(what+" is blocked by "+strings.Join(reasons, ", ")+"; ", blockers))

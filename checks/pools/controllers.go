@@ -10,16 +10,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Controllers are those of Cluster API that run, as far as that is known.
+// Controllers describes the release of the Cluster API controllers that run in the cluster.
 type Controllers struct {
-	// Version of their release, "" when only their age is known.
+	// Version is empty if only Age is known.
 	Version string `json:"version,omitempty"`
-	// Age compares them with the engine: Older, Same or Newer.
+	// Age compares the release with the engine (the Cluster API code built into this tool): Older, Same
+	// or Newer.
 	Age string `json:"age"`
 	// Basis says where that was read.
 	Basis string `json:"basis"`
-	// UpgradeRolls tells whether the release of the engine would replace machines
-	// that are up to date for these controllers.
+	// UpgradeRolls is whether an upgrade to the engine's release would replace machines that these
+	// controllers consider up to date.
 	UpgradeRolls nodepool.Answer `json:"upgradeRolls"`
 }
 
@@ -31,75 +32,74 @@ const (
 )
 
 var (
-	managerKind   = model.GroupKind{Group: "apps", Kind: "Deployment"}
-	inventoryKind = model.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
-	crdKind       = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	deploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
+	inventoryKind  = model.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
+	crdKind        = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 )
 
 const (
 	providerLabel = clusterGroup + "/provider"
 	releaseLabel  = "app.kubernetes.io/version"
-	// hubLabel is on the CRDs of releases that serve v1beta2.
-	hubLabel = clusterGroup + "/v1beta2"
+	// v1beta2Label is on the CRDs of releases that serve v1beta2.
+	v1beta2Label = clusterGroup + "/v1beta2"
 )
 
-// Managers are the Deployments of the controllers, as a release names them, by the
-// kind of pool that they work on.
+// Managers returns the default Deployment of the controller for each kind of pool.
 func Managers() map[model.GroupKind]model.Reference {
 	return map[model.GroupKind]model.Reference{
-		KubeadmPlaneKind:      {GroupKind: managerKind, Namespace: "capi-kubeadm-control-plane-system", Name: "capi-kubeadm-control-plane-controller-manager"},
-		MachineDeploymentKind: {GroupKind: managerKind, Namespace: "capi-system", Name: "capi-controller-manager"},
+		KubeadmPlaneKind:      {GroupKind: deploymentKind, Namespace: "capi-kubeadm-control-plane-system", Name: "capi-kubeadm-control-plane-controller-manager"},
+		MachineDeploymentKind: {GroupKind: deploymentKind, Namespace: "capi-system", Name: "capi-controller-manager"},
 	}
 }
 
-// providers are the labels of the same controllers, with the CRD that comes with them.
+// providers has the provider label and the CRD of the same controllers.
 var providers = map[model.GroupKind]struct{ label, crd string }{
 	KubeadmPlaneKind:      {"control-plane-kubeadm", "kubeadmcontrolplanes." + controlPlaneGroup},
 	MachineDeploymentKind: {"cluster-api", "machinedeployments." + clusterGroup},
 }
 
-// controllers finds the release that works on a kind of pool; nil when nothing
-// tells.
-func (f *fleet) controllers(gk model.GroupKind) *Controllers {
-	p, ours := providers[gk]
-	if !ours {
+// detectControllers returns the release of the controller for a kind of pool, or nil if the input does
+// not show it.
+func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
+	provider, known := providers[gk]
+	if !known {
 		return nil
 	}
 	if f.Controllers != "" {
-		return runs(f.Controllers, "as given")
+		return controllersOfRelease(f.Controllers, "as given")
 	}
 
-	for _, o := range f.List(managerKind, "") {
-		if label, _ := o.Label(providerLabel); label != p.label && o.Reference() != Managers()[gk] {
+	for _, o := range f.List(deploymentKind, "") {
+		if label, _ := o.Label(providerLabel); label != provider.label && o.Reference() != Managers()[gk] {
 			continue
 		}
-		if c := runs(managerRelease(o), "Deployment "+o.Namespace+"/"+o.Name); c != nil {
+		if c := controllersOfRelease(managerRelease(o), "Deployment "+o.Namespace+"/"+o.Name); c != nil {
 			return c
 		}
 	}
 
 	for _, o := range f.List(inventoryKind, "") {
-		if c := runs(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == p.label {
+		if c := controllersOfRelease(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == provider.label {
 			return c
 		}
 	}
 
-	crd, ok := f.Get(crdKind, "", p.crd)
+	crd, ok := f.Get(crdKind, "", provider.crd)
 	if !ok {
 		return nil
 	}
 
 	label, _ := crd.Label(releaseLabel)
-	if c := runs(label, "CustomResourceDefinition "+crd.Name); c != nil {
+	if c := controllersOfRelease(label, "CustomResourceDefinition "+crd.Name); c != nil {
 		return c
 	}
-	if _, serves := crd.Label(hubLabel); !serves {
+	if _, serves := crd.Label(v1beta2Label); !serves {
 		return &Controllers{Age: Older, Basis: "CustomResourceDefinition " + crd.Name + " does not know v1beta2"}
 	}
 	return nil
 }
 
-// imageTag is a release as the tag of an image.
+// imageTag matches a release in the tag of an image.
 var imageTag = regexp.MustCompile(`:(v?\d+\.\d+\.\d+)`)
 
 // managerRelease is the tag of the manager's image, or else the label of the
@@ -114,34 +114,33 @@ func managerRelease(o *model.Object) string {
 	return label
 }
 
-// runs compares a release with the engine; nil when the text is no release.
-func runs(text, basis string) *Controllers {
-	v := version.Read(text)
+// controllersOfRelease returns nil if release is not a version.
+func controllersOfRelease(release, basis string) *Controllers {
+	v := version.Read(release)
 	if v.IsZero() {
 		return nil
 	}
 	age := map[version.Order]string{version.Less: Older, version.Equal: Same, version.Greater: Newer}[version.Compare(v, version.Read(engine.Version), version.CoreOnly)]
-	return &Controllers{Version: withV(text), Age: age, Basis: basis}
+	return &Controllers{Version: withVPrefix(release), Age: age, Basis: basis}
 }
 
-// is reports whether the controllers are known to have an age.
-func (c *Controllers) is(age string) bool { return c != nil && c.Age == age }
+func (c *Controllers) hasAge(age string) bool { return c != nil && c.Age == age }
 
-// upgrade tells what the engine's release would do to the pool without any change.
-// Releases differ in how they compare KubeadmConfigs, and in nothing else.
-func (p *Pool) upgrade() {
+// predictControllerUpgrade sets UpgradeRolls. Releases differ only in how they compare KubeadmConfigs.
+func (p *Pool) predictControllerUpgrade() {
 	c := p.Controllers
-	plane := p.Object.GroupKind() == KubeadmPlaneKind
+	isKubeadm := p.Object.GroupKind() == KubeadmPlaneKind
 	if c == nil {
 		return
 	}
 
+	lacksConfig := func(m *model.Object) bool { return isKubeadm && p.kubeadmConfigOf(m) == nil }
 	switch {
 	case c.Age == Newer:
 		c.UpgradeRolls = nodepool.Unknown
-	case len(p.unasked) > 0:
+	case len(p.engineOnlyFields) > 0:
 		c.UpgradeRolls = nodepool.Yes
-	case p.counted && !slices.ContainsFunc(p.machines, func(m *model.Object) bool { return plane && p.configOf(m) == nil }):
+	case p.allCompared && !slices.ContainsFunc(p.machines, lacksConfig):
 		c.UpgradeRolls = nodepool.No
 	default:
 		c.UpgradeRolls = nodepool.Unknown

@@ -13,168 +13,171 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// member is a Machine of a control plane with the verdict about it.
-type member struct {
+// comparedMachine is a control plane Machine with the result of comparing it with the desired spec. The
+// engine (the Cluster API code built into this tool) does that comparison, and may disagree with the
+// controllers that run in the cluster.
+type comparedMachine struct {
 	object *model.Object
-	fresh  nodepool.Answer
-	differ []engine.Difference
-	// told is the verdict of the controllers that run.
-	told nodepool.Answer
+	// upToDate is empty while it is undecided.
+	upToDate    nodepool.Answer
+	differences []engine.Difference
+	// reportedUpToDate is the Machine's own UpToDate condition, or empty if it has none.
+	reportedUpToDate nodepool.Answer
 }
 
-// readPlane compares a control plane with its Machines.
-func (p *Pool) readPlane() {
+// compareControlPlane counts the outdated Machines of a control plane, and finds why they are outdated.
+func (p *Pool) compareControlPlane() {
 	if p.isManaged() {
-		p.readManaged()
+		p.compareManagedControlPlane()
 		return
 	}
 
-	have := deref(counter(p.Object, "replicas"))
+	reportedReplicas := valueOrZero(statusCounter(p.Object, "replicas"))
 	switch complete := p.fleet.Complete(machineKind, p.Namespace); {
 	case complete:
 	case len(p.machines) == 0:
-		p.lackMachines("the input has no Machines of this control plane, so they cannot be compared with its spec")
+		p.noteMissingMachines("the input has no Machines of this control plane, so they cannot be compared with its spec")
 		return
-	case len(p.machines) < have:
-		p.lackMachines(fmt.Sprintf("the control plane reports %d machines, but the input has %d", have, len(p.machines)))
+	case len(p.machines) < reportedReplicas:
+		p.noteMissingMachines(fmt.Sprintf("the control plane reports %d machines, but the input has %d", reportedReplicas, len(p.machines)))
 		return
 	}
 
-	p.machinesOf(len(p.machines))
-	members := p.members()
-	p.rule(members)
-	p.total = len(members)
-	fresh := 0
-	old := 0
+	p.recordMachineStates(len(p.machines))
+	compared := p.compareControlPlaneMachines()
+	p.applyStatusCounters(compared)
+	p.totalMachines = len(compared)
+
+	upToDate := 0
+	outdated := 0
 	running := map[string]int{}
-	var newest *member
-	for i, m := range members {
+	var newestOutdated *comparedMachine
+	for i, m := range compared {
 		running[m.object.Get("spec", "version").Text()]++
 		p.History = append(p.History, Revision{
 			At: m.object.Get("metadata", "creationTimestamp").Text(), Object: "Machine/" + m.object.Name,
 			Version: m.object.Get("spec", "version").Text(), Replicas: 1,
 		})
-		switch m.fresh {
+		switch m.upToDate {
 		case nodepool.Yes:
-			fresh++
-			p.need(m.object)
+			upToDate++
+			p.markCurrent(m.object)
 		case nodepool.No:
-			old++
-			if !p.started {
-				p.started = dying(m.object) || updating(m.object)
+			outdated++
+			if !p.rolloutStarted {
+				p.rolloutStarted = isDeleting(m.object) || isUpdatingInPlace(m.object)
 			}
-			if newest == nil || made(m.object).After(made(newest.object)) {
-				newest = &members[i]
+			if newestOutdated == nil || createdAt(m.object).After(createdAt(newestOutdated.object)) {
+				newestOutdated = &compared[i]
 			}
 		}
 	}
 
 	sortHistory(p.History)
-	p.Versions.Running = versions(running)
-	p.Rollout.Available = availableOf(p.Object, p.machines, p.total)
-	if newest != nil {
-		p.explain(newest.differ)
-		if fresh == 0 && newest.object == latest(p.machines) {
-			p.outdatedNewest = newest.object
+	p.Versions.Running = sortedVersionCounts(running)
+	p.Rollout.Available = availableCount(p.Object, p.machines, p.totalMachines)
+	if newestOutdated != nil {
+		p.addCauses(newestOutdated.differences)
+		if upToDate == 0 && newestOutdated.object == newestObject(p.machines) {
+			p.newestIfOutdated = newestOutdated.object
 		}
 	}
 
-	if fresh+old < p.total {
+	if upToDate+outdated < p.totalMachines {
 		config := cmp.Or(p.machines[0].Get("spec", "bootstrap", "configRef", "kind").Text(), "bootstrap config")
-		p.lack("pool-machines", "the input lacks the objects that the Machines were created from, and the control plane's status does not say which are up to date",
+		p.noteMissing("pool-machines", "the input lacks the objects that the Machines were created from, and the control plane's status does not say which are up to date",
 			"add the "+config+"s and infrastructure machines of namespace "+p.Namespace+" to the input")
 		return
 	}
 
-	p.counted = true
-	p.started = p.started || fresh > 0
-	p.Rollout.UpToDate = &fresh
-	p.Rollout.Old = &old
+	p.allCompared = true
+	p.rolloutStarted = p.rolloutStarted || upToDate > 0
+	p.Rollout.UpToDate = &upToDate
+	p.Rollout.Old = &outdated
 }
 
-// members asks the engine about each Machine. The Machine's own condition has the
-// last word where the engine lacks what the Machine was made from, and where other
-// controllers than the engine's see a difference.
-func (p *Pool) members() []member {
-	out := make([]member, len(p.machines))
+// compareControlPlaneMachines compares each Machine with the control plane's spec. If it finds no
+// difference, the Machine's own condition can still mark it as outdated.
+func (p *Pool) compareControlPlaneMachines() []comparedMachine {
+	out := make([]comparedMachine, len(p.machines))
 	for i, o := range p.machines {
-		m := member{object: o}
-		var whole, there bool
+		m := comparedMachine{object: o}
+		var conclusive, configAndInfraExist bool
 		if p.Object.GroupKind() == KubeadmPlaneKind {
-			m.differ, whole, there = p.compare(o)
+			m.differences, conclusive, configAndInfraExist = p.compareKubeadmMachine(o)
 		} else {
-			m.differ, whole = p.compareOther(o)
-			there = whole
+			m.differences, conclusive = p.compareNonKubeadmMachine(o)
+			configAndInfraExist = conclusive
 		}
 
-		told := conditions.Of(o).Get("UpToDate")
+		condition := conditions.Of(o).Get("UpToDate")
 		switch {
-		case told.True():
-			m.told = nodepool.Yes
-		case told.False():
-			m.told = nodepool.No
+		case condition.True():
+			m.reportedUpToDate = nodepool.Yes
+		case condition.False():
+			m.reportedUpToDate = nodepool.No
 		}
 
 		switch {
-		case len(m.differ) > 0, updating(o): // in place, into what is wanted
-			m.fresh = nodepool.No
-		case m.told == nodepool.No && p.conditionDecides(whole, there):
-			m.fresh = nodepool.No
-			m.differ = reported(told)
-		case whole, m.told == nodepool.Yes:
-			m.fresh = nodepool.Yes
+		case len(m.differences) > 0, isUpdatingInPlace(o):
+			m.upToDate = nodepool.No
+		case m.reportedUpToDate == nodepool.No && p.trustsOutdatedCondition(conclusive, configAndInfraExist):
+			m.upToDate = nodepool.No
+			m.differences = differenceFromCondition(condition)
+		case conclusive, m.reportedUpToDate == nodepool.Yes:
+			m.upToDate = nodepool.Yes
 		}
 		out[i] = m
 	}
 	return out
 }
 
-// conditionDecides reports whether a Machine's own condition counts for more than a comparison
-// that found no difference. whole and there are the results of compare.
-func (p *Pool) conditionDecides(whole, there bool) bool {
-	if !whole {
+// trustsOutdatedCondition reports whether a Machine's own condition overrides a comparison that found no
+// difference. It does if the comparison lacked input, or if controllers of another release have seen
+// the current spec.
+func (p *Pool) trustsOutdatedCondition(conclusive, configAndInfraExist bool) bool {
+	if !conclusive {
 		return true
 	}
-	if !there {
+	if !configAndInfraExist {
 		return false
 	}
-	return current(p.Object) && !p.Controllers.is(Same)
+	return isStatusCurrent(p.Object) && !p.Controllers.hasAge(Same)
 }
 
-// reported is the difference that a Machine's condition UpToDate names, if there is one.
-func reported(upToDate conditions.Condition) []engine.Difference {
+// differenceFromCondition returns the field that an UpToDate condition names as outdated. The path may
+// be empty.
+func differenceFromCondition(upToDate conditions.Condition) []engine.Difference {
 	return []engine.Difference{{Path: upToDate.OutdatedField()}}
 }
 
-// configOf is the KubeadmConfig that a Machine was made from, nil when the input
-// lacks it.
-func (p *Pool) configOf(machine *model.Object) *model.Object {
-	config, _ := p.fleet.Get(configKind, p.Namespace, machine.Get("spec", "bootstrap", "configRef", "name").Text())
+func (p *Pool) kubeadmConfigOf(machine *model.Object) *model.Object {
+	config, _ := p.fleet.Get(kubeadmConfigKind, p.Namespace, machine.Get("spec", "bootstrap", "configRef", "name").Text())
 	return config
 }
 
-// compare reports the differences of a Machine, whether all that counts is known, and
-// whether it is there. What does not exist counts as equal for the controllers: that is
-// so in the last moments of a Machine that is deleted.
-func (p *Pool) compare(o *model.Object) (differ []engine.Difference, whole, there bool) {
-	config := p.configOf(o)
+// compareKubeadmMachine returns a Machine's differences from the spec. The result is conclusive if its
+// KubeadmConfig and infrastructure machine are in the input or known not to exist. Controllers treat a
+// missing one as equal, which happens just before a Machine is gone.
+func (p *Pool) compareKubeadmMachine(o *model.Object) (differences []engine.Difference, conclusive, configAndInfraExist bool) {
+	config := p.kubeadmConfigOf(o)
 	ref := o.Get("spec", "infrastructureRef")
-	infra := p.referenced(ref)
-	plane, err := data(p.Object)
+	infra := p.resolveRef(ref)
+	controlPlane, err := comparisonData(p.Object)
 	if err != nil {
 		return nil, false, false
 	}
 
-	differ, err = engine.MatchMember(plane, engine.Member{Machine: all(o), Config: all(config), Infra: all(infra)}, p.comparisonTime(o))
+	differences, err = engine.MatchMember(controlPlane, engine.Member{Machine: objectData(o), Config: objectData(config), Infra: objectData(infra)}, p.comparisonTime(o))
 	known := func(o *model.Object, gk model.GroupKind) bool { return o != nil || p.fleet.Complete(gk, p.Namespace) }
 	if err == nil {
-		whole = known(config, configKind) && known(infra, model.RefKind(ref))
+		conclusive = known(config, kubeadmConfigKind) && known(infra, model.RefKind(ref))
 	}
-	return differ, whole, config != nil && infra != nil
+	return differences, conclusive, config != nil && infra != nil
 }
 
-// all is a whole object as data, nil when there is none or it cannot be read.
-func all(o *model.Object) engine.Object {
+// objectData returns a whole object as plain data, or nil if it is nil or unreadable.
+func objectData(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}
@@ -183,89 +186,90 @@ func all(o *model.Object) engine.Object {
 	return object
 }
 
-// rule settles what the Machines leave open by what the controllers say, if they
-// have seen the control plane as it is. Those that run have the last word about
-// KubeadmConfigs: another release may see differences where they see none.
-func (p *Pool) rule(members []member) {
-	if !current(p.Object) {
+// applyStatusCounters corrects the comparison with the control plane's status, if that is current. The
+// status decides the undecided Machines. The running controllers also have the last word about
+// KubeadmConfigs, because releases compare those differently.
+func (p *Pool) applyStatusCounters(compared []comparedMachine) {
+	if !isStatusCurrent(p.Object) {
 		return
 	}
 
-	counted := -1 // when they counted other machines than there are now
-	if n := counter(p.Object, "upToDateReplicas"); n != nil && deref(counter(p.Object, "replicas")) == len(members) {
-		counted = *n
+	statusUpToDate := -1 // stays -1 unless the status counts the same number of Machines
+	if n := statusCounter(p.Object, "upToDateReplicas"); n != nil && valueOrZero(statusCounter(p.Object, "replicas")) == len(compared) {
+		statusUpToDate = *n
 	}
 
-	fresh := 0
-	open := 0
-	config := 0
-	for _, m := range members {
+	upToDate := 0
+	undecided := 0
+	configDiffers := 0
+	for _, m := range compared {
 		switch {
-		case m.fresh == nodepool.Yes:
-			fresh++
-		case m.fresh == "":
-			open++
-		case onlyConfig(m.differ):
-			config++
+		case m.upToDate == nodepool.Yes:
+			upToDate++
+		case m.upToDate == "":
+			undecided++
+		case onlyKubeadmConfigDiffers(m.differences):
+			configDiffers++
 		}
 	}
 
-	otherRelease := !p.Controllers.is(Same)
-	allCounted := counted >= fresh+open+config
-	for i := range members {
-		m := &members[i]
+	otherRelease := !p.Controllers.hasAge(Same)
+	statusAcceptsConfigs := statusUpToDate >= upToDate+undecided+configDiffers
+	for i := range compared {
+		m := &compared[i]
 		switch {
-		case m.fresh == "" && counted == fresh+open:
-			m.fresh = nodepool.Yes
-		case m.fresh == "" && counted == fresh:
-			m.fresh = nodepool.No
-			m.differ = reported(conditions.Condition{})
-		case !otherRelease || !onlyConfig(m.differ):
-		case m.told == nodepool.Yes, m.told == "" && allCounted:
-			p.spare(m)
+		case m.upToDate == "" && statusUpToDate == upToDate+undecided: // the status counts all undecided ones
+			m.upToDate = nodepool.Yes
+		case m.upToDate == "" && statusUpToDate == upToDate: // the status counts none of them
+			m.upToDate = nodepool.No
+			m.differences = differenceFromCondition(conditions.Condition{})
+		case otherRelease && onlyKubeadmConfigDiffers(m.differences):
+			if m.reportedUpToDate == nodepool.Yes || (m.reportedUpToDate == "" && statusAcceptsConfigs) {
+				p.overruleEngine(m)
+			}
 		}
 	}
 
-	noneDiffers := fresh+open == len(members)
+	noneDiffers := upToDate+undecided == len(compared)
 	if !otherRelease || !noneDiffers {
 		return
 	}
-	if counted >= 0 && counted < len(members) {
-		trustCounter(members, counted)
+	if statusUpToDate >= 0 && statusUpToDate < len(compared) {
+		markOldestAsOutdated(compared, statusUpToDate)
 	}
 }
 
-// trustCounter handles a controller that finds a difference where the comparison here
-// finds none, and that is too old to say so on each Machine. The oldest Machines are
-// taken to be the outdated ones.
-func trustCounter(members []member, upToDate int) {
-	for _, m := range members {
-		canTell := m.told != "" || m.object.Version() == "v1beta2"
-		if canTell || dying(m.object) {
+// markOldestAsOutdated leaves only the newest upToDate Machines up to date. It is for a controller that
+// finds a difference where the engine finds none, and that is too old to say on which Machines.
+func markOldestAsOutdated(compared []comparedMachine, upToDate int) {
+	for _, m := range compared {
+		supportsCondition := m.reportedUpToDate != "" || m.object.Version() == "v1beta2"
+		if supportsCondition || isDeleting(m.object) {
 			return
 		}
 	}
 
-	slices.SortStableFunc(members, func(a, b member) int { return made(b.object).Compare(made(a.object)) })
-	for i := range members {
-		members[i].fresh = nodepool.AnswerOf(i < upToDate)
+	slices.SortStableFunc(compared, func(a, b comparedMachine) int { return createdAt(b.object).Compare(createdAt(a.object)) })
+	for i := range compared {
+		compared[i].upToDate = nodepool.AnswerOf(i < upToDate)
 		if i >= upToDate {
-			members[i].differ = reported(conditions.Condition{})
+			compared[i].differences = differenceFromCondition(conditions.Condition{})
 		}
 	}
 }
 
-// spare takes a Machine for up to date that only the engine would replace.
-func (p *Pool) spare(m *member) {
-	p.spared++
-	for _, d := range m.differ {
-		p.unasked = append(p.unasked, d.Path)
+// overruleEngine marks a Machine as up to date that only the engine would replace, and records the
+// fields that differ.
+func (p *Pool) overruleEngine(m *comparedMachine) {
+	p.engineOnlyMachines++
+	for _, d := range m.differences {
+		p.engineOnlyFields = append(p.engineOnlyFields, d.Path)
 	}
-	m.fresh = nodepool.Yes
-	m.differ = nil
+	m.upToDate = nodepool.Yes
+	m.differences = nil
 }
 
-func onlyConfig(list []engine.Difference) bool {
+func onlyKubeadmConfigDiffers(list []engine.Difference) bool {
 	for _, d := range list {
 		if !strings.HasPrefix(d.Path, "spec.kubeadmConfigSpec") {
 			return false

@@ -13,71 +13,74 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// readDeployment compares a MachineDeployment with its MachineSets.
-func (p *Pool) readDeployment() {
+// compareMachineDeployment counts the outdated machines of a MachineDeployment from its MachineSets,
+// and finds why they are outdated.
+func (p *Pool) compareMachineDeployment() {
 	complete := p.fleet.Complete(machineSetKind, p.Namespace)
-	if !complete && len(p.sets) == 0 {
-		p.lackSets("the input has no MachineSets of this MachineDeployment, so its machines cannot be compared with its template")
+	if !complete && len(p.machineSets) == 0 {
+		p.noteMissingMachineSets("the input has no MachineSets of this MachineDeployment, so its machines cannot be compared with its template")
 		return
 	}
 
-	sets, err := match(p.Object, p.sets, p.now.NowFor(follow(p.Object, "spec.rollout.after").Time()))
+	sets, err := matchMachineSets(p.Object, p.machineSets, p.timer.NowFor(fieldAt(p.Object, "spec.rollout.after").Time()))
 	if err != nil {
-		p.lackSets("the MachineSets cannot be compared: " + err.Error())
+		p.noteMissingMachineSets("the MachineSets cannot be compared: " + err.Error())
 		return
 	}
 
-	p.history()
-	if old := p.newestOld(sets); old != nil {
-		p.explain(sets.Old[old.Name])
+	p.addMachineSetHistory()
+	if old := p.newestOutdatedSet(sets); old != nil {
+		p.addCauses(sets.Old[old.Name])
 	}
 
 	total := 0
-	for _, set := range p.sets {
-		total += p.sizeOf(set)
+	for _, set := range p.machineSets {
+		total += p.machineCountOf(set)
 	}
 
-	if have := deref(counter(p.Object, "replicas")); !complete && total < have {
-		p.lackSets(fmt.Sprintf("the MachineDeployment reports %d machines, but the MachineSets in the input have %d", have, total))
+	if reported := valueOrZero(statusCounter(p.Object, "replicas")); !complete && total < reported {
+		p.noteMissingMachineSets(fmt.Sprintf("the MachineDeployment reports %d machines, but the MachineSets in the input have %d", reported, total))
 		return
 	}
 
-	p.counted = true
-	p.total = total
-	p.count(sets)
-	p.machinesOf(total)
+	p.allCompared = true
+	p.totalMachines = total
+	p.countMachines(sets)
+	p.recordMachineStates(total)
 	if sets.Current == "" {
-		p.outdatedNewest = latest(p.sets)
+		p.newestIfOutdated = newestObject(p.machineSets)
 	}
 }
 
-// sizeOf is how many machines a MachineSet has. Its counter can lag behind its Machines.
-func (p *Pool) sizeOf(set *model.Object) int {
-	return max(size(set), len(p.fleet.children(machineKind, set)))
+// machineCountOf is how many machines a MachineSet has. Its counter can lag behind its Machines.
+func (p *Pool) machineCountOf(set *model.Object) int {
+	return max(reportedReplicas(set), len(p.fleet.children(machineKind, set)))
 }
 
-func (p *Pool) lackSets(because string) {
-	p.lack("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
+func (p *Pool) noteMissingMachineSets(because string) {
+	p.noteMissing("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
 }
 
-func match(md *model.Object, sets []*model.Object, now time.Time) (engine.Sets, error) {
-	wanted, err := data(md)
+// matchMachineSets uses Cluster API's own code to find the current MachineSet, and how the others
+// differ.
+func matchMachineSets(md *model.Object, sets []*model.Object, now time.Time) (engine.Sets, error) {
+	wanted, err := comparisonData(md)
 	if err != nil {
 		return engine.Sets{}, err
 	}
 
 	list := make([]engine.Object, len(sets))
 	for i, set := range sets {
-		if list[i], err = data(set); err != nil {
+		if list[i], err = comparisonData(set); err != nil {
 			return engine.Sets{}, err
 		}
 	}
 	return engine.MatchSets(wanted, list, now)
 }
 
-// data is an object without what the engine does not look at: reading that costs
-// more than the comparison.
-func data(o *model.Object) (engine.Object, error) {
+// comparisonData returns only the parts of an object that the comparison reads. Converting the rest
+// would cost more than the comparison itself.
+func comparisonData(o *model.Object) (engine.Object, error) {
 	spec, err := poolspec.Plain(o.Get("spec"))
 	if err != nil {
 		return nil, err
@@ -102,66 +105,63 @@ func data(o *model.Object) (engine.Object, error) {
 	return out, nil
 }
 
-// size is how many machines a MachineSet has: none while its controller has not
-// counted them, and as many as it asks for in a manifest.
-func size(set *model.Object) int {
-	if n := counter(set, "replicas"); n != nil || !set.Rendered() {
-		return deref(n)
+// reportedReplicas returns a MachineSet's status.replicas, or spec.replicas if it is a manifest.
+func reportedReplicas(set *model.Object) int {
+	if n := statusCounter(set, "replicas"); n != nil || !set.Rendered() {
+		return valueOrZero(n)
 	}
 	n, _ := poolspec.SizeOf(set).Replicas.Int()
 	return n
 }
 
-func (p *Pool) count(sets engine.Sets) {
-	fresh := 0
+func (p *Pool) countMachines(sets engine.Sets) {
+	upToDate := 0
 	available := 0
 	running := map[string]int{}
-	known := true
-	for _, set := range p.sets {
-		n := p.sizeOf(set)
+	availabilityKnown := true
+	for _, set := range p.machineSets {
+		n := p.machineCountOf(set)
 		machines := p.fleet.children(machineKind, set)
 		if set.Name == sets.Current {
-			p.need(set)
-			fresh = n - min(n, howMany(machines, updating))
-			p.need(machines...)
+			p.markCurrent(set)
+			upToDate = n - min(n, countWhere(machines, isUpdatingInPlace))
+			p.markCurrent(machines...)
 		}
 
 		running[set.Get("spec", "template", "spec", "version").Text()] += n
-		ready := availableOf(set, machines, n)
-		known = known && ready != nil
-		available += deref(ready)
+		ready := availableCount(set, machines, n)
+		availabilityKnown = availabilityKnown && ready != nil
+		available += valueOrZero(ready)
 	}
 
-	old := p.total - fresh
-	p.started = sets.Current != ""
-	p.Rollout.UpToDate = &fresh
+	old := p.totalMachines - upToDate
+	p.rolloutStarted = sets.Current != ""
+	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &old
-	if known {
+	if availabilityKnown {
 		p.Rollout.Available = &available
 	}
-	p.Versions.Running = versions(running)
+	p.Versions.Running = sortedVersionCounts(running)
 }
 
-// newestOld is the newest MachineSet that has machines and not what is wanted.
-func (p *Pool) newestOld(sets engine.Sets) *model.Object {
-	return latest(lists.Filter(p.sets, func(set *model.Object) bool {
+// newestOutdatedSet returns the newest outdated MachineSet that still has machines.
+func (p *Pool) newestOutdatedSet(sets engine.Sets) *model.Object {
+	return newestObject(lists.Filter(p.machineSets, func(set *model.Object) bool {
 		_, old := sets.Old[set.Name]
-		return old && p.sizeOf(set) > 0
+		return old && p.machineCountOf(set) > 0
 	}))
 }
 
-// history lists the MachineSets, the oldest first.
-func (p *Pool) history() {
-	for _, set := range p.sets {
+func (p *Pool) addMachineSetHistory() {
+	for _, set := range p.machineSets {
 		p.History = append(p.History, Revision{
 			Revision: revisionOf(set), At: set.Get("metadata", "creationTimestamp").Text(), Object: "MachineSet/" + set.Name,
-			Version: set.Get("spec", "template", "spec", "version").Text(), Replicas: p.sizeOf(set),
+			Version: set.Get("spec", "template", "spec", "version").Text(), Replicas: p.machineCountOf(set),
 		})
 	}
 	sortHistory(p.History)
 }
 
-// revisionOf is 0 when a MachineSet does not record it.
 func revisionOf(set *model.Object) int {
 	text, _ := set.Annotation(revisionAnnotation)
 	revision, _ := strconv.Atoi(text)
@@ -174,9 +174,10 @@ func sortHistory(list []Revision) {
 	})
 }
 
-// machinesOf notes whether all machines were observed themselves.
-func (p *Pool) machinesOf(total int) {
-	p.seen = p.fleet.Complete(machineKind, p.Namespace) || len(p.machines) >= total
-	p.leaving = howMany(p.machines, dying)
-	p.updated = howMany(p.machines, updating)
+// recordMachineStates records whether the input has all Machines, and how many are deleting or updating
+// in place.
+func (p *Pool) recordMachineStates(total int) {
+	p.hasAllMachines = p.fleet.Complete(machineKind, p.Namespace) || len(p.machines) >= total
+	p.deletingMachines = countWhere(p.machines, isDeleting)
+	p.updatingInPlace = countWhere(p.machines, isUpdatingInPlace)
 }

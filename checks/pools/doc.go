@@ -1,9 +1,8 @@
-// Package pools explains Cluster API's own pools: why the machines of a control
-// plane, MachineDeployment or MachinePool are replaced or not, what holds that up
-// and what comes next.
+// Package pools explains Cluster API's own pools: why the machines of a control plane,
+// MachineDeployment or MachinePool are replaced or not, what blocks that, and what comes next.
 //
-// What is up to date is decided by Cluster API's own code. Where evidence is
-// missing the answer is Undetermined, with every state that the rest admits.
+// Cluster API's own code, which package engine wraps, decides what is up to date. If evidence is
+// missing, the state is Undetermined and all possible states are listed.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package pools
@@ -15,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// State is where a pool stands.
+// State is the rollout state of a pool.
 type State string
 
 // The states, in the order in which they are looked for.
@@ -31,7 +30,7 @@ const (
 	Undetermined State = "Undetermined"
 )
 
-// Explanation is what is said about a pool; its JSON form is part of reports.
+// Explanation describes the rollout state of a pool. Its JSON form is part of reports.
 type Explanation struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
@@ -44,24 +43,24 @@ type Explanation struct {
 	State   State  `json:"state"`
 	// Candidates are all states that the evidence admits, most likely first.
 	Candidates []State `json:"candidates"`
-	// Engine is the code that decided what is up to date; Controllers are those that
-	// run, nil when not known.
+	// Engine is the release of the built-in Cluster API code that compared the machines. Controllers
+	// are those that run in the cluster, or nil if unknown.
 	Engine      string       `json:"engine"`
 	Controllers *Controllers `json:"controllers,omitempty"`
 
 	Versions Versions `json:"versions"`
 	Rollout  Progress `json:"rollout"`
 	Why      []Cause  `json:"why"`
-	// Applied says from where, nil when not recorded.
+	// Applied says from where the pool was applied. It is nil if that is not recorded.
 	Applied *Applied `json:"applied,omitempty"`
-	// WaitingFor says on what the controller waits on purpose, see the constants.
+	// WaitingFor has the reasons for which the controller waits by design, such as ForHold.
 	WaitingFor []string   `json:"waitingFor"`
 	BlockedBy  []Block    `json:"blockedBy"`
 	History    []Revision `json:"history"`
 	Next       []string   `json:"next"`
 }
 
-// Versions are those of Kubernetes.
+// Versions are the desired and running Kubernetes versions of a pool.
 type Versions struct {
 	Wanted  string    `json:"wanted"`
 	Running []Running `json:"running"`
@@ -75,9 +74,9 @@ type Running struct {
 
 // Progress says how far the machines are. Counts are nil when not known.
 type Progress struct {
-	// Active: machines are being replaced.
+	// Active is whether machines are being replaced.
 	Active nodepool.Answer `json:"active"`
-	// Complete: there are as many machines as wanted, up to date and available.
+	// Complete is whether the desired number of machines is up to date and available.
 	Complete nodepool.Answer `json:"complete"`
 	// How machines are replaced: Replace or OnDelete.
 	How       string `json:"how"`
@@ -87,15 +86,15 @@ type Progress struct {
 	Available *int   `json:"available,omitempty"`
 }
 
-// Cause is a field that is wanted otherwise than the newest old machines have it.
+// Cause is a field in which the desired spec differs from the newest outdated machines.
 type Cause struct {
 	rollout.Cause
 	// By is who wrote the field last, nil when that is not recorded.
 	By *Editor `json:"by,omitempty"`
-	// AskedBy is who wrote it in the Cluster, for what its topology writes to the pool.
+	// AskedBy is who wrote the field in the Cluster's topology, from which it was copied to the pool.
 	AskedBy *Editor `json:"askedBy,omitempty"`
 
-	// title stands for the path in a sentence, where the field itself may not have changed.
+	// title replaces Path in text, if the field itself may not have changed.
 	title string
 }
 
@@ -113,7 +112,7 @@ type Editor struct {
 	At      string `json:"at,omitempty"`
 }
 
-// On what controllers wait on purpose.
+// The reasons for which controllers wait by design.
 const (
 	ForDeletion     = rollout.OnDelete
 	ForHold         = "hold"
@@ -141,7 +140,7 @@ const (
 	ByTopology       = health.ByTopology
 )
 
-// Block is something observed that holds the next step.
+// Block is an observed problem that blocks the pool's next step.
 type Block struct {
 	Reason string `json:"reason"`
 	// Object is "Kind/name".
@@ -150,13 +149,13 @@ type Block struct {
 	Message string `json:"message"`
 }
 
-// place is a value of an object, for positions.
-type place struct {
+// objectField is a value with its object, which together give a position.
+type objectField struct {
 	object *model.Object
 	value  model.Value
 }
 
-// Revision is one set of machines that were made alike.
+// Revision is a set of machines that were created from the same template.
 type Revision struct {
 	// Revision counts the templates of a MachineDeployment, 0 when not recorded.
 	Revision int `json:"revision,omitempty"`

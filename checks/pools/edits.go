@@ -10,38 +10,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Machines are the names of the pool's Machines, and whether these are all.
+// Machines returns the names of the pool's Machines in the input, and whether the pool has no others.
 func (p *Pool) Machines() (names []string, all bool) {
 	names = lists.Map(p.machines, func(m *model.Object) string { return m.Name })
-	allSeen := p.seen && len(p.machines) >= p.total
+	allSeen := p.hasAllMachines && len(p.machines) >= p.totalMachines
 	return names, p.fleet.Complete(machineKind, p.Namespace) || allSeen
 }
 
-// Edits lists what a pool asks for otherwise than it did, by field, and the
-// templates behind unchanged names whose content changed.
+// Edits returns the changed spec fields between two versions of a pool, and the templates whose content
+// changed under the same name.
 func Edits(old, now *model.Object, before, after *model.Snapshot) []Cause {
 	from, to := inOneVersion(old, now)
 	out := []Cause{}
 	for _, d := range engine.Differences("spec", from["spec"], to["spec"]) {
-		if !plainly(now, d.Path) {
-			d.From = hidden(d.From)
-			d.To = hidden(d.To)
+		if !mayShowValue(now, d.Path) {
+			d.From = maskValue(d.From)
+			d.To = maskValue(d.To)
 		}
-		out = append(out, Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To, Position: now.At(follow(now, d.Path))}, By: editor(now, d.Path)})
+		out = append(out, Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To, Position: now.At(fieldAt(now, d.Path))}, By: lastEditor(now, d.Path)})
 	}
 
 	for _, path := range templatePaths {
 		ref := now.Get("spec").Get(path...)
 		gk := model.RefKind(ref)
 		name := ref.Get("name").Text()
-		x, had := before.Get(gk, old.Namespace, name)
-		y, has := after.Get(gk, now.Namespace, name)
+		oldTemplate, had := before.Get(gk, old.Namespace, name)
+		newTemplate, has := after.Get(gk, now.Namespace, name)
 		onBothSides := had && has
 		if !onBothSides || name == "" {
 			continue
 		}
-		if via := contentDifferences(x, y); len(via) > 0 {
-			out = append(out, Cause{Cause: rollout.Cause{Path: gk.Kind + " " + name, From: engine.Hidden, To: engine.Hidden, Via: via, Position: y.At(y.Get("spec"))}, By: editor(y, "spec")})
+		if via := contentDifferences(oldTemplate, newTemplate); len(via) > 0 {
+			out = append(out, Cause{Cause: rollout.Cause{Path: gk.Kind + " " + name, From: engine.Hidden, To: engine.Hidden, Via: via, Position: newTemplate.At(newTemplate.Get("spec"))}, By: lastEditor(newTemplate, "spec")})
 		}
 	}
 	return out
@@ -55,10 +55,10 @@ var templatePaths = [][]string{
 	{"machineTemplate", "infrastructureRef"},
 }
 
-// inOneVersion reads both objects, in the newer API version where they differ.
+// inOneVersion returns both objects as data, converted to v1beta2 if their API versions differ.
 func inOneVersion(old, now *model.Object) (from, to engine.Object) {
-	from = all(old)
-	to = all(now)
+	from = objectData(old)
+	to = objectData(now)
 	if old.APIVersion == now.APIVersion {
 		return from, to
 	}
@@ -71,27 +71,27 @@ func inOneVersion(old, now *model.Object) (from, to engine.Object) {
 	return a, b
 }
 
-// harmless are fields whose values are shown whatever the kind of the pool is: what
-// bootstrap providers write beside them can hold secrets.
-var harmless = regexp.MustCompile(`^spec\.(version|replicas|.*Ref\.(name|kind))$`)
+// nonSecretFields matches the fields whose values may be shown for any kind of pool. Other fields of
+// unfamiliar kinds can have secrets.
+var nonSecretFields = regexp.MustCompile(`^spec\.(version|replicas|.*Ref\.(name|kind))$`)
 
-func plainly(o *model.Object, path string) bool {
+func mayShowValue(o *model.Object, path string) bool {
 	switch o.GroupKind() {
 	case MachineDeploymentKind, MachinePoolKind, KubeadmPlaneKind, nodepool.NodePoolKind:
 		return true
 	}
-	return harmless.MatchString(path)
+	return nonSecretFields.MatchString(path)
 }
 
-func hidden(text string) string {
+func maskValue(text string) string {
 	if text == "" {
 		return ""
 	}
 	return engine.Hidden
 }
 
-// Origins are the objects that would tell more about the pool: what the Machines of
-// a control plane were made from, and the templates that differ.
+// Origins returns further objects that are worth reading to explain the pool: those from which its
+// Machines were created, and the templates that differ.
 func (p *Pool) Origins() []model.Reference {
 	var out []model.Reference
 	add := func(ref model.Value, name string) {
@@ -102,7 +102,8 @@ func (p *Pool) Origins() []model.Reference {
 	if p.Object.GroupKind() == MachinePoolKind {
 		add(p.infrastructureRef(), p.infrastructureRef().Get("name").Text())
 	}
-	if p.list() == "" || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {
+	isControlPlane := p.topologyListField() == ""
+	if isControlPlane || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {
 		for _, m := range p.machines {
 			for _, ref := range []model.Value{m.Get("spec", "bootstrap", "configRef"), m.Get("spec", "infrastructureRef")} {
 				add(ref, ref.Get("name").Text())
@@ -111,9 +112,9 @@ func (p *Pool) Origins() []model.Reference {
 	}
 
 	for _, c := range p.Why {
-		if ref, ok := templateOf(c.Path); ok {
-			add(follow(p.Object, ref), c.From)
-			add(follow(p.Object, ref), c.To)
+		if ref, ok := templateRefPath(c.Path); ok {
+			add(fieldAt(p.Object, ref), c.From)
+			add(fieldAt(p.Object, ref), c.To)
 		}
 	}
 	return out

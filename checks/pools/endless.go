@@ -17,8 +17,8 @@ var endless = model.Rule[*Pool]{Meta: model.Meta{
 	Why:    "The controller created a Machine or MachineSet from the current spec, and it does not match that spec. Usually a mutating webhook, a default or the machine image changes a compared field, so every replacement is out of date too.",
 	Fix:    endlessFix,
 	Source: "Cluster API's own comparison, with creation times and managedFields",
-	Fails:  example(samplePlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
-	Passes: example(samplePlane),
+	Fails:  example(sampleControlPlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
+	Passes: example(sampleControlPlane),
 }, Check: func(p *Pool, out *model.Sink) {
 	for _, problem := range p.health.Ruled(health.UpdateMachines) {
 		out.Report(p.health.Finding(problem, problem.Message))
@@ -27,62 +27,65 @@ var endless = model.Rule[*Pool]{Meta: model.Meta{
 
 const endlessFix = "Pause the pool. Then make the spec match what new machines get, or stop whatever changes them."
 
-// endlessFaults find a field in which even the newest machine is out of date. That makes the
-// pool Stuck, although it advances all the time.
+// endlessFaults returns a fault if even the newest machine, created after the last edit, is out of
+// date. The pool is then Stuck, although it keeps replacing machines.
 func (p *Pool) endlessFaults() []health.Fault {
-	o := p.outdatedNewest
-	i := slices.IndexFunc(p.Why, func(c Cause) bool { return !scheduled(c.Path) && !strings.HasPrefix(c.Path, "spec.topology") })
-	if o == nil || i < 0 {
+	newest := p.newestIfOutdated
+	causeIndex := slices.IndexFunc(p.Why, func(c Cause) bool {
+		return !isScheduledRolloutField(c.Path) && !strings.HasPrefix(c.Path, "spec.topology")
+	})
+	if newest == nil || causeIndex < 0 {
 		return nil
 	}
-	if !p.createdByThisRollout(o) || updating(o) {
+	if !p.createdByThisRollout(newest) || isUpdatingInPlace(newest) {
 		return nil
 	}
-	if p.deleting() || !current(p.Object) {
+	if p.isPoolOrClusterDeleting() || !isStatusCurrent(p.Object) {
 		return nil
 	}
 
 	var format string
 	generation, _ := p.Object.Get("metadata", "generation").Int()
-	// The margin covers a controller that acted on a cached copy of the previous spec.
+	// The minute covers a controller that acted on a cached copy of the previous spec.
 	switch edited := conditions.Edited(p.Object, "spec"); {
-	case generation == 1, !edited.IsZero() && made(o).Sub(edited) > time.Minute:
+	case generation == 1, !edited.IsZero() && createdAt(newest).Sub(edited) > time.Minute:
 		format = "the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)"
-	case edited.IsZero() && p.replacedTwice():
+	case edited.IsZero() && p.replacedAllWithoutProgress():
 		format = "the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed"
 	default:
 		return nil
 	}
 
-	path := p.Why[i].Path
-	c := health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, o.Kind+"/"+o.Name, path), Value: follow(p.Object, path)}
+	path := p.Why[causeIndex].Path
+	c := health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, newest.Kind+"/"+newest.Name, path), Value: fieldAt(p.Object, path)}
 	return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
 }
 
-// createdByThisRollout excludes an old machine that became outdated without an edit, as
-// after an upgrade of the controllers: its replacement will match.
+// createdByThisRollout reports whether o was created during the current rollout. An older machine can
+// become outdated without an edit, as after an upgrade of the controllers, and its replacement will
+// match.
 func (p *Pool) createdByThisRollout(o *model.Object) bool {
 	if began := p.rolloutBegan(); !began.IsZero() {
-		return began.Sub(made(o)) < newFor
+		return began.Sub(createdAt(o)) < firstConditionsDelay
 	}
-	return !p.now.Reached(made(o).Add(sameRollout))
+	return !p.timer.Reached(createdAt(o).Add(maxGapInRollout))
 }
 
-// scheduled reports whether a field makes machines outdated as time passes, without an edit.
-func scheduled(path string) bool {
+// isScheduledRolloutField reports whether a field makes machines outdated as time passes, without an edit.
+func isScheduledRolloutField(path string) bool {
 	return strings.HasPrefix(path, "spec.rollout") || path == "spec.upgradeAfter"
 }
 
-// replacedTwice reports whether the current rollout has already created a full set of
+// replacedAllWithoutProgress reports whether the current rollout has already created a full set of
 // machines, none of which is up to date.
-func (p *Pool) replacedTwice() bool {
+func (p *Pool) replacedAllWithoutProgress() bool {
 	began := p.rolloutBegan()
-	if began.IsZero() || p.old() != p.total {
+	if began.IsZero() || p.outdatedCount() != p.totalMachines {
 		return false
 	}
 
-	created := howMany(p.machines, func(m *model.Object) bool { return made(m).After(began) })
-	return created >= max(1, deref(p.Rollout.Desired))
+	created := countWhere(p.machines, func(m *model.Object) bool { return createdAt(m).After(began) })
+	return created >= max(1, valueOrZero(p.Rollout.Desired))
 }
 
 // rolloutBegan is when the controller first found outdated machines, zero if not recorded.
@@ -97,5 +100,5 @@ func (p *Pool) rolloutBegan() time.Time {
 	return time.Time{}
 }
 
-// newFor is how long after its creation an object may still get its first conditions.
-const newFor = 10 * time.Minute
+// firstConditionsDelay is how long after its creation an object may still get its first conditions.
+const firstConditionsDelay = 10 * time.Minute

@@ -17,24 +17,24 @@ var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
 	Why:    "Cluster API releases differ in how they compare a KubeadmConfig with its control plane. The running controllers consider the machines up to date, but a newer release finds a difference and rolls the control plane without any change from you.",
 	Fix:    "Schedule the upgrade for a time when a rollout is acceptable, or align the listed fields first.",
 	Source: "Cluster API's own comparison; upstream reports 8124, 13017, 14167",
-	Fails:  example(samplePlane, ", featureGates: {ControlPlaneKubeletLocalMode: true}", ""),
-	Passes: example(samplePlane),
+	Fails:  example(sampleControlPlane, ", featureGates: {ControlPlaneKubeletLocalMode: true}", ""),
+	Passes: example(sampleControlPlane),
 }, Check: func(p *Pool, out *model.Sink) {
-	if len(p.unasked) == 0 {
+	if len(p.engineOnlyFields) == 0 {
 		return
 	}
-	if p.is(Deleting) || p.Controllers.is(Newer) {
+	if p.isInState(Deleting) || p.Controllers.hasAge(Newer) {
 		return
 	}
 
-	fields := lists.Set(p.unasked)
+	fields := lists.Set(p.engineOnlyFields)
 	from := ""
 	if p.Controllers != nil && p.Controllers.Version != "" {
 		from = " from " + p.Controllers.Version
 	}
 
-	machines := plural.Count(p.spared, "control plane machine")
-	out.Report(p.finding(place{p.Object, p.Object.Follow(fields[0])}, fmt.Sprintf(
+	machines := plural.Count(p.engineOnlyMachines, "control plane machine")
+	out.Report(p.newFinding(objectField{p.Object, p.Object.Follow(fields[0])}, fmt.Sprintf(
 		"an upgrade of Cluster API%s to %s would roll %s of %s that the running controllers consider up to date: KubeadmConfig differs in %s",
 		from, engine.Version, machines, cmp.Or(p.Cluster, p.Name), strings.Join(fields, ", "))))
 }}

@@ -14,34 +14,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Explain reads the evidence of a linked pool and decides. It fills the pool and
-// reads nothing else, so different pools can be explained at the same time.
+// Explain determines the pool's state and health, and runs the rules. It writes only to p, so different
+// pools can be explained concurrently.
 func (p *Pool) Explain() {
-	p.describe()
+	p.initExplanation()
 	if len(p.Object.Duplicates) > 0 {
 		p.Findings = model.DuplicateKeys([]*model.Object{p.Object})
 		p.health = health.Unassessed() // nothing that the object says can be trusted
 	} else {
 		p.compareMachines()
-		p.assess()
+		p.assessHealth()
 	}
 
-	p.Candidates = p.candidates()
+	p.Candidates = p.candidateStates()
 	p.State = p.Candidates[0]
 	if len(p.Candidates) > 1 {
 		p.State = Undetermined
 	}
-	p.Rollout.Active = p.active()
-	p.Rollout.Complete = p.complete()
-	p.upgrade()
-	p.Next = p.next()
+	p.Rollout.Active = p.isRolloutActive()
+	p.Rollout.Complete = p.isRolloutComplete()
+	p.predictControllerUpgrade()
+	p.Next = p.nextSteps()
 	p.Merge(model.Run(rules, p))
 	p.Sort()
 }
 
-// next is what somebody has to do, or else what the controllers do.
-func (p *Pool) next() []string {
-	if p.is(Undetermined) {
+// nextSteps returns what the user has to do, or else what the controllers do next.
+func (p *Pool) nextSteps() []string {
+	if p.isInState(Undetermined) {
 		return nil
 	}
 
@@ -55,18 +55,18 @@ func (p *Pool) next() []string {
 // Headline says what the pool is doing, and names its worst problem if it has one.
 func (p *Pool) Headline() string {
 	headline := health.Headline(p.Health().Assessment)
-	if p.managed != "" {
-		headline += " " + p.managedVersion()
+	if p.providerVersion != "" {
+		headline += " " + p.providerVersionText()
 	}
 	return headline
 }
 
-// describe fills in what the pool's own object says.
-func (p *Pool) describe() {
+// initExplanation fills in what needs no comparison of machines.
+func (p *Pool) initExplanation() {
 	p.Engine = "cluster-api " + engine.Version
-	p.Controllers = p.fleet.controllers(p.Object.GroupKind())
+	p.Controllers = p.fleet.detectControllers(p.Object.GroupKind())
 	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
-	p.Rollout = Progress{How: p.how(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
+	p.Rollout = Progress{How: p.rolloutStrategy(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
 	p.Applied = p.appliedFrom()
 	p.Why = []Cause{}
 	p.WaitingFor = []string{}
@@ -78,36 +78,37 @@ func (p *Pool) describe() {
 func (p *Pool) compareMachines() {
 	switch {
 	case p.Object.GroupKind() == MachineDeploymentKind:
-		p.readDeployment()
+		p.compareMachineDeployment()
 	case p.Object.GroupKind() == MachinePoolKind:
-		p.readMachinePool()
-		p.readModel()
+		p.compareMachinePool()
+		p.compareScaleSetModel()
 	default:
-		p.readPlane()
+		p.compareControlPlane()
 	}
 
-	p.readTopology()
-	p.waits()
-	p.waitsForTopology()
+	p.findPendingVersion()
+	p.addWaitReasons()
+	p.addTopologyWaitReasons()
 }
 
-func (p *Pool) assess() {
+func (p *Pool) assessHealth() {
 	in := p.healthInput()
 	in.ReportOf = p.fleet.reportOf
-	p.health = health.Assess(in, p.plan())
+	p.health = health.Assess(in, p.rolloutPlan())
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}
 
 	if p.lacksCluster() {
-		p.lack("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
+		p.noteMissing("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
 	}
 }
 
-// lacksCluster reports whether the pool has a Cluster of which the input tells nothing.
+// lacksCluster reports whether the pool's Cluster is missing from the input, so that it may be paused
+// unnoticed.
 func (p *Pool) lacksCluster() bool {
-	if p.owner != nil || p.Cluster == "" {
+	if p.cluster != nil || p.Cluster == "" {
 		return false
 	}
 	reportsPause := conditions.Of(p.Object).Get("Paused").Type != ""
@@ -120,101 +121,100 @@ func (p *Pool) wantedVersion() string {
 	return cmp.Or(spec.Get("template", "spec", "version").Text(), spec.Get("version").Text(), spec.Get("controlPlaneVersion").Text())
 }
 
-func (p *Pool) how() string {
+func (p *Pool) rolloutStrategy() string {
 	if poolspec.OwnStrategy(p.Object).OnDelete() {
 		return rollout.OnDelete
 	}
 	return rollout.Replace
 }
 
-// deleting reports whether the pool or its Cluster is being deleted.
-func (p *Pool) deleting() bool {
-	if dying(p.Object) {
+func (p *Pool) isPoolOrClusterDeleting() bool {
+	if isDeleting(p.Object) {
 		return true
 	}
-	return p.owner != nil && dying(p.owner)
+	return p.cluster != nil && isDeleting(p.cluster)
 }
 
-// paused finds what pauses the pool.
-func (p *Pool) paused() (by place, ok bool) {
-	if pause := poolspec.PauseOf(p.Object, p.owner, time.Time{}); pause.Active() {
-		return place{pause.Object, pause.Field}, true
+// findPause returns the field that pauses the pool.
+func (p *Pool) findPause() (by objectField, ok bool) {
+	if pause := poolspec.PauseOf(p.Object, p.cluster, time.Time{}); pause.Active() {
+		return objectField{pause.Object, pause.Field}, true
 	}
-	if c := conditions.Of(p.Object).Get("Paused"); p.owner == nil && c.True() {
-		return place{p.Object, c.Value}, true
+	if c := conditions.Of(p.Object).Get("Paused"); p.cluster == nil && c.True() {
+		return objectField{p.Object, c.Value}, true
 	}
-	return place{}, false
+	return objectField{}, false
 }
 
-func (p *Pool) old() int { return deref(p.Rollout.Old) }
+func (p *Pool) outdatedCount() int { return valueOrZero(p.Rollout.Old) }
 
-// candidates are the states that the evidence admits, in the order of the table.
-func (p *Pool) candidates() []State {
-	_, paused := p.paused()
-	availabilityUnknown := p.Rollout.Available == nil && p.managed == ""
+// candidateStates returns the states that fit the evidence, the most likely first.
+func (p *Pool) candidateStates() []State {
+	_, paused := p.findPause()
+	hasWork := p.health.Moves()
+	availabilityUnknown := p.Rollout.Available == nil && p.providerVersion == ""
 	switch {
-	case p.deleting():
+	case p.isPoolOrClusterDeleting():
 		return []State{Deleting}
 	case paused:
 		return []State{Paused}
 	case len(p.BlockedBy) > 0:
 		return []State{Blocked}
-	case !p.counted:
-		return p.open()
-	case !p.health.Moves() && availabilityUnknown:
-		p.lackMachines("neither the status nor the Machines in the input say how many machines are available")
+	case !p.allCompared:
+		return p.statesWithoutFullComparison()
+	case !hasWork && availabilityUnknown:
+		p.noteMissingMachines("neither the status nor the Machines in the input say how many machines are available")
 		return []State{Settled, Scaling}
-	case !p.health.Moves():
+	case !hasWork:
 		return []State{Settled}
 	}
 
-	s := p.moving()
+	s := p.progressState()
 	mayBeBlocked := s == RollingOut || s == Scaling
-	if !p.seen && mayBeBlocked {
-		p.lackMachines("some Machines of the pool are not in the input, so a blocker may be missed")
+	if !p.hasAllMachines && mayBeBlocked {
+		p.noteMissingMachines("some Machines of the pool are not in the input, so a blocker may be missed")
 		return []State{s, Blocked}
 	}
 	return []State{s}
 }
 
-// moving is the state of a pool that nothing blocks.
-func (p *Pool) moving() State {
-	idle := p.old() == 0 || p.Rollout.How == rollout.OnDelete
+// progressState returns the state of a pool that has work to do and is not blocked.
+func (p *Pool) progressState() State {
+	nothingToReplace := p.outdatedCount() == 0 || p.Rollout.How == rollout.OnDelete
 	switch {
-	case len(p.WaitingFor) > 0 && idle:
+	case len(p.WaitingFor) > 0 && nothingToReplace:
 		return Waiting
-	case p.old() > 0 && p.started, p.behind:
+	case p.outdatedCount() > 0 && p.rolloutStarted, p.providerIsUpdating:
 		return RollingOut
-	case p.old() > 0, p.pending != nil:
+	case p.outdatedCount() > 0, p.pendingVersion != nil:
 		return WillRoll
 	}
 	return Scaling
 }
 
-// open are the states of a pool whose machines are not all known. One that is old tells
-// that it is not at rest, and so does what the controller counted, if it has seen the
-// pool as it is.
-func (p *Pool) open() []State {
-	moving := []State{RollingOut, WillRoll, Blocked}
+// statesWithoutFullComparison returns the possible states of a pool whose machines could not all be
+// compared. An outdated machine or the counters in the status can still rule some out.
+func (p *Pool) statesWithoutFullComparison() []State {
+	rolling := []State{RollingOut, WillRoll, Blocked}
 	if len(p.WaitingFor) > 0 || p.Rollout.How == rollout.OnDelete {
-		moving = []State{Waiting, Blocked}
+		rolling = []State{Waiting, Blocked}
 	}
 
 	switch {
-	case p.changes():
-		return moving
+	case p.hasPendingChange():
+		return rolling
 	case p.health.Moves():
-		return append([]State{Scaling}, moving...)
+		return append([]State{Scaling}, rolling...)
 	}
-	return slices.Concat([]State{Settled, Scaling}, moving)
+	return slices.Concat([]State{Settled, Scaling}, rolling)
 }
 
-func (p *Pool) active() nodepool.Answer {
-	underWay := p.old() > 0 && p.started
+func (p *Pool) isRolloutActive() nodepool.Answer {
+	underWay := p.outdatedCount() > 0 && p.rolloutStarted
 	switch {
-	case p.is(Undetermined, Blocked) && !p.counted:
+	case p.isInState(Undetermined, Blocked) && !p.allCompared:
 		return nodepool.Unknown
-	case p.behind && p.is(RollingOut):
+	case p.providerIsUpdating && p.isInState(RollingOut):
 		return nodepool.Yes
 	case underWay && slices.Contains([]State{RollingOut, Blocked, Undetermined}, p.State):
 		return nodepool.Yes
@@ -222,18 +222,18 @@ func (p *Pool) active() nodepool.Answer {
 	return nodepool.No
 }
 
-func (p *Pool) complete() nodepool.Answer {
+func (p *Pool) isRolloutComplete() nodepool.Answer {
 	switch {
-	case p.is(Blocked):
+	case p.isInState(Blocked):
 		return nodepool.No
-	case p.counted && p.managed != "":
-		if p.behind {
+	case p.allCompared && p.providerVersion != "":
+		if p.providerIsUpdating {
 			return nodepool.No
 		}
 		return nodepool.Yes
-	case !p.counted, p.Rollout.Desired == nil:
+	case !p.allCompared, p.Rollout.Desired == nil:
 		return nodepool.Unknown
-	case p.Rollout.Available == nil && p.old() == 0:
+	case p.Rollout.Available == nil && p.outdatedCount() == 0:
 		return nodepool.Unknown
 	case p.health.Moves():
 		return nodepool.No

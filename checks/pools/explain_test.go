@@ -135,7 +135,7 @@ func TestScalingSaysHowManyMachinesAreAwaited(t *testing.T) {
 	for replicas, want := range map[string]string{"1": "1 machine to be deleted", "3": "1 machine to be created"} {
 		p := explained(t, settled(), "replicas: 2\n  rollout:", "replicas: "+replicas+"\n  rollout:")
 		require.Equal(t, Scaling, p.State)
-		assert.Contains(t, p.next(), "it waits for "+want)
+		assert.Contains(t, p.nextSteps(), "it waits for "+want)
 	}
 }
 
@@ -241,7 +241,9 @@ func TestControlPlanes(t *testing.T) {
 		"nothing counted":     {[]string{"kind: KubeadmConfig\n", "kind: Other\n", counted, "status: {replicas: 1}"}, "Undetermined ?pool-machines"},
 		"too few":             {[]string{"  replicas: 1\n", "  replicas: 3\n"}, "Scaling"},
 	} {
-		t.Run(name, func(t *testing.T) { assert.Equal(t, test.want, summary(explained(t, samplePlane, test.changes...))) })
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, test.want, summary(explained(t, sampleControlPlane, test.changes...)))
+		})
 	}
 }
 

@@ -20,9 +20,9 @@ func (p *Pool) Health() *health.Report {
 	return p.health
 }
 
-// healthInput is the pool's objects with what the comparison found.
+// healthInput collects the pool's objects and the result of the comparison for the health assessment.
 func (p *Pool) healthInput() health.Input {
-	_, paused := p.paused()
+	_, paused := p.findPause()
 	in := health.Input{
 		Now:       p.fleet.Now,
 		Clock:     p.fleet.Clock,
@@ -31,76 +31,79 @@ func (p *Pool) healthInput() health.Input {
 
 		Pool:           p.Object,
 		Workload:       p.Object,
-		Cluster:        p.owner,
-		Parent:         p.owner,
+		Cluster:        p.cluster,
+		Parent:         p.cluster,
 		Infrastructure: p.infrastructurePool(),
 		Machines:       p.machines,
-		Current:        p.current(),
-		AllMachines:    p.seen && len(p.machines) > 0,
+		Current:        p.upToDateObjects(),
+		AllMachines:    p.hasAllMachines && len(p.machines) > 0,
 
 		Manager:    p.manager(),
-		Work:       p.work(),
+		Work:       p.pendingWork(),
 		Paused:     paused,
-		Converged:  p.managed != "" && !p.behind,
-		Holds:      p.holds(),
+		Converged:  p.providerVersion != "" && !p.providerIsUpdating,
+		Holds:      p.intendedWaits(),
 		Faults:     append(p.topologyFaults(), p.endlessFaults()...),
 		Edits:      lists.Map(p.Why, Cause.String),
 		Attributed: slices.ContainsFunc(p.Why, p.isEdit),
 	}
 
 	if in.Manager != health.NoMachines {
-		in.Counts = p.counts()
+		in.Counts = p.machineCounts()
 	}
 	if p.Rollout.How == rollout.OnDelete {
 		in.Strategy = health.OnDelete
 	}
 
-	for _, set := range p.sets {
-		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.fleet.children(machineKind, set), Counted: size(set)})
+	for _, set := range p.machineSets {
+		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.fleet.children(machineKind, set), Counted: reportedReplicas(set)})
 	}
 
-	if after := follow(p.Object, "spec.rollout.after").Time(); p.now.Passed(after) {
+	if after := fieldAt(p.Object, "spec.rollout.after").Time(); p.timer.Passed(after) {
 		in.Requested = after
 	}
-	if p.onlyInCluster() {
+	// Owed is a controller's pending step, which becomes a fault if it takes too long.
+	if p.upgradeIsOnlyInTopology() {
 		in.Owed = &health.Fault{Step: health.ApplyClass, Condition: health.Condition{Message: "the topology controller has not written the new version to the pool"}}
-		if p.pending.By != nil {
-			in.Requested = parseTime(p.pending.By.At)
+		if p.pendingVersion.By != nil {
+			in.Requested = parseTime(p.pendingVersion.By.At)
 		}
 	}
 	return in
 }
 
-// reportOf assesses a pool once for all that wait for it, without looking at further pools.
-// It reads the pool anew, because its own Explain may run at the same time, or never.
+// reportOf returns the cached health of a pool that other pools wait for, without following its own
+// waits. It links the pool again, because that pool's Explain may run concurrently, or never.
 func (f *fleet) reportOf(o *model.Object) *health.Report {
-	report, _ := f.awaited.LoadOrStore(o, sync.OnceValue(func() *health.Report {
-		p := f.pool(o)
-		p.describe()
+	report, _ := f.healthReports.LoadOrStore(o, sync.OnceValue(func() *health.Report {
+		p := f.newPool(o)
+		p.initExplanation()
 		p.compareMachines()
-		r := health.Assess(p.healthInput(), p.plan())
-		p.now.Expect(r.Assessment.Due)
-		r.Assessment.Due = p.now.Due()
+		r := health.Assess(p.healthInput(), p.rolloutPlan())
+		// Record the earliest time at which the report can change, for a watch.
+		p.timer.Expect(r.Assessment.Due)
+		r.Assessment.Due = p.timer.Due()
 		return r
 	}))
 	return report.(func() *health.Report)()
 }
 
-// onlyInCluster reports whether the Cluster asks for a version that has not reached the pool.
-func (p *Pool) onlyInCluster() bool {
-	outdated := p.old() != 0 || p.behind
-	return p.pending != nil && !outdated
+// upgradeIsOnlyInTopology reports whether the Cluster requests a version that has not reached the pool,
+// and no machine is outdated yet.
+func (p *Pool) upgradeIsOnlyInTopology() bool {
+	outdated := p.outdatedCount() != 0 || p.providerIsUpdating
+	return p.pendingVersion != nil && !outdated
 }
 
-// current are the Machines and MachineSets that match the spec.
-func (p *Pool) current() map[*model.Object]bool {
+// upToDateObjects are the Machines and MachineSets that match the spec.
+func (p *Pool) upToDateObjects() map[*model.Object]bool {
 	for _, m := range p.machines {
 		// Without a full comparison, the version is the best sign of a new machine.
-		if !p.counted && sameCore(versionOf(m), p.wantedVersion()) {
-			p.need(m)
+		if !p.allCompared && sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
+			p.markCurrent(m)
 		}
 	}
-	return p.needed
+	return p.currentObjects
 }
 
 func (p *Pool) manager() health.Manager {
@@ -115,42 +118,42 @@ func (p *Pool) manager() health.Manager {
 	return health.ControlPlane
 }
 
-// work is what the comparison and the counters leave to do.
-func (p *Pool) work() health.Work {
-	c := p.counts()
+func (p *Pool) pendingWork() health.Work {
+	c := p.machineCounts()
 	switch {
-	case p.changes():
+	case p.hasPendingChange():
 		return health.Rollout
 	case p.manager() == health.NoMachines:
 		return health.NoWork
-	case c.Total != nil && *c.Total != deref(c.Desired), c.Available != nil && *c.Available < deref(c.Desired):
+	case c.Total != nil && *c.Total != valueOrZero(c.Desired), c.Available != nil && *c.Available < valueOrZero(c.Desired):
 		return health.Scaling
 	}
 	return health.NoWork
 }
 
-// counts come from the comparison, or else from the pool's own status.
-func (p *Pool) counts() health.Counts {
+// machineCounts come from the comparison, or else from the pool's own status.
+func (p *Pool) machineCounts() health.Counts {
 	c := health.Counts{
-		Total:     counter(p.Object, "replicas"),
-		UpToDate:  cmp.Or(p.Rollout.UpToDate, counter(p.Object, "upToDateReplicas")),
-		Available: cmp.Or(p.Rollout.Available, counter(p.Object, "availableReplicas")),
+		Total:     statusCounter(p.Object, "replicas"),
+		UpToDate:  cmp.Or(p.Rollout.UpToDate, statusCounter(p.Object, "upToDateReplicas")),
+		Available: cmp.Or(p.Rollout.Available, statusCounter(p.Object, "availableReplicas")),
 	}
-	if p.counted {
-		c.Total = &p.total
+	if p.allCompared {
+		c.Total = &p.totalMachines
 	}
 	c.Desired = cmp.Or(p.Rollout.Desired, c.Total)
 	return c
 }
 
-// isEdit is false for a difference that a new controller may see in an unchanged spec: one
-// in a field that is older than every outdated machine, or in the bootstrap configuration.
+// isEdit reports whether a cause comes from an edit. A new controller release can also see a difference
+// in an unchanged spec: in a field that is older than every outdated machine, or in the bootstrap
+// configuration.
 func (p *Pool) isEdit(c Cause) bool {
 	if c.By == nil {
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}
 	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *model.Object) bool {
-		return !p.needed[m] && made(m).Before(parseTime(c.By.At))
+		return !p.currentObjects[m] && createdAt(m).Before(parseTime(c.By.At))
 	})
 }
 

@@ -11,17 +11,17 @@ const (
 	hyperShiftGroup   = "hypershift.openshift.io"
 )
 
-// Kinds that explanations speak about or rest on.
+// Kinds that explanations describe or read.
 var (
 	ClusterKind           = model.GroupKind{Group: clusterGroup, Kind: "Cluster"}
 	MachineDeploymentKind = model.GroupKind{Group: clusterGroup, Kind: "MachineDeployment"}
 	MachinePoolKind       = model.GroupKind{Group: clusterGroup, Kind: "MachinePool"}
 	KubeadmPlaneKind      = model.GroupKind{Group: controlPlaneGroup, Kind: "KubeadmControlPlane"}
 
-	machineSetKind = model.GroupKind{Group: clusterGroup, Kind: "MachineSet"}
-	machineKind    = model.GroupKind{Group: clusterGroup, Kind: "Machine"}
-	configKind     = model.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfig"}
-	nodeKind       = model.GroupKind{Kind: "Node"}
+	machineSetKind    = model.GroupKind{Group: clusterGroup, Kind: "MachineSet"}
+	machineKind       = model.GroupKind{Group: clusterGroup, Kind: "Machine"}
+	kubeadmConfigKind = model.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfig"}
+	nodeKind          = model.GroupKind{Kind: "Node"}
 )
 
 const (
@@ -33,7 +33,7 @@ const (
 	topologyOwnedLabel    = "topology.cluster.x-k8s.io/owned"
 )
 
-// entryLabels hold the name of a pool in the topology that made it.
+// entryLabels are the labels that have a pool's name in its Cluster's topology.
 var entryLabels = map[model.GroupKind]string{
 	MachineDeploymentKind: "topology.cluster.x-k8s.io/deployment-name",
 	MachinePoolKind:       "topology.cluster.x-k8s.io/pool-name",
@@ -43,7 +43,7 @@ var entryLabels = map[model.GroupKind]string{
 // readers drop the others early.
 func Relevant(gk model.GroupKind) bool {
 	switch gk {
-	case nodeKind, managerKind, crdKind:
+	case nodeKind, deploymentKind, crdKind:
 		return true
 	}
 	return rollout.Reads(gk)

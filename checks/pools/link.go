@@ -14,61 +14,62 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Pool is a control plane, MachineDeployment or MachinePool with what belongs to
-// it.
+// Pool is a control plane, MachineDeployment or MachinePool with the objects that belong to it.
 type Pool struct {
 	Explanation
 	model.Result
 	Object *model.Object
 
-	now   clock.Timer
+	timer clock.Timer
 	fleet *fleet
-	// owner is the Cluster, nil when the input does not hold it.
-	owner *model.Object
-	// sets are the MachineSets, machines the Machines that belong to the pool.
-	sets, machines []*model.Object
-	facts
+	// cluster is nil if the input lacks the pool's Cluster.
+	cluster               *model.Object
+	machineSets, machines []*model.Object
+	comparison
 	health *health.Report
 }
 
-// Now is the time that the pool is judged at. Rules ask Timer, or a watch repeats them every 30 seconds.
-func (p *Pool) Now() time.Time { return p.now.Now() }
+// Now returns the evaluation time. Rules should prefer Timer, because a watch must repeat a rule that
+// calls Now every 30 seconds.
+func (p *Pool) Now() time.Time { return p.timer.Now() }
 
-// Timer compares the time with dates and limits, and records the next one.
-func (p *Pool) Timer() clock.Timer { return p.now }
+// Timer returns a timer that compares the evaluation time with deadlines, and records the next deadline
+// for a watch.
+func (p *Pool) Timer() clock.Timer { return p.timer }
 
-// Input is what pools are looked for in.
+// Input is the snapshot in which Find looks for pools, with its options.
 type Input struct {
 	*model.Snapshot
-	// Now is the time that ages and dates are judged at.
+	// Now is the time at which ages and deadlines are evaluated.
 	Now time.Time
 	// Clock adjusts the time limits of the pools' health.
 	Clock health.Clock
-	// Controllers is the release of the controllers that run, "" to look for it.
+	// Controllers is the release of the running Cluster API controllers. If it is empty, it is
+	// detected.
 	Controllers string
-	// Claimed tells objects that are explained as part of something else.
+	// Claimed reports whether an object is explained as part of something else, such as a NodePool.
 	Claimed func(*model.Object) bool
 }
 
-// Find links the pools of a snapshot, sorted by namespace, cluster, kind and name.
-// They are not explained yet: callers can select and spread the work.
+// Find returns the pools of a snapshot, sorted by namespace, cluster, kind and name. They are not
+// explained yet, so that callers can select some and explain them concurrently.
 func Find(in Input) []*Pool {
 	f := newFleet(in)
-	// Whoever may not read NodePools still sees their workloads.
-	ownersHidden := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == nodepool.NodePoolKind })
+	// MachineDeployments of NodePools are skipped, unless the NodePools could not be read.
+	nodePoolsUnreadable := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == nodepool.NodePoolKind })
 	var out []*Pool
 	for _, gk := range in.Kinds() {
 		isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
-		if !isWorker && !f.isPlane(gk) {
+		if !isWorker && !f.isControlPlaneKind(gk) {
 			continue
 		}
 
 		for _, o := range in.List(gk, "") {
-			if _, hosted := nodepool.Owner(o); hosted && !ownersHidden {
+			if _, hosted := nodepool.Owner(o); hosted && !nodePoolsUnreadable {
 				continue
 			}
 			if !in.Claimed(o) {
-				out = append(out, f.pool(o))
+				out = append(out, f.newPool(o))
 			}
 		}
 	}
@@ -77,31 +78,29 @@ func Find(in Input) []*Pool {
 	return out
 }
 
-// Compare is the order of reports: control planes come before workers.
+// Compare orders pools for reports. Within a Cluster, the control plane comes before the workers.
 func (p *Pool) Compare(other *Pool) int {
 	rank := func(p *Pool) int { return slices.Index([]string{"MachineDeployment", "MachinePool"}, p.Kind) }
 	return cmp.Or(cmp.Compare(p.Namespace, other.Namespace), cmp.Compare(p.Cluster, other.Cluster), cmp.Compare(rank(p), rank(other)),
 		cmp.Compare(p.Name, other.Name), cmp.Compare(p.Context, other.Context), cmp.Compare(p.Kind, other.Kind))
 }
 
-// fleet finds what belongs together.
+// fleet indexes a snapshot, to find the objects that belong to each pool.
 type fleet struct {
 	Input
-	// owned are MachineSets and Machines by their owner.
-	owned    map[owned][]*model.Object
-	clusters model.Clusters
-	// members are the pools' objects by Cluster.
-	members   map[model.Reference][]*model.Object
-	relations health.Relations
-	// awaited holds the results of reportOf, as functions by object.
-	awaited sync.Map
+	childrenByOwner      map[childrenKey][]*model.Object
+	clusters             model.Clusters
+	deploymentsByCluster map[model.Reference][]*model.Object
+	relations            health.Relations
+	// healthReports caches the results of reportOf, as functions by object.
+	healthReports sync.Map
 }
 
-// owned names the children of a kind that an owner has.
-type owned struct{ child, namespace, kind, name string }
+// childrenKey identifies an owner's children of one kind.
+type childrenKey struct{ childKind, namespace, ownerKind, ownerName string }
 
 func newFleet(in Input) *fleet {
-	f := &fleet{Input: in, owned: map[owned][]*model.Object{}, clusters: model.FindClusters(in.Snapshot), members: map[model.Reference][]*model.Object{}}
+	f := &fleet{Input: in, childrenByOwner: map[childrenKey][]*model.Object{}, clusters: model.FindClusters(in.Snapshot), deploymentsByCluster: map[model.Reference][]*model.Object{}}
 	for _, gk := range []model.GroupKind{machineSetKind, machineKind} {
 		for _, o := range in.List(gk, "") {
 			kind, name := ownerOf(o)
@@ -113,19 +112,19 @@ func newFleet(in Input) *fleet {
 				}
 			}
 
-			key := owned{gk.Kind, o.Namespace, kind, name}
-			f.owned[key] = append(f.owned[key], o)
+			key := childrenKey{gk.Kind, o.Namespace, kind, name}
+			f.childrenByOwner[key] = append(f.childrenByOwner[key], o)
 		}
 	}
 
 	for _, o := range in.List(MachineDeploymentKind, "") {
 		key := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: f.clusters.Of(o)}
-		f.members[key] = append(f.members[key], o)
+		f.deploymentsByCluster[key] = append(f.deploymentsByCluster[key], o)
 	}
 	return f
 }
 
-// ownerLabels name the owner where a dump has lost the references.
+// ownerLabels name the owner if a dump lacks the owner references.
 var ownerLabels = []struct{ label, kind string }{
 	{"cluster.x-k8s.io/set-name", "MachineSet"},
 	{deploymentLabel, "MachineDeployment"},
@@ -149,32 +148,31 @@ func ownerOf(o *model.Object) (kind, name string) {
 	return "", ""
 }
 
-// isPlane reports whether objects of the kind are control planes. Those of
-// HyperShift are told with their NodePools.
-func (f *fleet) isPlane(gk model.GroupKind) bool {
+// isControlPlaneKind excludes HyperShift's control planes, which are reported with their NodePools.
+func (f *fleet) isControlPlaneKind(gk model.GroupKind) bool {
 	if gk.Group == hyperShiftGroup || gk.Kind == "" {
 		return false
 	}
-	namedAsPlane := gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
-	return namedAsPlane || f.clusters.Controls(gk)
+	hasControlPlaneName := gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return hasControlPlaneName || f.clusters.Controls(gk)
 }
 
 func (f *fleet) children(child model.GroupKind, o *model.Object) []*model.Object {
-	return f.owned[owned{child.Kind, o.Namespace, o.Kind, o.Name}]
+	return f.childrenByOwner[childrenKey{child.Kind, o.Namespace, o.Kind, o.Name}]
 }
 
-func (f *fleet) pool(o *model.Object) *Pool {
-	p := &Pool{Object: o, now: clock.New(f.Now), fleet: f}
+func (f *fleet) newPool(o *model.Object) *Pool {
+	p := &Pool{Object: o, timer: clock.New(f.Now), fleet: f}
 	p.Kind = o.Kind
 	p.Namespace = o.Namespace
 	p.Name = o.Name
 	p.Context = o.Origin.Context
 	p.Cluster = f.clusters.Of(o)
 	p.Entry, _ = o.Label(entryLabels[o.GroupKind()])
-	p.owner, _ = f.Get(ClusterKind, o.Namespace, p.Cluster)
-	p.sets = f.children(machineSetKind, o)
+	p.cluster, _ = f.Get(ClusterKind, o.Namespace, p.Cluster)
+	p.machineSets = f.children(machineSetKind, o)
 	p.machines = f.children(machineKind, o)
-	for _, set := range p.sets {
+	for _, set := range p.machineSets {
 		p.machines = append(p.machines, f.children(machineKind, set)...)
 	}
 	return p

@@ -10,72 +10,72 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// readMachinePool compares a MachinePool with the versions that its machines run:
-// nothing else of them is known outside of the provider.
-func (p *Pool) readMachinePool() {
-	running := p.poolVersions()
+// compareMachinePool counts a MachinePool's outdated machines by their Kubernetes version. Only the
+// provider knows anything else about them.
+func (p *Pool) compareMachinePool() {
+	running := p.countMachinesByVersion()
 	total := 0
 	for _, n := range running {
 		total += n
 	}
 
-	if counted := counter(p.Object, "replicas"); counted == nil || total < *counted {
+	if counted := statusCounter(p.Object, "replicas"); counted == nil || total < *counted {
 		const because = "the input does not show which version the MachinePool's machines run"
 		if len(p.machines) > 0 || len(p.Object.Get("status", "nodeRefs").Items()) == 0 {
-			p.lackMachines(because)
+			p.noteMissingMachines(because)
 			return
 		}
-		p.lack("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
+		p.noteMissing("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
 		return
 	}
 
-	p.machinesOf(total)
-	p.need(p.machines...)
-	p.seen = true // most providers have no Machines, and replace instances on their own
-	fresh := 0
+	p.recordMachineStates(total)
+	p.markCurrent(p.machines...)
+	p.hasAllMachines = true // most providers have no Machines, and replace instances on their own
+	upToDate := 0
 	for v, n := range running {
-		if sameCore(v, p.Versions.Wanted) {
-			fresh += n
+		if sameCoreVersion(v, p.Versions.Wanted) {
+			upToDate += n
 		}
 	}
 
-	old := total - fresh
-	p.counted = true
-	p.total = total
-	p.started = fresh > 0
-	p.Rollout.UpToDate = &fresh
+	old := total - upToDate
+	p.allCompared = true
+	p.totalMachines = total
+	p.rolloutStarted = upToDate > 0
+	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &old
-	p.Rollout.Available = availableOf(p.Object, p.machines, total)
+	p.Rollout.Available = availableCount(p.Object, p.machines, total)
 
-	last := latest(p.machines)
+	last := newestObject(p.machines)
 	joined := last != nil && hasNode(last)
-	if joined && !sameCore(versionOf(last), p.Versions.Wanted) {
-		p.outdatedNewest = last
+	if joined && !sameCoreVersion(runningVersionOf(last), p.Versions.Wanted) {
+		p.newestIfOutdated = last
 	}
-	p.Versions.Running = versions(running)
+	p.Versions.Running = sortedVersionCounts(running)
 	for _, v := range p.Versions.Running {
-		if !sameCore(v.Version, p.Versions.Wanted) {
-			p.explain(engine.Differences("spec.template.spec.version", v.Version, p.Versions.Wanted))
+		if !sameCoreVersion(v.Version, p.Versions.Wanted) {
+			p.addCauses(engine.Differences("spec.template.spec.version", v.Version, p.Versions.Wanted))
 			break
 		}
 	}
 }
 
-// limitedToNodes lowers the available replicas of a MachinePool to the Nodes that it shows.
-// Without Machines, v1beta2 copies the number of instances into that counter.
+// limitedToNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
+// Machines, v1beta2 reports all instances as available.
 func limitedToNodes(pool *model.Object, available int) int {
 	status := pool.Find("status")
-	older := status.Find("deprecated", "v1beta1")
+	v1beta1Status := status.Find("deprecated", "v1beta1")
 	if pool.Version() != "v1beta2" {
 		if !status.Find("v1beta2").Exists() {
 			return available // it is the older counter, which counts Nodes
 		}
-		older = status
+		v1beta1Status = status
 	}
 
 	// The older counters omit a zero. Their availableReplicas is not updated once all Nodes are ready.
-	unavailable, _ := older.Find("unavailableReplicas").Int()
-	if ready := cmp.Or(older.Find("readyReplicas").Count(), older.Find("availableReplicas").Count()); ready != nil {
+	unavailable, _ := v1beta1Status.Find("unavailableReplicas").Int()
+	if ready := cmp.Or(v1beta1Status.Find("readyReplicas").Count(), v1beta1Status.Find("availableReplicas").Count()); ready != nil {
 		available = min(available, *ready)
 	} else if unavailable > 0 {
 		available = 0
@@ -88,11 +88,11 @@ func limitedToNodes(pool *model.Object, available int) int {
 	return available
 }
 
-// poolVersions counts by Machines, by the status, or by the Nodes of the pool.
-func (p *Pool) poolVersions() map[string]int {
+// countMachinesByVersion uses the first available source: the Machines, status.versions, or the Nodes.
+func (p *Pool) countMachinesByVersion() map[string]int {
 	out := map[string]int{}
 	for _, m := range p.machines {
-		v := versionOf(m)
+		v := runningVersionOf(m)
 		if v == "" && !hasNode(m) {
 			v = p.Versions.Wanted // still starting, so not a reason for a rollout
 		}
@@ -120,8 +120,8 @@ func (p *Pool) poolVersions() map[string]int {
 	return out
 }
 
-// sameCore compares what kubelets report, which may have a suffix of the provider.
-func sameCore(a, b string) bool {
+// sameCoreVersion compares major, minor and patch. Kubelets may report a suffix of the provider.
+func sameCoreVersion(a, b string) bool {
 	if a == b {
 		return true
 	}
@@ -134,50 +134,50 @@ func sameCore(a, b string) bool {
 	return version.Compare(x, y, version.CoreOnly) == version.Equal
 }
 
-// versionOf is what a Machine of a pool runs: its spec may lack the version, or
-// follow the pool before the machine does.
-func versionOf(m *model.Object) string {
+// runningVersionOf prefers the kubelet's version, because a Machine's spec may lack the version or be
+// updated before the machine is.
+func runningVersionOf(m *model.Object) string {
 	return cmp.Or(m.Get("status", "nodeInfo", "kubeletVersion").Text(), m.Get("spec", "version").Text())
 }
 
-// readManaged compares the version of a control plane that a provider runs without
-// Machines.
-func (p *Pool) readManaged() {
+// compareManagedControlPlane compares the running and the desired version of a control plane that has
+// no Machines.
+func (p *Pool) compareManagedControlPlane() {
 	p.Rollout.Desired = nil // any replicas are pods
-	p.managed = p.Object.Get("status", "version").Text()
-	if p.managed == "" {
-		p.lackMachines("the control plane has no Machines, and its status does not say which version it runs")
+	p.providerVersion = p.Object.Get("status", "version").Text()
+	if p.providerVersion == "" {
+		p.noteMissingMachines("the control plane has no Machines, and its status does not say which version it runs")
 		return
 	}
 
-	p.counted = true
-	p.started = true
-	p.seen = true
-	runs := version.Read(p.managed)
+	p.allCompared = true
+	p.rolloutStarted = true
+	p.hasAllMachines = true
+	running := version.Read(p.providerVersion)
 	wanted := version.Read(p.Versions.Wanted)
-	unreadable := runs.IsZero() || wanted.IsZero()
+	unreadable := running.IsZero() || wanted.IsZero()
 	if unreadable || p.runsWantedVersion() {
 		return
 	}
-	// A cloud upgrades beyond the spec by itself. Pods are newer only if the spec was lowered.
-	if version.Older(runs, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
-		p.behind = true
-		p.explain(engine.Differences("spec.version", p.managed, p.Versions.Wanted))
+	// A cloud may upgrade beyond the spec by itself. A control plane that runs as pods (it has
+	// replicas) is newer only if the spec was lowered.
+	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
+		p.providerIsUpdating = true
+		p.addCauses(engine.Differences("spec.version", p.providerVersion, p.Versions.Wanted))
 	}
 }
 
 // runsWantedVersion also accepts any patch release of a spec that names only the minor version.
 func (p *Pool) runsWantedVersion() bool {
-	return sameCore(p.managed, p.Versions.Wanted) || strings.HasPrefix(withV(p.managed), withV(p.Versions.Wanted)+".")
+	return sameCoreVersion(p.providerVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.providerVersion), withVPrefix(p.Versions.Wanted)+".")
 }
 
-// managedVersion says which version such a control plane runs.
-func (p *Pool) managedVersion() string {
+func (p *Pool) providerVersionText() string {
 	switch {
 	case p.Versions.Wanted == "":
-		return "The provider runs " + p.managed + "."
+		return "The provider runs " + p.providerVersion + "."
 	case p.runsWantedVersion():
-		return "The provider runs " + p.managed + ", as the spec requests."
+		return "The provider runs " + p.providerVersion + ", as the spec requests."
 	}
-	return "The provider runs " + p.managed + " and the spec requests " + p.Versions.Wanted + "."
+	return "The provider runs " + p.providerVersion + " and the spec requests " + p.Versions.Wanted + "."
 }

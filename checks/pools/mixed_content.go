@@ -16,25 +16,25 @@ var mixedContent = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(samplePool+sampleTemplate, "name: md-0-b\n", "name: md-0-c\n", "kind: MachineSet, name: md-0-b", "kind: MachineSet, name: md-0-a"),
 	Passes: example(samplePool + sampleTemplate),
 }, Check: func(p *Pool, out *model.Sink) {
-	for _, set := range p.sets {
+	for _, set := range p.machineSets {
 		spec := set.Get("spec", "template", "spec")
 		for _, ref := range []model.Value{spec.Get("bootstrap", "configRef"), spec.Get("infrastructureRef")} {
-			template := p.referenced(ref)
+			template := p.resolveRef(ref)
 			if template == nil {
 				continue
 			}
 
-			e := editor(template, "spec")
-			if generation, _ := template.Get("metadata", "generation").Int(); e == nil || generation < 2 {
-				continue // edits of labels leave the first generation
+			lastEdit := lastEditor(template, "spec")
+			if generation, _ := template.Get("metadata", "generation").Int(); lastEdit == nil || generation < 2 {
+				continue // the spec was never edited, or the time of the edit is unknown
 			}
 
 			machines := p.fleet.children(machineKind, set)
-			before := howMany(machines, func(m *model.Object) bool { return made(m).Before(parseTime(e.At)) })
+			before := countWhere(machines, func(m *model.Object) bool { return createdAt(m).Before(parseTime(lastEdit.At)) })
 			if after := len(machines) - before; before > 0 && after > 0 {
-				f := p.finding(place{template, template.Get("spec")}, fmt.Sprintf(
+				f := p.newFinding(objectField{template, template.Get("spec")}, fmt.Sprintf(
 					"%s %s was last edited in place at %s by %s: MachineSet %s has %d machines with the old content and %d with the new",
-					template.Kind, template.Name, e.At, e.Manager, set.Name, before, after))
+					template.Kind, template.Name, lastEdit.At, lastEdit.Manager, set.Name, before, after))
 				out.Report(f)
 			}
 		}

@@ -15,10 +15,10 @@ var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *model.Sink) {
-	waits := p.Rollout.How == rollout.OnDelete && p.old() != 0
-	if !waits || p.is(Deleting) {
+	waits := p.Rollout.How == rollout.OnDelete && p.outdatedCount() != 0
+	if !waits || p.isInState(Deleting) {
 		return
 	}
 	at := p.Object.Get("spec", "rollout", "strategy", "type")
-	out.Report(p.finding(place{p.Object, at}, plural.Are(p.old(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)"))
+	out.Report(p.newFinding(objectField{p.Object, at}, plural.Are(p.outdatedCount(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)"))
 }}

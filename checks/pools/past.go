@@ -15,12 +15,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// Past is what is left of the rollouts of a pool. Cluster API keeps no history: it
-// is read from the objects that are still there.
+// Past is the rollout history of a pool. Cluster API keeps none, so it is reconstructed from the
+// objects that still exist.
 type Past struct {
 	// Rollouts are sorted, the oldest first.
 	Rollouts []Event `json:"rollouts"`
-	// Gaps say what is not recorded, one sentence each.
+	// Gaps describe what could not be reconstructed.
 	Gaps []string `json:"gaps"`
 }
 
@@ -29,27 +29,26 @@ type Event struct {
 	At string `json:"at,omitempty"`
 	// Until is when it ended.
 	Until string `json:"until,omitempty"`
-	// LastMachine is when the newest of its machines was made, also by scaling or
-	// repair.
+	// LastMachine is when its newest machine was created, which may have been for scaling or
+	// remediation.
 	LastMachine string `json:"lastMachine,omitempty"`
-	// Running tells that it goes on.
+	// Running is true if the rollout is still in progress.
 	Running bool `json:"running,omitempty"`
-	// Object was made by the rollout: a MachineSet, or the first Machine.
+	// Object is the MachineSet, or the first Machine, that the rollout created.
 	Object string `json:"object"`
 	// Machines is how many of its machines are still there.
 	Machines int `json:"machines"`
-	// Why lists what changed, as far as what was before is still there.
+	// Why lists what changed, if the previous revision still exists.
 	Why []Cause `json:"why"`
 }
 
-// generation are machines that were made alike.
-type generation struct {
-	object   *model.Object
-	revision int
-	machines []*model.Object
-	count    int
-	// differ compares with the generation before.
-	differ func(before generation) ([]engine.Difference, error)
+// machineGroup is the machines of one rollout. object is their MachineSet or the first of them.
+type machineGroup struct {
+	object          *model.Object
+	revision        int
+	machines        []*model.Object
+	count           int
+	differencesFrom func(before machineGroup) ([]engine.Difference, error)
 }
 
 // Past reads the rollouts of an explained pool.
@@ -57,47 +56,47 @@ func (p *Pool) Past() Past {
 	var out Past
 	switch {
 	case p.Object.GroupKind() == MachineDeploymentKind:
-		out = PastOf(p.Object, p.sets, p.machines)
+		out = PastOf(p.Object, p.machineSets, p.machines)
 	case len(p.machines) == 0:
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no Machines"}}
 	default:
-		out = pastOf(p.Object, p.batches())
+		out = pastFromGroups(p.Object, p.groupMachinesByRollout())
 	}
 
-	if len(out.Rollouts) == 0 || p.old() == 0 {
+	if len(out.Rollouts) == 0 || p.outdatedCount() == 0 {
 		return out
 	}
 
 	last := &out.Rollouts[len(out.Rollouts)-1]
-	if last.Until == "" && p.leadsTo(*last) {
-		last.Running = true // releases without the condition
+	if last.Until == "" && p.isCurrentRollout(*last) {
+		last.Running = true // for releases without the RollingOut condition
 	}
 	return out
 }
 
-// leadsTo reports whether what a rollout made is what the pool wants now.
-func (p *Pool) leadsTo(e Event) bool {
+// isCurrentRollout reports whether a rollout created the machines that the pool's spec requests now.
+func (p *Pool) isCurrentRollout(e Event) bool {
 	if p.Object.GroupKind() == MachineDeploymentKind {
-		return p.started
+		return p.rolloutStarted
 	}
-	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.needed[m] && e.Object == m.Kind+"/"+m.Name })
+	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.currentObjects[m] && e.Object == m.Kind+"/"+m.Name })
 }
 
-// PastOf reads the rollouts of a MachineDeployment from what it made.
+// PastOf reconstructs the rollouts of a MachineDeployment from its MachineSets and Machines.
 func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 	if len(sets) == 0 {
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no MachineSets"}}
 	}
 
-	var list []generation
+	var groups []machineGroup
 	for _, set := range sets {
-		g := generation{object: set, revision: revisionOf(set), count: size(set)}
-		g.differ = func(before generation) ([]engine.Difference, error) {
-			from, err := data(before.object)
+		g := machineGroup{object: set, revision: revisionOf(set), count: reportedReplicas(set)}
+		g.differencesFrom = func(before machineGroup) ([]engine.Difference, error) {
+			from, err := comparisonData(before.object)
 			if err != nil {
 				return nil, err
 			}
-			to, err := data(set)
+			to, err := comparisonData(set)
 			if err != nil {
 				return nil, err
 			}
@@ -108,86 +107,84 @@ func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 				g.machines = append(g.machines, m)
 			}
 		}
-		list = append(list, g)
+		groups = append(groups, g)
 	}
 
-	slices.SortStableFunc(list, func(a, b generation) int {
-		return cmp.Or(cmp.Compare(a.revision, b.revision), made(a.object).Compare(made(b.object)))
+	slices.SortStableFunc(groups, func(a, b machineGroup) int {
+		return cmp.Or(cmp.Compare(a.revision, b.revision), createdAt(a.object).Compare(createdAt(b.object)))
 	})
-	return pastOf(owner, list)
+	return pastFromGroups(owner, groups)
 }
 
-// pastOf makes an event of each generation.
-func pastOf(owner *model.Object, list []generation) Past {
+// pastFromGroups turns each group, oldest first, into an Event.
+func pastFromGroups(owner *model.Object, groups []machineGroup) Past {
 	out := Past{Rollouts: []Event{}, Gaps: []string{}}
-	for i, g := range list {
-		e := Event{Object: g.object.Kind + "/" + g.object.Name, Machines: g.count, Why: []Cause{}, LastMachine: stamp(newest(g.machines))}
-		began := made(g.object)
+	for i, g := range groups {
+		e := Event{Object: g.object.Kind + "/" + g.object.Name, Machines: g.count, Why: []Cause{}, LastMachine: formatTime(newestCreationTime(g.machines))}
+		began := createdAt(g.object)
 		if i == 0 {
-			out.Gaps = append(out.Gaps, earlier(g)...)
+			out.Gaps = append(out.Gaps, gapsBefore(g)...)
 		} else {
-			last := list[i-1]
-			if missing := g.revision - last.revision - 1; missing > 0 {
-				out.Gaps = append(out.Gaps, fmt.Sprintf("%s between revision %d and %d: their MachineSets were deleted", plural.Count(missing, "rollout"), last.revision, g.revision))
+			previous := groups[i-1]
+			if missing := g.revision - previous.revision - 1; missing > 0 {
+				out.Gaps = append(out.Gaps, fmt.Sprintf("%s between revision %d and %d: their MachineSets were deleted", plural.Count(missing, "rollout"), previous.revision, g.revision))
 			}
-			if began.Before(made(last.object)) { // it was taken up again by going back
-				out.Gaps = append(out.Gaps, fmt.Sprintf("when %s was reused: it was created at %s for an earlier revision", e.Object, stamp(began)))
+			if began.Before(createdAt(previous.object)) { // a rollback reused the MachineSet
+				out.Gaps = append(out.Gaps, fmt.Sprintf("when %s was reused: it was created at %s for an earlier revision", e.Object, formatTime(began)))
 				began = time.Time{}
 			}
-			if follows(g, last) {
-				e.Why = causes(owner, last, g)
+			if isKnownToFollow(g, previous) {
+				e.Why = rolloutCauses(owner, previous, g)
 			} else {
-				out.Gaps = append(out.Gaps, "whether "+e.Object+" or "+last.object.Kind+"/"+last.object.Name+" was created first")
+				out.Gaps = append(out.Gaps, "whether "+e.Object+" or "+previous.object.Kind+"/"+previous.object.Name+" was created first")
 			}
 		}
 
-		e.At = stamp(began)
+		e.At = formatTime(began)
 		out.Rollouts = append(out.Rollouts, e)
 	}
 
 	if len(out.Rollouts) > 0 {
-		out.Rollouts[len(out.Rollouts)-1].end(owner)
+		out.Rollouts[len(out.Rollouts)-1].setEnd(owner)
 	}
 	return out
 }
 
-// follows reports whether the order of two generations is recorded.
-func follows(g, last generation) bool {
-	return g.revision > last.revision || made(g.object).After(made(last.object))
+func isKnownToFollow(g, previous machineGroup) bool {
+	return g.revision > previous.revision || createdAt(g.object).After(createdAt(previous.object))
 }
 
-// earlier says what is gone before the first generation. A MachineSet of revision 1
-// was the first one.
-func earlier(first generation) []string {
+// gapsBefore describes the history that is lost before the oldest group.
+func gapsBefore(first machineGroup) []string {
 	switch {
-	case first.revision == 0 && made(first.object).IsZero():
+	case first.revision == 0 && createdAt(first.object).IsZero():
 		return []string{"when the pool last rolled: the input has no timestamps or revisions"}
 	case first.revision == 0:
-		return []string{"rollouts before " + stamp(made(first.object)) + ", and the cause of the first one listed: the older machines were deleted"}
+		return []string{"rollouts before " + formatTime(createdAt(first.object)) + ", and the cause of the first one listed: the older machines were deleted"}
 	case first.revision == 1:
 		return nil
 	}
 	return []string{fmt.Sprintf("%s before revision %d, and the cause of that revision: Cluster API deletes old MachineSets", plural.Count(first.revision-1, "rollout"), first.revision)}
 }
 
-// causes compares two generations. Who edited the field counts where the edit lies
-// between them.
-func causes(owner *model.Object, last, g generation) []Cause {
-	differences, err := g.differ(last)
+// rolloutCauses returns the differences between two groups. It names a field's editor only if the edit
+// was made between their creation.
+func rolloutCauses(owner *model.Object, previous, g machineGroup) []Cause {
+	differences, err := g.differencesFrom(previous)
 	if err != nil {
 		return []Cause{}
 	}
 
-	after := follow(owner, "spec.rollout.after").Time()
-	scheduledBetween := after.After(made(last.object)) && !after.After(made(g.object))
+	after := fieldAt(owner, "spec.rollout.after").Time()
+	scheduledBetween := after.After(createdAt(previous.object)) && !after.After(createdAt(g.object))
 	if len(differences) == 0 && scheduledBetween {
-		differences = []engine.Difference{{Path: "spec.rollout.after", To: stamp(after)}}
+		differences = []engine.Difference{{Path: "spec.rollout.after", To: formatTime(after)}}
 	}
 
 	out := []Cause{}
 	for _, d := range differences {
-		c := Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To}, By: editor(owner, d.Path)}
-		if c.By != nil && !editedBetween(c.By, last, g) {
+		c := Cause{Cause: rollout.Cause{Path: d.Path, From: d.From, To: d.To}, By: lastEditor(owner, d.Path)}
+		if c.By != nil && !editedBetween(c.By, previous, g) {
 			c.By = nil
 		}
 		out = append(out, c)
@@ -195,53 +192,54 @@ func causes(owner *model.Object, last, g generation) []Cause {
 	return out
 }
 
-// editedBetween reports whether an edit can have led from one generation to the next.
-func editedBetween(by *Editor, last, next generation) bool {
+// editedBetween reports whether an edit can have led from one group to the next.
+func editedBetween(by *Editor, last, next machineGroup) bool {
 	at := parseTime(by.At)
-	return !at.Before(made(last.object)) && !at.After(made(next.object).Add(time.Minute))
+	return !at.Before(createdAt(last.object)) && !at.After(createdAt(next.object).Add(time.Minute))
 }
 
-// end tells whether the newest rollout goes on, as the controller's condition has it.
-func (e *Event) end(owner *model.Object) {
+// setEnd sets Running or Until of the newest rollout from the owner's RollingOut condition.
+func (e *Event) setEnd(owner *model.Object) {
 	c := conditions.Of(owner).Get("RollingOut")
 	changedSinceStart := e.At != "" && c.Changed.After(parseTime(e.At))
 	switch {
 	case c.True():
 		e.Running = true
 	case c.False() && changedSinceStart:
-		e.Until = stamp(c.Changed)
+		e.Until = formatTime(c.Changed)
 	}
 }
 
-// sameRollout is how far apart machines of one rollout are made at most, where
-// nothing else tells rollouts apart.
-const sameRollout = 24 * time.Hour
+// maxGapInRollout is the longest time between two machines that count as one rollout, if nothing else
+// shows it.
+const maxGapInRollout = 24 * time.Hour
 
-// batches groups the Machines of a control plane by what they were made from.
-func (p *Pool) batches() []generation {
+// groupMachinesByRollout groups Machines that have no MachineSet by their version, template and
+// creation time.
+func (p *Pool) groupMachinesByRollout() []machineGroup {
 	machines := slices.Clone(p.machines)
-	slices.SortStableFunc(machines, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
-	var out []generation
+	slices.SortStableFunc(machines, func(a, b *model.Object) int { return createdAt(a).Compare(createdAt(b)) })
+	var out []machineGroup
 	for _, m := range machines {
-		if n := len(out) - 1; n >= 0 && p.belongsToBatch(m, out[n]) {
+		if n := len(out) - 1; n >= 0 && p.belongsToGroup(m, out[n]) {
 			out[n].machines = append(out[n].machines, m)
 			out[n].count++
 			continue
 		}
-		out = append(out, generation{object: m, machines: []*model.Object{m}, count: 1, differ: func(before generation) ([]engine.Difference, error) {
+		out = append(out, machineGroup{object: m, machines: []*model.Object{m}, count: 1, differencesFrom: func(before machineGroup) ([]engine.Difference, error) {
 			return p.originDifferences(before.object, m), nil
 		}})
 	}
 	return out
 }
 
-// belongsToBatch reports whether a Machine was made from the same spec, in the same rollout.
-func (p *Pool) belongsToBatch(m *model.Object, batch generation) bool {
-	sameOrigin := len(p.originDifferences(batch.machines[0], m)) == 0
-	return sameOrigin && made(m).Sub(newest(batch.machines)) < sameRollout
+// belongsToGroup reports whether a Machine was made from the same spec, in the same rollout.
+func (p *Pool) belongsToGroup(m *model.Object, group machineGroup) bool {
+	sameOrigin := len(p.originDifferences(group.machines[0], m)) == 0
+	return sameOrigin && createdAt(m).Sub(newestCreationTime(group.machines)) < maxGapInRollout
 }
 
-// originDifferences compares what two Machines of a control plane were made from.
+// originDifferences compares the version and infrastructure template of two Machines.
 func (p *Pool) originDifferences(from, to *model.Object) []engine.Difference {
 	out := engine.Differences("spec.version", from.Get("spec", "version").Text(), to.Get("spec", "version").Text())
 	old := p.clonedFrom(from)
@@ -254,7 +252,7 @@ func (p *Pool) originDifferences(from, to *model.Object) []engine.Difference {
 
 // clonedFrom is the template of a Machine's infrastructure, "" when not known.
 func (p *Pool) clonedFrom(m *model.Object) string {
-	infra := p.referenced(m.Get("spec", "infrastructureRef"))
+	infra := p.resolveRef(m.Get("spec", "infrastructureRef"))
 	if infra == nil {
 		return ""
 	}
@@ -262,15 +260,15 @@ func (p *Pool) clonedFrom(m *model.Object) string {
 	return name
 }
 
-func newest(machines []*model.Object) time.Time {
-	if m := latest(machines); m != nil {
-		return made(m)
+func newestCreationTime(machines []*model.Object) time.Time {
+	if m := newestObject(machines); m != nil {
+		return createdAt(m)
 	}
 	return time.Time{}
 }
 
-// stamp writes a time, "" for the zero time.
-func stamp(t time.Time) string {
+// formatTime returns RFC 3339, or "" for the zero time.
+func formatTime(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}

@@ -14,8 +14,8 @@ var pausedChange = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(samplePool, "{paused: false}", "{paused: true}"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *model.Sink) {
-	by, _ := p.paused()
-	if !p.is(Paused) || !p.changes() {
+	by, _ := p.findPause()
+	if !p.isInState(Paused) || !p.hasPendingChange() {
 		return
 	}
 
@@ -23,8 +23,8 @@ var pausedChange = model.Rule[*Pool]{Meta: model.Meta{
 	if len(p.Why) > 0 {
 		message += ": " + p.Why[0].String()
 	}
-	if p.old() > 0 {
-		message += "; " + plural.Are(p.old(), "machine") + " replaced when the pause ends"
+	if p.outdatedCount() > 0 {
+		message += "; " + plural.Are(p.outdatedCount(), "machine") + " replaced when the pause ends"
 	}
-	out.Report(p.finding(by, message))
+	out.Report(p.newFinding(by, message))
 }}

@@ -8,16 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// plan is what the comparison says about the pool's rollout.
-func (p *Pool) plan() health.Plan {
+// rolloutPlan returns the stage of the pool's rollout and the work that remains.
+func (p *Pool) rolloutPlan() health.Plan {
 	plan := health.Plan{
 		Stage:    p.stage(),
-		Replaced: max(p.old()-p.updated, 0),
-		InPlace:  p.updated,
-		Waits:    lists.Map(p.WaitingFor, p.hold),
+		Replaced: max(p.outdatedCount()-p.updatingInPlace, 0),
+		InPlace:  p.updatingInPlace,
+		Waits:    lists.Map(p.WaitingFor, p.holdFor),
 	}
-	if p.pending != nil {
-		plan.Version = p.pending.To
+	if p.pendingVersion != nil {
+		plan.Version = p.pendingVersion.To
 	}
 
 	plan.Scheduled, plan.ScheduledBy = p.scheduledRollout()
@@ -25,20 +25,20 @@ func (p *Pool) plan() health.Plan {
 }
 
 func (p *Pool) stage() health.Stage {
-	if !p.counted {
+	if !p.allCompared {
 		return health.StageUnknown
 	}
 
-	switch state := p.moving(); {
+	switch state := p.progressState(); {
 	case state == Waiting:
 		return health.Held
 	case state == WillRoll:
 		return health.AboutToBegin
 	case state != RollingOut:
 		return health.NoRollout
-	case !p.seen:
+	case !p.hasAllMachines:
 		return health.StageUnknown // a Machine that the input lacks may block it
-	case p.behind:
+	case p.providerIsUpdating:
 		return health.ByProvider
 	}
 	return health.Running
@@ -47,7 +47,7 @@ func (p *Pool) stage() health.Stage {
 // scheduledRollout finds a rollout that the spec requests for later.
 func (p *Pool) scheduledRollout() (at time.Time, field string) {
 	for _, path := range [][]string{{"spec", "rollout", "after"}, {"spec", "rolloutAfter"}} {
-		if t := p.Object.Get(path...).Time(); !p.now.Reached(t) {
+		if t := p.Object.Get(path...).Time(); !p.timer.Reached(t) {
 			return t, strings.Join(path, ".")
 		}
 	}

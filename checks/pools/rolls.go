@@ -5,8 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Rolls tells whether machines are being replaced, or have to be: also where
-// something holds it.
+// Rolls returns whether machines are being replaced or need to be, even if the rollout is blocked.
 func (p *Pool) Rolls() nodepool.Answer {
 	states := p.Candidates
 	if len(states) == 0 {

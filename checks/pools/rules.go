@@ -13,8 +13,8 @@ var rules = append([]model.Rule[*Pool]{
 	blocked, deletionBlocked, topologyNotReconciled, endless, onDeleteOld, pausedChange, engineNewer, mixedContent,
 }, healthRules()...)
 
-// finding makes a finding about the pool that points at a value.
-func (p *Pool) finding(at place, message string) model.Finding {
+// newFinding returns a finding about the pool, positioned at a field.
+func (p *Pool) newFinding(at objectField, message string) model.Finding {
 	f := model.Finding{Object: p.Object.Ref(), Message: message, Position: at.object.At(at.value)}
 	if at.object == p.Object {
 		f.Field = at.value.Path()
@@ -22,22 +22,23 @@ func (p *Pool) finding(at place, message string) model.Finding {
 	return f
 }
 
-// changes reports whether machines, or a managed control plane, wait to be replaced.
-func (p *Pool) changes() bool {
-	if p.counted {
-		outdated := p.old() > 0 || p.behind
-		return outdated || p.pending != nil
+// hasPendingChange reports whether machines, or a managed control plane, have yet to get the desired
+// spec.
+func (p *Pool) hasPendingChange() bool {
+	if p.allCompared {
+		outdated := p.outdatedCount() > 0 || p.providerIsUpdating
+		return outdated || p.pendingVersion != nil
 	}
 	if len(p.Why) > 0 {
 		return true
 	}
 
-	fresh := counter(p.Object, "upToDateReplicas")
-	all := counter(p.Object, "replicas")
-	if fresh == nil || all == nil {
+	upToDate := statusCounter(p.Object, "upToDateReplicas")
+	total := statusCounter(p.Object, "replicas")
+	if upToDate == nil || total == nil {
 		return false
 	}
-	return current(p.Object) && *fresh < *all
+	return isStatusCurrent(p.Object) && *upToDate < *total
 }
 
-func (p *Pool) is(states ...State) bool { return slices.Contains(states, p.State) }
+func (p *Pool) isInState(states ...State) bool { return slices.Contains(states, p.State) }

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// samplePool is a MachineDeployment of examples whose rollout is half way: one
-// machine of two has the new version.
+// samplePool is the MachineDeployment of the rules' examples. One of its two machines has the new
+// version.
 var samplePool = `apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata: {name: shop, namespace: default, resourceVersion: "1"}
@@ -52,9 +52,9 @@ status: {conditions: []}
 `)
 }
 
-// samplePlane is a control plane of examples with one Machine and its
+// sampleControlPlane is the control plane of the rules' examples, with one Machine and its
 // KubeadmConfig.
-const samplePlane = `apiVersion: cluster.x-k8s.io/v1beta2
+const sampleControlPlane = `apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata: {name: shop, namespace: default, resourceVersion: "1"}
 spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: cp}}
@@ -87,7 +87,7 @@ metadata: {name: cp-0, namespace: default}
 spec: {clusterConfiguration: {certificatesDir: /etc/pki, featureGates: {ControlPlaneKubeletLocalMode: true}}, joinConfiguration: {controlPlane: {}}}
 `
 
-// example explains a sample after replacements, given as pairs.
+// example returns a rule's example. changes has pairs of old and new text, which are applied to sample.
 func example(sample string, changes ...string) model.Example {
 	return model.Example{
 		Args:  "explain -f pool.yaml --now 2026-09-20T10:30:00Z",

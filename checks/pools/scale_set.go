@@ -13,54 +13,55 @@ func (p *Pool) infrastructurePool() *model.Object {
 	if p.Object.GroupKind() != MachinePoolKind {
 		return nil
 	}
-	return p.referenced(p.infrastructureRef())
+	return p.resolveRef(p.infrastructureRef())
 }
 
 func (p *Pool) infrastructureRef() model.Value {
 	return p.Object.Get("spec", "template", "spec", "infrastructureRef")
 }
 
-// readModel adds what the provider reports about instances that have the right
-// Kubernetes version but an old model, such as another image or size.
-func (p *Pool) readModel() {
+// compareScaleSetModel also counts as outdated the instances that have the right Kubernetes version but
+// an old model (Azure's term for a scale set's image, size and so on).
+func (p *Pool) compareScaleSetModel() {
 	ref := p.infrastructureRef()
 	infra := p.infrastructurePool()
-	stale := howMany(p.machines, p.oldModel)
-	outdated := false
+	oldModelCount := countWhere(p.machines, p.hasOldModel)
+	conditionShowsOldModel := false
 	if infra != nil {
 		c := conditions.Of(infra).Get("ScaleSetModelUpdated")
-		stale = max(stale, oldInstances(infra))
-		outdated = c.False()
+		oldModelCount = max(oldModelCount, countOldModelInstances(infra))
+		conditionShowsOldModel = c.False()
 	} else if ref.Get("kind").Text() == "AzureMachinePool" {
-		p.lack("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
+		p.noteMissing("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
 			"add it to the input: kubectl get azuremachinepools,azuremachinepoolmachines -n "+p.Namespace+" -o yaml")
 	}
 
-	onlyConditionTells := outdated && p.old() == 0
-	if stale <= p.old() && !onlyConditionTells {
+	onlyConditionShowsIt := conditionShowsOldModel && p.outdatedCount() == 0
+	if oldModelCount <= p.outdatedCount() && !onlyConditionShowsIt {
 		return
 	}
 
-	p.started = true
+	p.rolloutStarted = true
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
-	if stale == 0 || !p.counted {
-		p.behind = true
+	// The number of outdated machines is unknown.
+	if oldModelCount == 0 || !p.allCompared {
+		p.providerIsUpdating = true
 		p.Rollout.UpToDate = nil
 		p.Rollout.Old = nil
 		return
 	}
 
-	fresh := max(0, p.total-stale)
-	p.Rollout.UpToDate = &fresh
-	p.Rollout.Old = &stale
+	upToDate := max(0, p.totalMachines-oldModelCount)
+	p.Rollout.UpToDate = &upToDate
+	p.Rollout.Old = &oldModelCount
 }
 
-// oldModel reports whether a Machine's instance lacks the latest model. Azure omits the
+// hasOldModel reports whether a Machine's instance lacks the latest model. Azure omits the
 // field when it is false.
-func (p *Pool) oldModel(m *model.Object) bool {
-	instance := p.referenced(m.Get("spec", "infrastructureRef"))
+func (p *Pool) hasOldModel(m *model.Object) bool {
+	instance := p.resolveRef(m.Get("spec", "infrastructureRef"))
 	if instance == nil {
 		return false
 	}
@@ -71,6 +72,6 @@ func (p *Pool) oldModel(m *model.Object) bool {
 	return instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready"))
 }
 
-func oldInstances(infra *model.Object) int {
-	return howMany(infra.Get("status", "instances").Items(), func(v model.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
+func countOldModelInstances(infra *model.Object) int {
+	return countWhere(infra.Get("status", "instances").Items(), func(v model.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
 }

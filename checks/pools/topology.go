@@ -13,15 +13,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// readTopology finds a version that the Cluster asks for and the pool does not have
-// yet.
-func (p *Pool) readTopology() {
+// findPendingVersion records an upgrade that the Cluster's topology requests and that has not reached
+// the pool.
+func (p *Pool) findPendingVersion() {
 	if !p.inTopology() {
 		return
 	}
 
-	wanted := p.owner.Get("spec", "topology", "version")
-	if pin := p.pin(); pin.Exists() {
+	wanted := p.cluster.Get("spec", "topology", "version")
+	if pin := p.versionPin(); pin.Exists() {
 		wanted = pin
 	}
 
@@ -31,17 +31,18 @@ func (p *Pool) readTopology() {
 		return
 	}
 
-	p.pending = &Cause{
-		Cause: rollout.Cause{Path: wanted.Path(), From: p.Versions.Wanted, To: withV(wanted.Text()), Position: p.owner.At(wanted)},
-		By:    editor(p.owner, wanted.Path()),
+	p.pendingVersion = &Cause{
+		Cause: rollout.Cause{Path: wanted.Path(), From: p.Versions.Wanted, To: withVPrefix(wanted.Text()), Position: p.cluster.At(wanted)},
+		By:    lastEditor(p.cluster, wanted.Path()),
 	}
-	p.Versions.Wanted = p.pending.To
-	p.Why = append(p.Why, *p.pending)
+	p.Versions.Wanted = p.pendingVersion.To
+	p.Why = append(p.Why, *p.pendingVersion)
 }
 
-// pin is the worker version pin of the pool. It is absent if the controllers are known to ignore it.
-func (p *Pool) pin() model.Value {
-	pin := p.entry().Get("version")
+// versionPin returns the pool's own version in the Cluster's topology. It is absent if the controllers
+// are known to ignore that field.
+func (p *Pool) versionPin() model.Value {
+	pin := p.topologyEntry().Get("version")
 	if !pin.Exists() {
 		return pin
 	}
@@ -59,10 +60,10 @@ func (p *Pool) pin() model.Value {
 // inTopology reports whether the topology controller manages the pool. A Cluster with
 // a topology can have other workers too.
 func (p *Pool) inTopology() bool {
-	if p.owner == nil || !p.owner.Get("spec", "topology").Exists() {
+	if p.cluster == nil || !p.cluster.Get("spec", "topology").Exists() {
 		return false
 	}
-	if p.list() == "" {
+	if p.topologyListField() == "" {
 		return true
 	}
 
@@ -70,10 +71,11 @@ func (p *Pool) inTopology() bool {
 	return p.Entry != "" || owned
 }
 
-func withV(text string) string { return "v" + strings.TrimPrefix(text, "v") }
+func withVPrefix(text string) string { return "v" + strings.TrimPrefix(text, "v") }
 
-// list is the field of the topology that the pool is in, "" for control planes.
-func (p *Pool) list() string {
+// topologyListField returns the list in spec.topology.workers that has the pool, or "" for a control
+// plane.
+func (p *Pool) topologyListField() string {
 	switch p.Object.GroupKind() {
 	case MachineDeploymentKind:
 		return "machineDeployments"
@@ -83,9 +85,8 @@ func (p *Pool) list() string {
 	return ""
 }
 
-// entry of the pool in the topology of its Cluster.
-func (p *Pool) entry() model.Value {
-	for _, e := range p.owner.Get("spec", "topology", "workers", p.list()).Items() {
+func (p *Pool) topologyEntry() model.Value {
+	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
 		if p.Entry != "" && e.Get("name").Text() == p.Entry {
 			return e
 		}
@@ -93,34 +94,34 @@ func (p *Pool) entry() model.Value {
 	return model.Value{}
 }
 
-// waits lists on what the controllers wait on purpose.
-func (p *Pool) waits() {
-	if p.Rollout.How == rollout.OnDelete && p.old() > 0 {
+// addWaitReasons adds to WaitingFor why the controllers wait by design.
+func (p *Pool) addWaitReasons() {
+	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
 		p.WaitingFor = append(p.WaitingFor, ForDeletion)
 	}
-	if p.pending == nil {
+	if p.pendingVersion == nil {
 		return
 	}
-	if p.list() == "" {
-		if p.workersBehind() {
+	if isControlPlane := p.topologyListField() == ""; isControlPlane {
+		if p.workersLagControlPlane() {
 			p.WaitingFor = append(p.WaitingFor, ForChain)
 		}
 		return
 	}
 
-	kept := p.kept()
-	p.WaitingFor = append(p.WaitingFor, kept...)
-	p.WaitingFor = append(p.WaitingFor, p.behindPlane()...)
-	if len(p.WaitingFor) == 0 && p.crowded() {
+	byAnnotations := p.annotationWaitReasons()
+	p.WaitingFor = append(p.WaitingFor, byAnnotations...)
+	p.WaitingFor = append(p.WaitingFor, p.controlPlaneWaitReasons()...)
+	if len(p.WaitingFor) == 0 && p.atUpgradeConcurrencyLimit() {
 		p.WaitingFor = append(p.WaitingFor, ForConcurrency)
 	}
 }
 
-// kept tells which annotations keep the pool at its version: its own, or a hold
-// before it in the list.
-func (p *Pool) kept() []string {
+// annotationWaitReasons returns ForHold if this or an earlier entry of the topology has the hold
+// annotation, and ForDefer if this entry has the defer annotation.
+func (p *Pool) annotationWaitReasons() []string {
 	var marks []plan.Mark
-	for _, e := range p.owner.Get("spec", "topology", "workers", p.list()).Items() {
+	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
 		annotation := func(key string) bool { return e.Get("metadata", "annotations", key).Present() }
 		marks = append(marks, plan.Mark{Defer: annotation(deferAnnotation), Hold: annotation(holdAnnotation)})
 		if e.Get("name").Text() != p.Entry {
@@ -128,6 +129,7 @@ func (p *Pool) kept() []string {
 		}
 
 		own := marks[len(marks)-1]
+		// Ignore the pool's own defer annotation, so that only holds are considered.
 		marks[len(marks)-1].Defer = false
 		var out []string
 		if plan.KeepBack(marks)[len(marks)-1] {
@@ -141,66 +143,65 @@ func (p *Pool) kept() []string {
 	return nil
 }
 
-// behindPlane tells whether the control plane goes first, and whether it does so in
-// several steps.
-func (p *Pool) behindPlane() []string {
-	plane := p.plane()
-	if plane == nil {
+// controlPlaneWaitReasons returns ForControlPlane if the control plane must upgrade first, and also
+// ForChain if that takes several minor versions.
+func (p *Pool) controlPlaneWaitReasons() []string {
+	controlPlane := p.controlPlane()
+	if controlPlane == nil {
 		return nil
 	}
 
-	wanted := version.Read(p.pending.To)
-	at := version.Read(plane.Get("spec", "version").Text())
-	runs := version.Read(plane.Get("status", "version").Text())
+	wanted := version.Read(p.pendingVersion.To)
+	specVersion := version.Read(controlPlane.Get("spec", "version").Text())
+	runningVersion := version.Read(controlPlane.Get("status", "version").Text())
 	switch {
-	case version.Older(at, wanted, version.Plain):
+	case version.Older(specVersion, wanted, version.Plain):
 		out := []string{ForControlPlane}
-		if wanted.Minor()-version.Read(p.pending.From).Minor() > 1 {
+		if wanted.Minor()-version.Read(p.pendingVersion.From).Minor() > 1 {
 			out = append(out, ForChain)
 		}
 		return out
-	case !runs.IsZero() && version.Older(runs, wanted, version.Plain):
+	case !runningVersion.IsZero() && version.Older(runningVersion, wanted, version.Plain):
 		return []string{ForControlPlane}
 	}
 	return nil
 }
 
-func (p *Pool) plane() *model.Object { return p.referenced(p.owner.Get("spec", "controlPlaneRef")) }
+func (p *Pool) controlPlane() *model.Object {
+	return p.resolveRef(p.cluster.Get("spec", "controlPlaneRef"))
+}
 
 // workers are the MachineDeployments of the Cluster.
 func (p *Pool) workers() []*model.Object {
-	return p.fleet.members[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
+	return p.fleet.deploymentsByCluster[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
 }
 
-// workersBehind reports whether workers have to follow before the control plane
+// workersLagControlPlane reports whether workers have to follow before the control plane
 // takes its next step.
-func (p *Pool) workersBehind() bool {
-	at := version.Read(p.Object.Get("spec", "version").Text())
+func (p *Pool) workersLagControlPlane() bool {
+	controlPlaneVersion := version.Read(p.Object.Get("spec", "version").Text())
 	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
-		return version.Older(version.Read(o.Get("spec", "template", "spec", "version").Text()), at, version.Plain) || p.fleet.upgrades(o)
+		return version.Older(version.Read(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.Plain) || p.fleet.isUpgrading(o)
 	})
 }
 
-// crowded reports whether as many pools upgrade as may do so at once.
-func (p *Pool) crowded() bool {
-	text, _ := p.owner.Annotation(concurrencyAnnotation)
+func (p *Pool) atUpgradeConcurrencyLimit() bool {
+	text, _ := p.cluster.Annotation(concurrencyAnnotation)
 	limit, err := strconv.Atoi(text)
 	if err != nil || limit < 1 {
 		limit = 1
 	}
-	return len(p.upgrading()) >= limit
+	return len(p.otherUpgradingWorkers()) >= limit
 }
 
-// upgrading are the other MachineDeployments of the Cluster that are being upgraded.
-func (p *Pool) upgrading() []*model.Object {
-	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.upgrades(o) })
+func (p *Pool) otherUpgradingWorkers() []*model.Object {
+	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.isUpgrading(o) })
 }
 
-// upgrades reports whether machines of a MachineDeployment have another version
-// than it asks for.
-func (f *fleet) upgrades(md *model.Object) bool {
+// isUpgrading reports whether a MachineDeployment has machines of another version than its spec.
+func (f *fleet) isUpgrading(md *model.Object) bool {
 	wanted := md.Get("spec", "template", "spec", "version").Text()
 	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *model.Object) bool {
-		return size(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
+		return reportedReplicas(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
 	})
 }

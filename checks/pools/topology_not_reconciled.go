@@ -14,46 +14,47 @@ func (p *Pool) topologyCondition() (health.Condition, conditions.TopologyState) 
 		return health.Condition{}, conditions.TopologyWorks
 	}
 
-	c := conditions.Of(p.owner).Get(conditions.TopologyReconciled)
+	c := conditions.Of(p.cluster).Get(conditions.TopologyReconciled)
 	state := conditions.ClassifyTopology(c)
-	if state == conditions.TopologyAwaitsClass && p.lasting(c) {
+	if state == conditions.TopologyAwaitsClass && p.exceedsTopologyLimit(c) {
 		state = conditions.TopologyFails
 	}
 	return c, state
 }
 
-// waitsForTopology adds the waits that only the Cluster's condition shows.
-func (p *Pool) waitsForTopology() {
-	if !p.onlyInCluster() || len(p.WaitingFor) > 0 {
+// addTopologyWaitReasons adds the waits that only the Cluster's condition shows.
+func (p *Pool) addTopologyWaitReasons() {
+	if !p.upgradeIsOnlyInTopology() || len(p.WaitingFor) > 0 {
 		return
 	}
 	switch c, status := p.topologyCondition(); {
-	case status == conditions.TopologyHookBlocks && !p.lasting(c):
+	case status == conditions.TopologyHookBlocks && !p.exceedsTopologyLimit(c):
 		p.WaitingFor = append(p.WaitingFor, ForHook)
 	case status == conditions.TopologyUpgradePending, status == conditions.TopologyAwaitsClass:
 		p.WaitingFor = append(p.WaitingFor, ForTopology)
 	}
 }
 
-// topologyFaults find why edits of the Cluster do not reach the pool. A rollout that the pool
-// has already been given continues without the topology controller.
+// topologyFaults returns why edits of the Cluster do not reach the pool. A fault blocks the pool only
+// if its upgrade is waiting: a rollout that has already reached the pool continues without the topology
+// controller.
 func (p *Pool) topologyFaults() []health.Fault {
 	c, status := p.topologyCondition()
-	fault := health.Fault{Step: health.ApplyClass, Object: p.owner, Condition: c}
-	itsTurn := p.onlyInCluster() && len(p.WaitingFor) == 0
-	heldByPause := status == conditions.TopologyPaused && itsTurn
+	fault := health.Fault{Step: health.ApplyClass, Object: p.cluster, Condition: c}
+	isNextToUpgrade := p.upgradeIsOnlyInTopology() && len(p.WaitingFor) == 0
+	heldByPause := status == conditions.TopologyPaused && isNextToUpgrade
 	switch {
-	case status == conditions.TopologyFails && p.onlyInCluster():
+	case status == conditions.TopologyFails && p.upgradeIsOnlyInTopology():
 		fault.Blocks = ByTopology
 	case status == conditions.TopologyFails:
 		fault.Limit = health.TopologyLimit
-	case heldByPause && current(p.owner):
+	case heldByPause && isStatusCurrent(p.cluster):
 		fault.Step = health.Unpause
 		fault.Blocks = ByPause
-	case status == conditions.TopologyHookBlocks && itsTurn:
+	case status == conditions.TopologyHookBlocks && isNextToUpgrade:
 		fault.Step = health.LifecycleHooks
 		fault.Blocks = ByHook
-	case status == conditions.TopologyHookBlocks && p.lasting(c):
+	case status == conditions.TopologyHookBlocks && p.exceedsTopologyLimit(c):
 		fault.Step = health.LifecycleHooks
 		fault.Advisory = true
 	default:
@@ -68,13 +69,13 @@ var topologyNotReconciled = model.Rule[*Pool]{Meta: model.Meta{
 	Why:    "While the topology controller fails, or a lifecycle hook blocks it, changes to the Cluster and its ClusterClass may not reach the pool. The pool looks up to date, and can roll as soon as the cause is fixed.",
 	Fix:    "Fix the cause named in the Cluster's TopologyReconciled condition.",
 	Source: "Cluster API condition TopologyReconciled of Clusters",
-	Fails: example(samplePlane, "name: cp}}\n---", "name: cp}, topology: {version: v1.33.1}}\n"+
+	Fails: example(sampleControlPlane, "name: cp}}\n---", "name: cp}, topology: {version: v1.33.1}}\n"+
 		"status: {conditions: [{type: TopologyReconciled, status: \"False\", reason: ReconcileFailed, message: failed to apply patches}]}\n---"),
-	Passes: example(samplePlane),
+	Passes: example(sampleControlPlane),
 }, Check: func(p *Pool, out *model.Sink) {
-	hasOwnFinding := slices.ContainsFunc(p.health.Blockers, func(b health.Blocker) bool { return b.Object == p.owner })
-	reportedAsBlocker := p.is(Blocked) && hasOwnFinding
-	if p.is(Deleting) || reportedAsBlocker {
+	hasOwnFinding := slices.ContainsFunc(p.health.Blockers, func(b health.Blocker) bool { return b.Object == p.cluster })
+	reportedAsBlocker := p.isInState(Blocked) && hasOwnFinding
+	if p.isInState(Deleting) || reportedAsBlocker {
 		return
 	}
 	for _, problem := range p.health.Ruled(health.ApplyClass, health.LifecycleHooks) {

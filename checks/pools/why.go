@@ -12,19 +12,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// explain lists the fields for which machines are replaced.
-func (p *Pool) explain(list []engine.Difference) {
-	for _, d := range list {
+// addCauses adds the fields for which machines are replaced to p.Why.
+func (p *Pool) addCauses(differences []engine.Difference) {
+	for _, d := range differences {
 		c := p.cause(d)
-		if ref, ok := templateOf(d.Path); ok {
-			c.Via = p.contents(ref, d)
+		if ref, ok := templateRefPath(d.Path); ok {
+			c.Via = p.templateContentDifferences(ref, d)
 		}
 		p.Why = append(p.Why, c)
 	}
 }
 
-// templateOf is the reference whose name a path leads to.
-func templateOf(path string) (ref string, ok bool) {
+// templateRefPath turns a path such as "spec.infrastructureRef.name" into that of the reference.
+func templateRefPath(path string) (ref string, ok bool) {
 	ref, ok = strings.CutSuffix(path, ".name")
 	return ref, ok && strings.HasSuffix(ref, "Ref")
 }
@@ -37,56 +37,55 @@ func (p *Pool) cause(d engine.Difference) Cause {
 	return c
 }
 
-// askedBy is who wrote a version to the Cluster whose topology the pool is part of; nil
-// when that is not recorded. Other fields come from classes and variables together.
+// askedBy returns who wrote the pool's version in the Cluster's topology, or nil. Other fields have no
+// single author, since they come from the class and variables together.
 func (p *Pool) askedBy(path string) *Editor {
-	hasTopology := p.owner != nil && p.owner.Get("spec", "topology").Exists()
+	hasTopology := p.cluster != nil && p.cluster.Get("spec", "topology").Exists()
 	if !hasTopology || !strings.HasSuffix(path, "spec.version") {
 		return nil
 	}
-	if pin := p.pin(); pin.Exists() {
-		return editor(p.owner, pin.Path())
+	if pin := p.versionPin(); pin.Exists() {
+		return lastEditor(p.cluster, pin.Path())
 	}
-	return editor(p.owner, "spec.topology.version")
+	return lastEditor(p.cluster, "spec.topology.version")
 }
 
-// olderNames are fields that have another place in v1beta1 than where the engine
-// names them.
-var olderNames = strings.NewReplacer(
+// v1beta1Paths rewrites the v1beta2 paths of fields that moved.
+var v1beta1Paths = strings.NewReplacer(
 	"spec.machineTemplate.spec.infrastructureRef", "spec.machineTemplate.infrastructureRef",
 	"spec.rollout.after", "spec.rolloutAfter", "spec.rollout.before", "spec.rolloutBefore",
 )
 
-// follow finds a field in an object of either API version.
-func follow(o *model.Object, path string) model.Value {
+// fieldAt returns the field at a v1beta2 path from an object of either API version.
+func fieldAt(o *model.Object, path string) model.Value {
 	if v := o.Follow(path); v.Present() {
 		return v
 	}
-	return o.Follow(olderNames.Replace(path))
+	return o.Follow(v1beta1Paths.Replace(path))
 }
 
-// contents are the fields in which the templates of both names differ, where the
-// input holds both.
-func (p *Pool) contents(path string, d engine.Difference) []string {
-	gk := model.RefKind(follow(p.Object, path))
-	old, found := p.fleet.Get(gk, p.Namespace, d.From)
-	wanted, both := p.fleet.Get(gk, p.Namespace, d.To)
-	if !found || !both {
+// templateContentDifferences returns the fields in which the old and the new template differ, if the
+// input has both.
+func (p *Pool) templateContentDifferences(path string, d engine.Difference) []string {
+	gk := model.RefKind(fieldAt(p.Object, path))
+	old, hasOld := p.fleet.Get(gk, p.Namespace, d.From)
+	wanted, hasWanted := p.fleet.Get(gk, p.Namespace, d.To)
+	if !hasOld || !hasWanted {
 		return nil
 	}
 	return contentDifferences(old, wanted)
 }
 
-// contentDifferences are the fields in which two templates differ. Their values can
-// hold secrets.
+// contentDifferences returns only the paths in which two templates differ, because the values may be
+// secret.
 func contentDifferences(old, wanted *model.Object) []string {
-	list := engine.Differences("spec", all(old)["spec"], all(wanted)["spec"])
+	list := engine.Differences("spec", objectData(old)["spec"], objectData(wanted)["spec"])
 	return lists.Map(list, func(d engine.Difference) string { return d.Path })
 }
 
-// editor is who manages a field, and wrote the object last; nil when that is not
-// recorded.
-func editor(o *model.Object, path string) *Editor {
+// lastEditor returns the manager of a field that wrote the object most recently, or nil if
+// managedFields has none.
+func lastEditor(o *model.Object, path string) *Editor {
 	var out *Editor
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		if entry.Get("subresource").Text() != "" {
@@ -94,7 +93,7 @@ func editor(o *model.Object, path string) *Editor {
 		}
 
 		fields := entry.Get("fieldsV1")
-		if !manages(fields, path) && !manages(fields, olderNames.Replace(path)) {
+		if !manages(fields, path) && !manages(fields, v1beta1Paths.Replace(path)) {
 			continue
 		}
 
@@ -106,16 +105,16 @@ func editor(o *model.Object, path string) *Editor {
 	return out
 }
 
-// manages follows a path as far as a field manager knows it: what is below a
-// field without further ones belongs to that field.
+// manages reports whether a manager's fieldsV1 covers a path. A field without children covers
+// everything below it.
 func manages(fields model.Value, path string) bool {
 	for key := range strings.SplitSeq(path, ".") {
-		key, _, item := strings.Cut(key, "[")
+		key, _, isListItem := strings.Cut(key, "[")
 		next := fields.Get("f:" + key)
 		if !next.Present() {
 			return false
 		}
-		if item || next.Blank() {
+		if isListItem || next.Blank() {
 			return true
 		}
 		fields = next
@@ -123,8 +122,8 @@ func manages(fields model.Value, path string) bool {
 	return true
 }
 
-// versions counts machines by version, the oldest first.
-func versions(count map[string]int) []Running {
+// sortedVersionCounts returns the nonzero counts, the oldest version first.
+func sortedVersionCounts(count map[string]int) []Running {
 	out := []Running{}
 	for _, text := range slices.Sorted(maps.Keys(count)) {
 		if count[text] > 0 {
@@ -146,4 +145,4 @@ func versions(count map[string]int) []Running {
 	return out
 }
 
-func made(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }
+func createdAt(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }

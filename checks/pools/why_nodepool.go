@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// WhyOfNodePool lists the edits for which an explained NodePool rolls or is about to, with
-// their authors where managedFields record them. Those show who owns a field, not that it changed.
-// So a cause is a field only if a hash or an earlier value shows it, and else the edited object.
+// WhyOfNodePool returns the edits for which an explained NodePool rolls or is about to, with their
+// authors from managedFields. Those show who owns a field, not that it changed. So a cause names a
+// field only if a hash or an earlier value proves the change, and otherwise names the edited object.
 func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out := []Cause{}
 	if p.Ended() || !p.Hashes.Completed.Set() {
-		return out // the first machines of a pool are no rollout
+		return out // creating a pool's first machines is not a rollout
 	}
 
 	if changesRelease(p) {
@@ -31,12 +31,12 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 
 	out = append(out, templateCauses(p)...)
 
-	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
-	updating := config.True() || config.Reason == nodepool.InPlaceFailed
+	updatingConfig, _ := p.Conditions.Get(nodepool.UpdatingConfig)
+	updating := updatingConfig.True() || updatingConfig.Reason == nodepool.InPlaceFailed
 	// Without a rollout hash, the operator's conditions miss changes to the HostedCluster's configuration.
 	unreported := !changesRelease(p) && p.Outdated == nodepool.Yes
 	if updating || unreported {
-		out = append(out, configCauses(p, config, updating)...)
+		out = append(out, configCauses(p, updatingConfig, updating)...)
 	}
 	return withoutRepeats(out)
 }
@@ -61,7 +61,7 @@ func withoutRepeats(causes []Cause) []Cause {
 }
 
 func causeAt(o *model.Object, path string) Cause {
-	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(follow(o, path))}, By: editor(o, path)}
+	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(fieldAt(o, path))}, By: lastEditor(o, path)}
 }
 
 // templateCauses compares the completed machine template with the one that the operator wants.
@@ -89,7 +89,7 @@ func templateCauses(p *nodepool.Pool) []Cause {
 	if changesRelease(p) {
 		return []Cause{c}
 	}
-	return append([]Cause{c}, editsNear(objectEdit(p.Object, "spec.platform"), []time.Time{condition.Changed}, nodepool.Startup)...)
+	return append([]Cause{c}, editsNear(lastWrites(p.Object, "spec.platform"), []time.Time{condition.Changed}, nodepool.Startup)...)
 }
 
 func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
@@ -98,15 +98,15 @@ func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
 	}
 
 	gk := model.RefKind(p.Workload.Object.Get("spec", "template", "spec", "infrastructureRef"))
-	old, found := p.Snapshot.Get(gk, p.ControlPlaneNamespace, completed)
-	now, both := p.Snapshot.Get(gk, p.ControlPlaneNamespace, wanted)
-	if !found || !both {
+	old, hasOld := p.Snapshot.Get(gk, p.ControlPlaneNamespace, completed)
+	now, hasNew := p.Snapshot.Get(gk, p.ControlPlaneNamespace, wanted)
+	if !hasOld || !hasNew {
 		return nil
 	}
 	return contentDifferences(old, now)
 }
 
-// setsTemplateField reports whether one of some fields of the template is a copy from spec.platform.
+// setsTemplateField reports whether the pool's spec.platform sets any of the given template fields.
 func setsTemplateField(p *nodepool.Pool, paths []string) bool {
 	platform := p.Object.Find("spec", "platform", strings.ToLower(p.Platform))
 	for _, path := range paths {
@@ -117,8 +117,9 @@ func setsTemplateField(p *nodepool.Pool, paths []string) bool {
 	return false
 }
 
-// configCauses finds the edits behind a new configuration.
-func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []Cause {
+// configCauses returns the edits that probably changed the nodes' configuration. It prefers those that
+// hashes prove, and then those made when the rollout started.
+func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition, updating bool) []Cause {
 	if _, changed := p.AppendedEndpoint(); changed {
 		return []Cause{{Cause: rollout.Cause{
 			Path: wording.OperatorFormula, From: p.Hashes.RolloutBaseline.Value, To: p.Hashes.RolloutWithoutVersion.Value,
@@ -126,35 +127,37 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 		}}}
 	}
 
-	fields := hashedFields(p)
+	fields := changedClusterFields(p)
 	if !updating && len(fields) > 0 {
 		return fields
 	}
 
-	// A release changes the configuration by itself, through the image of the nodes' proxy.
+	// With a single payload hash, a new release alone changes the configuration, through the nodes'
+	// proxy image.
 	byRelease := changesRelease(p) && !p.Operator.DualHash()
 	explained := len(fields) > 0 || byRelease
 
 	edits := configEdits(p, updating, fields)
-	starts := rolloutStarts(p, config, updating)
-	if atStart := editsNear(edits, starts, operatorReaction); explained || len(atStart) > 0 {
+	starts := rolloutStarts(p, updatingConfig, updating)
+	if atStart := editsNear(edits, starts, operatorReactionTime); explained || len(atStart) > 0 {
 		return append(fields, atStart...)
 	}
+	// Try a wider window.
 	if near := editsNear(edits, starts, nodepool.Startup); len(near) > 0 {
 		return near
 	}
 
-	// A manager has one time for all of its writes, so a later one hides the edit.
+	// managedFields keeps only a manager's last write, so a later write can hide the edit.
 	later := lists.Filter(edits, func(c Cause) bool { return len(starts) > 0 && parseTime(c.By.At).After(starts[0]) })
 	if len(later) > 0 {
 		return later
 	}
-	return unattributedPayload(p, config)
+	return unattributedPayload(p, updatingConfig)
 }
 
 // unattributedPayload is the cause of a new payload for which no edit is recorded.
-func unattributedPayload(p *nodepool.Pool, config nodepool.Condition) []Cause {
-	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(config.Value)}}
+func unattributedPayload(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
+	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(updatingConfig.Value)}}
 	deployed := p.Hashes.Deployed
 	completed := p.Hashes.Completed
 	if deployed.Set() && deployed.Value != completed.Value {
@@ -170,17 +173,17 @@ func unattributedPayload(p *nodepool.Pool, config nodepool.Condition) []Cause {
 	return []Cause{c}
 }
 
-// rolloutStarts are the times at which the operator reacted to a change, the earliest first.
-// A change that it has not seen yet is later than its last recorded activity.
-func rolloutStarts(p *nodepool.Pool, config nodepool.Condition, updating bool) []time.Time {
+// rolloutStarts returns the times at which the operator reacted to a change, the earliest first.
+// Without any, it uses the operator's last recorded activity, after which an unseen change was made.
+func rolloutStarts(p *nodepool.Pool, updatingConfig nodepool.Condition, updating bool) []time.Time {
 	var out []time.Time
 	if updating {
-		out = append(out, config.Changed)
+		out = append(out, updatingConfig.Changed)
 	}
 	if deployed := p.Hashes.Deployed; deployed.Set() && !p.Hashes.Completed.Is(deployed.Value) {
 		for _, set := range p.Revisions {
 			if set.Hash == deployed.Value {
-				out = append(out, made(set.Object))
+				out = append(out, createdAt(set.Object))
 			}
 		}
 	}

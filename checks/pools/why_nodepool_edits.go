@@ -11,24 +11,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// operatorReaction is how soon after an edit HyperShift's operator normally begins a rollout.
-const operatorReaction = time.Minute
+// operatorReactionTime is how soon after an edit HyperShift's operator normally begins a rollout.
+const operatorReactionTime = time.Minute
 
-// configEdits are the last writes of the objects that the node configuration is made from,
-// without the objects of which a changed field is known.
+// configEdits returns the last writes of the objects from which the nodes' configuration is built. It
+// omits the HostedCluster if clusterFields already names its changed fields.
 func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause {
 	var out []Cause
 
-	// What the pool itself configures always shows in UpdatingConfig.
+	// With a single payload hash, an edit of the pool's own configuration always shows in
+	// UpdatingConfig, and a release change explains the pool's last write.
 	if updating || p.Operator.DualHash() {
 		if !changesRelease(p) || p.Operator.DualHash() {
-			out = objectEdit(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
+			out = lastWrites(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
 		}
 
 		refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
 		for _, ref := range refs {
 			if o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, ref.Get("name").Text()); ok {
-				out = append(out, objectEdit(o, "data")...)
+				out = append(out, lastWrites(o, "data")...)
 			}
 		}
 	}
@@ -41,14 +42,14 @@ func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause
 	if !p.Operator.DualHash() {
 		paths = append(paths, "spec.release.image") // it holds the image of the nodes' API server proxy
 	}
-	return append(out, objectEdit(p.HostedCluster, paths...)...)
+	return append(out, lastWrites(p.HostedCluster, paths...)...)
 }
 
-// objectEdit names an object once for each manager of some fields, the latest write first.
-func objectEdit(o *model.Object, paths ...string) []Cause {
+// lastWrites returns a cause that names o for each manager of the given fields, the latest write first.
+func lastWrites(o *model.Object, paths ...string) []Cause {
 	var out []Cause
 	for _, path := range paths {
-		by := editor(o, path)
+		by := lastEditor(o, path)
 		if by == nil || slices.ContainsFunc(out, func(c Cause) bool { return *c.By == *by }) {
 			continue
 		}
@@ -59,7 +60,7 @@ func objectEdit(o *model.Object, paths ...string) []Cause {
 	return out
 }
 
-// editsNear picks the edits that were made at about one of some times.
+// editsNear returns the edits that were made within the given duration of any of the times.
 func editsNear(edits []Cause, times []time.Time, within time.Duration) []Cause {
 	var out []Cause
 	for _, edit := range edits {
@@ -71,14 +72,15 @@ func editsNear(edits []Cause, times []time.Time, within time.Duration) []Cause {
 	return out
 }
 
-// hashedFields are the fields of the HostedCluster that had another value at the last completion.
-func hashedFields(p *nodepool.Pool) []Cause {
+// changedClusterFields returns the fields of the HostedCluster that, by the pool's hashes, had another
+// value at the last completed rollout.
+func changedClusterFields(p *nodepool.Pool) []Cause {
 	if p.HostedCluster == nil || !p.Versions.Completed.Set() {
 		return nil
 	}
 
-	present := p.Formulas(p.Versions.Completed.Value)
-	if len(present) == 0 {
+	currentVariants := p.Formulas(p.Versions.Completed.Value)
+	if len(currentVariants) == 0 {
 		return nil
 	}
 
@@ -88,14 +90,14 @@ func hashedFields(p *nodepool.Pool) []Cause {
 	}
 
 	var out []Cause
-	now := present[0].Suffix
+	now := currentVariants[0].Suffix
 	if completed.PullSecret != now.PullSecret {
 		out = append(out, clusterField(p, "spec.pullSecret.name", completed.PullSecret, now.PullSecret))
 	}
 	if completed.TrustBundle != now.TrustBundle {
 		out = append(out, clusterField(p, "spec.additionalTrustBundle.name", completed.TrustBundle, now.TrustBundle))
 	}
-	if !slices.ContainsFunc(present, func(v payload.Variant) bool { return v.Suffix.GlobalConfig == completed.GlobalConfig }) {
+	if !slices.ContainsFunc(currentVariants, func(v payload.Variant) bool { return v.Suffix.GlobalConfig == completed.GlobalConfig }) {
 		out = append(out, clusterField(p, "spec.configuration", "", ""))
 	}
 	return out
@@ -109,12 +111,13 @@ func clusterField(p *nodepool.Pool, path, from, to string) Cause {
 	return c
 }
 
-// completedInputs tries earlier values. A completion records two hashes of one machine
-// configuration, and only the right values lead from both back to the same one.
+// completedInputs guesses the HostedCluster's values at the last completed rollout. The pool records
+// two hashes of that machine configuration. The hash function is reversible, and only the right values
+// lead from both back to the same configuration.
 func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 	full, hasFull := payload.ParseHash(p.Hashes.Completed.Value)
-	short, hasShort := payload.ParseHash(p.Hashes.CompletedConfig.Value)
-	if !hasFull || !hasShort {
+	withoutVersion, hasWithoutVersion := payload.ParseHash(p.Hashes.CompletedConfig.Value)
+	if !hasFull || !hasWithoutVersion {
 		return payload.Suffix{}, false
 	}
 
@@ -130,23 +133,24 @@ func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 	}
 
 	for _, v := range variants {
-		if v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(short) {
+		if v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(withoutVersion) {
 			return v.Suffix, true
 		}
 	}
 	return payload.Suffix{}, false
 }
 
-// namesWithKey lists a few objects beside the pool that have a key, or are saved without data.
+// namesWithKey returns a few names of objects in the pool's namespace that have the key, or were saved
+// without data.
 func namesWithKey(p *nodepool.Pool, kind model.GroupKind, key string) []string {
-	const most = 16
+	const maxNames = 16
 
 	var names []string
 	for _, o := range p.Snapshot.List(kind, p.Namespace) {
 		if data := o.Find("data"); !data.Exists() || data.Find(key).Present() {
 			names = append(names, o.Name)
 		}
-		if len(names) == most {
+		if len(names) == maxNames {
 			break
 		}
 	}

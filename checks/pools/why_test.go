@@ -36,7 +36,7 @@ func TestCauseNamesFieldEditorAndContents(t *testing.T) {
 }
 
 func TestBootstrapContentIsNotShown(t *testing.T) {
-	p := explained(t, samplePlane, "kubeadmConfigSpec: {", "kubeadmConfigSpec: {preKubeadmCommands: [login hunter2], files: [{path: /a, content: hunter2}], ",
+	p := explained(t, sampleControlPlane, "kubeadmConfigSpec: {", "kubeadmConfigSpec: {preKubeadmCommands: [login hunter2], files: [{path: /a, content: hunter2}], ",
 		"observedGeneration: 2", "observedGeneration: 1", "spec: {clusterConfiguration", "spec: {preKubeadmCommands: [login hunter3], clusterConfiguration")
 	require.Len(t, p.Why, 2)
 	for _, c := range p.Why {

@@ -10,34 +10,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Document is one rendered document, and where it stands.
+// Document is one rendered document with its position.
 type Document struct {
 	Root model.Value
 	model.Position
-	// FirstLine is what stands above the content and is no mere comment, such as #cloud-config.
+	// FirstLine is a significant comment above the content, such as #cloud-config.
 	FirstLine string
 }
 
 // Render is the output of one run of the renderer: its non-empty documents in order.
 type Render []Document
 
-// Case is one output from fixed inputs. Its renders differ in nothing but the
-// secrets that were put in; with a single one nothing tells secrets apart.
+// Case is the output for one set of inputs, rendered once for each set of secrets. Values that differ
+// between its renders are taken to be secrets, so a single render reveals none.
 type Case struct {
 	Name    string
 	Renders []Render
 	// SameOrder matches the documents of renders of equal length by position, so that
 	// their names may be random too.
 	SameOrder bool
-	// Files has, for each render, its files that are no manifests. It is nil if no
-	// render can have any, as with a chart.
+	// Files has, for each render, the files that are not manifests. It is nil if renders cannot have
+	// any, as with a chart.
 	Files [][]File
 }
 
 // Output is what a case renders, secrets left out.
 type Output struct {
 	Case string
-	// Single is set when one render was all there was.
+	// Single is true if the case has only one render.
 	Single bool
 	// Documents are sorted by identity; those without one by position.
 	Documents []Content
@@ -48,15 +48,15 @@ type Output struct {
 	hasFiles bool
 	// mayHaveFirstLines is true if a first line would count in one of the documents.
 	mayHaveFirstLines bool
-	// unread names the files that are not compared whole, each with the reason.
-	unread []string
+	// incomparableFiles names the files that are not fully compared, each with the reason.
+	incomparableFiles []string
 }
 
 // Content is one document of an output.
 type Content struct {
 	// Label is Kind/namespace/name, or #N by position.
 	Label string
-	// Entries are sorted by path.
+	// Entries are the document's flattened values, sorted by path.
 	Entries []Entry
 	// Object and Position are those of the first render.
 	Object *model.ObjectRef
@@ -64,13 +64,12 @@ type Content struct {
 
 	identity string
 	root     model.Value
-	// file is set for a file that is no manifest.
-	file bool
+	// isFile is true for a file that is not a manifest.
+	isFile bool
 }
 
-// Merge reads the renders of a case as one output: documents are matched by
-// apiVersion, kind, namespace and name, else by position, and a value stays only
-// where all renders agree on it.
+// Merge combines the renders of a case into one Output. It matches documents by apiVersion, kind,
+// namespace and name, or else by position, and keeps a value only if all renders agree on it.
 func (c Case) Merge(o Options) Output {
 	out := Output{Case: c.Name, Single: len(c.Renders) == 1}
 	byID := map[string][]Content{}
@@ -83,16 +82,18 @@ func (c Case) Merge(o Options) Output {
 			byID[doc.identity] = append(byID[doc.identity], doc)
 		}
 	}
-	for _, same := range byID {
-		if len(same) != len(c.Renders) {
-			out.Unequal = append(out.Unequal, same[0].Label)
+
+	for _, copies := range byID {
+		if len(copies) != len(c.Renders) {
+			out.Unequal = append(out.Unequal, copies[0].Label)
 			continue
 		}
-		out.Documents = append(out.Documents, agree(same))
-		if same[0].Object == nil || o.OpenEmbedded {
+		out.Documents = append(out.Documents, mergeCopies(copies))
+		if copies[0].Object == nil || o.OpenEmbedded {
 			out.mayHaveFirstLines = true
 		}
 	}
+
 	out.addFiles(c.Files, o)
 	slices.Sort(out.Unequal)
 	slices.SortFunc(out.Documents, func(a, b Content) int { return cmp.Compare(a.identity, b.identity) })
@@ -103,7 +104,7 @@ func (c Case) Merge(o Options) Output {
 func (r Render) contents(o Options) []Content {
 	out := make([]Content, 0, len(r))
 	seen := map[string]int{}
-	for i, doc := range r.opened() {
+	for i, doc := range r.expandLists() {
 		c := Content{Position: doc.Position, root: doc.Root}
 		c.identify(i, seen)
 		if c.Object != nil {
@@ -116,8 +117,8 @@ func (r Render) contents(o Options) []Content {
 	return out
 }
 
-// opened are the documents with the items of lists, as kubectl prints them, in their place.
-func (r Render) opened() Render {
+// expandLists replaces each List, as kubectl prints them, with its items.
+func (r Render) expandLists() Render {
 	return lists.Concat(r, func(doc Document) []Document {
 		v := doc.Root
 		isList := strings.HasSuffix(v.Get("kind").Text(), "List") && v.Get("items").IsList()
@@ -130,18 +131,22 @@ func (r Render) opened() Render {
 	})
 }
 
-// identify sets identity, label and object of the document at a position.
+// identify sets the identity, Label and Object of the document at index. seen counts repeated
+// identities.
 func (c *Content) identify(index int, seen map[string]int) {
 	o := model.ObjectOf(c.root, model.Origin{})
 	if o.APIVersion == "" || o.Kind == "" || o.Name == "" {
-		c.Label, c.identity = positionLabel(index), positionIdentity(index)
+		c.Label = positionLabel(index)
+		c.identity = positionIdentity(index)
 		return
 	}
+
 	c.Object = o.Ref()
 	c.Label = o.Kind + "/" + o.Name
 	if o.Namespace != "" {
 		c.Label = o.Kind + "/" + o.Namespace + "/" + o.Name
 	}
+
 	c.identity = o.APIVersion + "/" + c.Label
 	seen[c.identity]++
 	if n := seen[c.identity]; n > 1 {
@@ -150,26 +155,26 @@ func (c *Content) identify(index int, seen map[string]int) {
 	}
 }
 
-// agree keeps of the same document in several renders what they have in common.
-// A path that differs, or that only some have, stays with a mark for its value.
-func agree(same []Content) Content {
-	out := same[0]
-	for _, other := range same[1:] {
-		out.Entries = agreeEntries(out.Entries, other.Entries)
+// mergeCopies merges one document of several renders. A path whose value differs, or that only some
+// have, is kept and marked as secret.
+func mergeCopies(copies []Content) Content {
+	out := copies[0]
+	for _, other := range copies[1:] {
+		out.Entries = mergeEntries(out.Entries, other.Entries)
 	}
 	return out
 }
 
-func agreeEntries(a, b []Entry) []Entry {
+func mergeEntries(a, b []Entry) []Entry {
 	out := make([]Entry, 0, max(len(a), len(b)))
 	walkPairs(a, b, Entry.key, func(x, y *Entry) {
 		switch {
 		case x == nil:
-			out = append(out, varying(*y))
+			out = append(out, varyingEntry(*y))
 		case y == nil || x.Kind != y.Kind:
-			out = append(out, varying(*x))
+			out = append(out, varyingEntry(*x))
 		case x.Secret || !x.equals(*y):
-			out = append(out, x.droppedOut())
+			out = append(out, x.asSecret())
 		default:
 			out = append(out, *x)
 		}
@@ -177,16 +182,16 @@ func agreeEntries(a, b []Entry) []Entry {
 	return out
 }
 
-// droppedOut keeps the key path of a value on which the secrets bundles disagree.
-func (e Entry) droppedOut() Entry {
+// asSecret returns the entry without its value.
+func (e Entry) asSecret() Entry {
 	out := Entry{Path: e.Path, Kind: e.Kind, Secret: true, Document: e.Document}
 	if e.Kind == String && !e.Secret {
-		out.Document = open(e.Value) != nil
+		out.Document = decodeEmbedded(e.Value) != nil
 	}
 	return out
 }
 
-// equals compares what a fingerprint holds of two entries at one path.
+// equals compares the parts of two entries that a fingerprint covers, other than the path.
 func (e Entry) equals(other Entry) bool {
 	if e.Kind != other.Kind || e.Secret != other.Secret {
 		return false
@@ -194,12 +199,13 @@ func (e Entry) equals(other Entry) bool {
 	return e.Value == other.Value
 }
 
-func varying(e Entry) Entry { return Entry{Path: e.Path, Kind: Varying, Secret: true} }
+func varyingEntry(e Entry) Entry { return Entry{Path: e.Path, Kind: Varying, Secret: true} }
 
 func (e Entry) key() string   { return e.Path }
 func (c Content) key() string { return c.identity }
 
-// walkPairs visits the union of two lists that are sorted by key.
+// walkPairs visits the union of two lists that are sorted by key. x or y is nil if only one list has
+// the key.
 func walkPairs[T any](a, b []T, key func(T) string, visit func(x, y *T)) {
 	for len(a) > 0 && len(b) > 0 {
 		switch order := strings.Compare(key(a[0]), key(b[0])); {

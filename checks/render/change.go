@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Change is one path that differs between two outputs.
+// Change is one path that differs between two rendered outputs.
 type Change struct {
 	Case string `json:"case,omitempty"`
 	// Document is Kind/namespace/name, or #N by position if it has no kind.
@@ -23,7 +23,7 @@ type Change struct {
 	// FromKind and ToKind are given when the kind changed.
 	FromKind Kind `json:"fromKind,omitempty"`
 	ToKind   Kind `json:"toKind,omitempty"`
-	// Secret says that the values are left out because they are, or may be, secret.
+	// Secret is true if the values are left out because they are, or may be, secret.
 	Secret bool `json:"secret,omitempty"`
 }
 
@@ -39,8 +39,7 @@ const (
 func Diff(base, head []Output) []Change {
 	var out []Change
 	for _, name := range caseNames(base, head) {
-		b, h := find(base, name), find(head, name)
-		out = append(out, diffDocuments(name, b, h, withValues)...)
+		out = append(out, diffDocuments(name, documentsOfCase(base, name), documentsOfCase(head, name), withValues)...)
 	}
 	return out
 }
@@ -49,7 +48,7 @@ func caseNames(sides ...[]Output) []string {
 	return lists.Set(lists.Map(slices.Concat(sides...), func(o Output) string { return o.Case }))
 }
 
-func find(outputs []Output, name string) []Content {
+func documentsOfCase(outputs []Output, name string) []Content {
 	for _, o := range outputs {
 		if o.Case == name {
 			return o.Documents
@@ -58,24 +57,25 @@ func find(outputs []Output, name string) []Content {
 	return nil
 }
 
-// detail is how much a change tells. Values are costly, since each is searched for secrets.
-type detail int
+// detailLevel selects whether changes include values. Values are costly, since each is searched for
+// secrets.
+type detailLevel int
 
 const (
-	pathsOnly detail = iota
+	pathsOnly detailLevel = iota
 	withValues
 )
 
-func diffDocuments(name string, base, head []Content, level detail) []Change {
+func diffDocuments(caseName string, base, head []Content, level detailLevel) []Change {
 	var out []Change
 	for _, p := range pairHashedNames(pairDocuments(base, head)) {
 		switch b, h := p.base, p.head; {
 		case h == nil:
-			out = append(out, Change{Case: name, Document: b.Label, Kind: Removed})
+			out = append(out, Change{Case: caseName, Document: b.Label, Kind: Removed})
 		case b == nil:
-			out = append(out, Change{Case: name, Document: h.Label, Kind: Added})
+			out = append(out, Change{Case: caseName, Document: h.Label, Kind: Added})
 		default:
-			out = append(out, diffEntries(name, *b, *h, level)...)
+			out = append(out, diffEntries(caseName, *b, *h, level)...)
 		}
 	}
 	if level == withValues {
@@ -84,46 +84,50 @@ func diffDocuments(name string, base, head []Content, level detail) []Change {
 	return out
 }
 
-func diffEntries(name string, base, head Content, level detail) []Change {
+func diffEntries(caseName string, base, head Content, level detailLevel) []Change {
 	var out []Change
-	walkPairs(base.Entries, head.Entries, Entry.key, func(x, y *Entry) {
-		c := Change{Case: name, Document: head.Label}
+	walkPairs(base.Entries, head.Entries, Entry.key, func(before, after *Entry) {
+		c := Change{Case: caseName, Document: head.Label}
 		switch {
-		case x == nil:
-			c.Path, c.Kind = y.Path, Added
-		case y == nil:
-			c.Path, c.Kind = x.Path, Removed
-		case x.equals(*y):
+		case before == nil:
+			c.Path = after.Path
+			c.Kind = Added
+		case after == nil:
+			c.Path = before.Path
+			c.Kind = Removed
+		case before.equals(*after):
 			return
 		default:
-			c.Path, c.Kind = y.Path, Changed
-			if x.Kind != y.Kind {
-				c.FromKind, c.ToKind = x.Kind, y.Kind
+			c.Path = after.Path
+			c.Kind = Changed
+			if before.Kind != after.Kind {
+				c.FromKind, c.ToKind = before.Kind, after.Kind
 			}
 		}
 
-		isTextFile := head.file && c.Path == ""
+		isTextFile := head.isFile && c.Path == ""
 		if level == withValues && !isTextFile {
-			c.values(x, y)
+			c.setValues(before, after)
 		}
 		out = append(out, c)
 	})
 	return out
 }
 
-// values fills in what may be shown.
-func (c *Change) values(x, y *Entry) {
-	c.Secret = hidden(x) || hidden(y)
+// setValues sets From and To, unless either value is secret.
+func (c *Change) setValues(before, after *Entry) {
+	c.Secret = mustHide(before) || mustHide(after)
 	if c.Secret {
 		return
 	}
-	c.From, c.To = shown(x), shown(y)
+	c.From, c.To = displayValue(before), displayValue(after)
 }
 
-// hidden opens embedded documents only here, for the few values that changed.
-func hidden(e *Entry) bool { return e != nil && (e.Secret || e.Masked || embedsSecret(e.Value)) }
+// mustHide reports whether an entry's value may be secret. Embedded documents are searched only here,
+// for the few values that changed.
+func mustHide(e *Entry) bool { return e != nil && (e.Secret || e.Masked || embedsSecret(e.Value)) }
 
-func shown(e *Entry) *string {
+func displayValue(e *Entry) *string {
 	if e == nil || e.Kind == Map || e.Kind == List {
 		return nil
 	}

@@ -13,7 +13,8 @@ type ConfigMapKey struct{ Namespace, Name, Key string }
 func ParseConfigMapKey(text string) (ConfigMapKey, error) {
 	object, key, ok := strings.Cut(text, ":")
 	parts := strings.Split(object, "/")
-	if !ok || key == "" || len(parts) != 3 || strings.ToLower(parts[0]) != "configmap" || parts[1] == "" || parts[2] == "" {
+	isConfigMapPath := len(parts) == 3 && strings.ToLower(parts[0]) == "configmap"
+	if !ok || key == "" || !isConfigMapPath || parts[1] == "" || parts[2] == "" {
 		return ConfigMapKey{}, errors.New("use configmap/NAMESPACE/NAME:KEY")
 	}
 	return ConfigMapKey{parts[1], parts[2], key}, nil
@@ -24,8 +25,8 @@ func (k ConfigMapKey) matches(c Content) bool {
 		c.Object.Name == k.Name && c.Object.Namespace == k.Namespace
 }
 
-// Take reads the version and returns the outputs without it: the key itself is
-// no output of the renderer.
+// Take reads the render version from the key, and returns the outputs without that key, which does not
+// count as output.
 func (k ConfigMapKey) Take(outputs []Output) (Version, []Output, error) {
 	version, err := Version{}, fmt.Errorf("there is no ConfigMap %s/%s", k.Namespace, k.Name)
 	var rest []Output
@@ -34,7 +35,7 @@ func (k ConfigMapKey) Take(outputs []Output) (Version, []Output, error) {
 		clone.Documents = nil
 		for _, doc := range out.Documents {
 			if k.matches(doc) {
-				version, err = k.of(doc)
+				version, err = k.versionIn(doc)
 				doc.Entries = dropIgnored(doc.Entries, Globs{"/data/" + escapeGlob(escape(k.Key))})
 			}
 			clone.Documents = append(clone.Documents, doc)
@@ -44,7 +45,7 @@ func (k ConfigMapKey) Take(outputs []Output) (Version, []Output, error) {
 	return version, rest, err
 }
 
-func (k ConfigMapKey) of(doc Content) (Version, error) {
+func (k ConfigMapKey) versionIn(doc Content) (Version, error) {
 	v := doc.root.Get("data", k.Key)
 	version, err := VersionOf(doc.File, v)
 	if err != nil {

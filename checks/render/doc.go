@@ -1,14 +1,13 @@
 // Package render finds changes of rendered output that nobody declared.
 //
-// A renderer (a node configuration operator, a chart, a code generator) carries
-// an integer render version that is part of what its machines hash. Output that
-// changes under an unchanged version looks like drift on every node and is never
-// corrected. The package fingerprints rendered output with its
-// secrets left out, and judges a pair of version and output against a pin or
-// against the output that was there before.
+// A renderer (a node configuration operator, a chart, a code generator) has a render version,
+// which is part of what its machines hash. Output that changes while the version stays looks like
+// drift on every node and is never corrected. The package fingerprints rendered output without its
+// secrets, and compares version and output with a pin (the stored fingerprint) or with earlier output.
 //
-// Case.Merge keeps the values on which all secrets bundles agree, Digest makes the
-// fingerprint of every key path, and Comparison.Verdict decides.
+// A case is one set of inputs. It is rendered once for each bundle (set of secret values), and the
+// values on which those renders disagree are taken to be secrets. Case.Merge leaves them out,
+// Digest computes the fingerprint, and Comparison.Verdict decides.
 //
 // A renderer written in Go can use it in a unit test of its own: see Fingerprint
 // and Verify.

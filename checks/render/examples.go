@@ -13,8 +13,8 @@ const (
 	exampleHead        = "apiVersion: example.com/v1\nkind: NodeConfig\nmetadata:\n  name: worker\n"
 )
 
-// diffExample compares two small renders with the given versions; the base has the
-// hostname pool-a.
+// diffExample returns a rule's example that compares two small renders. The base has "hostname:
+// pool-a", and head is that line on the other side.
 func diffExample(baseVersion, headVersion, head string) model.Example {
 	return model.Example{
 		Args:  fmt.Sprintf("render-version diff --base base.yaml --head head.yaml --base-version %s --head-version %s", baseVersion, headVersion),
@@ -37,7 +37,8 @@ func gitopsExample(baseVersion, headVersion string) model.Example {
 	}
 }
 
-// pinExample checks two bundles against a pin; version 0 stands for no pin.
+// pinExample returns an example that checks two bundles (renders with different secrets) against a pin.
+// A pinned version of 0 means no pin.
 func pinExample(version, pinned int, fingerprint string) model.Example {
 	state := ""
 	if pinned != 0 {

@@ -12,19 +12,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// File is a file of a render that is no manifest, such as a script or an Ignition config.
+// File is a rendered file that is not a manifest, such as a script or an Ignition config.
 type File struct {
 	// Name is the path inside the render, with slashes.
 	Name string
 	Data []byte
-	// Unread says why the content is not given, if it is not.
+	// Unread says why Data is missing, if it is.
 	Unread string
 }
 
-// filesPointer and a file's name are the path by which Options.Ignore leaves the file out.
+// filesPointer followed by a file's name is the path by which Options.Ignore excludes the file.
 const filesPointer = "/files/"
 
-// addFiles adds each file as a document, with what all renders agree on.
+// addFiles adds each file as a document. renders has the files of each run of the renderer; the runs
+// differ only in their secrets, so content on which they disagree is left out.
 func (out *Output) addFiles(renders [][]File, o Options) {
 	out.hasFiles = renders != nil
 	files := lists.Filter(slices.Concat(renders...), func(f File) bool { return !o.Ignore.Match(filesPointer + f.Name) })
@@ -33,33 +34,35 @@ func (out *Output) addFiles(renders [][]File, o Options) {
 		unread := slices.IndexFunc(copies, func(f File) bool { return f.Unread != "" })
 		switch {
 		case unread >= 0:
-			out.unread = append(out.unread, name+" ("+copies[unread].Unread+")")
+			out.incomparableFiles = append(out.incomparableFiles, name+" ("+copies[unread].Unread+")")
 		case len(copies) != len(renders):
-			out.unread = append(out.unread, name+" (only some renders have it)")
+			out.incomparableFiles = append(out.incomparableFiles, name+" (only some renders have it)")
 		default:
-			doc, whole := mergeFile(copies, o)
+			doc, fullyCompared := mergeFile(copies, o)
 			out.Documents = append(out.Documents, doc)
-			if !whole {
-				out.unread = append(out.unread, name+" (the renders differ in more than single words)")
+			if !fullyCompared {
+				out.incomparableFiles = append(out.incomparableFiles, name+" (the renders differ in more than single words)")
 			}
 		}
 	}
 }
 
-// mergeFile compares JSON path by path, and other text word by word. It is not whole if
-// more than secrets had to be left out.
-func mergeFile(copies []File, o Options) (doc Content, whole bool) {
+// mergeFile merges the copies of a file: JSON path by path, and other text word by word. fullyCompared
+// is false if more than single values or words had to be left out.
+func mergeFile(copies []File, o Options) (doc Content, fullyCompared bool) {
 	contents := lists.Map(copies, func(f File) []byte { return unpacked(f.Data) })
-	doc, whole = mergeJSON(contents, o)
-	if !whole {
+	doc, fullyCompared = mergeJSON(contents, o)
+	if !fullyCompared {
 		var text string
-		text, whole = mergeText(contents)
-		// Nothing tells the secrets of a script, so its text is never shown.
+		text, fullyCompared = mergeText(contents)
+		// The secrets of a script cannot be identified, so its text is never shown.
 		doc = Content{Entries: []Entry{{Kind: String, Value: text, Masked: true}}}
 	}
-	doc.file, doc.Label = true, "file "+copies[0].Name
+
+	doc.isFile = true
+	doc.Label = "file " + copies[0].Name
 	doc.identity = doc.Label
-	return doc, whole
+	return doc, fullyCompared
 }
 
 func unpacked(data []byte) []byte {
@@ -70,7 +73,7 @@ func unpacked(data []byte) []byte {
 }
 
 func mergeJSON(contents [][]byte, o Options) (doc Content, ok bool) {
-	var same []Content
+	var copies []Content
 	for _, data := range contents {
 		if !json.Valid(data) {
 			return Content{}, false
@@ -79,45 +82,48 @@ func mergeJSON(contents [][]byte, o Options) (doc Content, ok bool) {
 		if err != nil || len(parsed) != 1 || !parsed[0].Root.IsMap() {
 			return Content{}, false
 		}
+
 		root := parsed[0].Root
 		entries := Flatten(root, o)
 		mask(entries, root, o.SecretPaths)
-		same = append(same, Content{Entries: entries, root: root})
+		copies = append(copies, Content{Entries: entries, root: root})
 	}
-	return agree(same), true
+	return mergeCopies(copies), true
 }
 
 // mergeText returns the text with a mark for each word in which the renders differ.
-func mergeText(contents [][]byte) (text string, whole bool) {
+func mergeText(contents [][]byte) (text string, fullyCompared bool) {
 	if slices.ContainsFunc(contents, func(data []byte) bool { return !utf8.Valid(data) }) {
 		if slices.ContainsFunc(contents, func(data []byte) bool { return !bytes.Equal(data, contents[0]) }) {
-			return differs, false
+			return differenceMark, false
 		}
 		return strconv.Quote(string(contents[0])), true
 	}
+
 	lines := splitLines(contents[0])
-	whole = true
+	fullyCompared = true
 	for _, other := range contents[1:] {
 		otherLines := splitLines(other)
-		whole = whole && len(lines) == len(otherLines)
+		fullyCompared = fullyCompared && len(lines) == len(otherLines)
 		lines = mergeParts(lines, otherLines, func(a, b string) string {
-			words := mergeParts(strings.Split(a, " "), strings.Split(b, " "), func(string, string) string { return differs })
+			words := mergeParts(strings.Split(a, " "), strings.Split(b, " "), func(string, string) string { return differenceMark })
 			return strings.Join(words, " ")
 		})
 	}
+
 	text = strings.Join(lines, "\n")
-	return text, whole && strings.TrimSpace(text) != differs
+	return text, fullyCompared && strings.TrimSpace(text) != differenceMark
 }
 
-// differs stands for a word, or a run of words or lines, on which the renders disagree.
-const differs = "\x00"
+// differenceMark stands for a word, or a run of words or lines, on which the renders disagree.
+const differenceMark = "\x00"
 
 func splitLines(data []byte) []string {
 	return strings.Split(strings.ReplaceAll(string(data), "\r\n", "\n"), "\n")
 }
 
-// mergeParts merges lists of equal length pair by pair. Of others it keeps the common
-// beginning and end.
+// mergeParts merges two lists of equal length element by element. If the lengths differ, it keeps their
+// common beginning and end, with a differenceMark between.
 func mergeParts(a, b []string, merge func(a, b string) string) []string {
 	if len(a) == len(b) {
 		out := slices.Clone(a)
@@ -128,23 +134,24 @@ func mergeParts(a, b []string, merge func(a, b string) string) []string {
 		}
 		return out
 	}
+
 	shorter := min(len(a), len(b))
-	head, tail := 0, 0
-	for head < shorter && a[head] == b[head] {
-		head++
+	prefixLen, suffixLen := 0, 0
+	for prefixLen < shorter && a[prefixLen] == b[prefixLen] {
+		prefixLen++
 	}
-	for head+tail < shorter && a[len(a)-1-tail] == b[len(b)-1-tail] {
-		tail++
+	for prefixLen+suffixLen < shorter && a[len(a)-1-suffixLen] == b[len(b)-1-suffixLen] {
+		suffixLen++
 	}
-	return slices.Concat(a[:head], []string{differs}, a[len(a)-tail:])
+	return slices.Concat(a[:prefixLen], []string{differenceMark}, a[len(a)-suffixLen:])
 }
 
-// skipUnread names the files in which a change may go unnoticed.
-func skipUnread(c *Comparison, out *model.Sink) {
+// noteIncomparableFiles adds a not-evaluated note for the files in which a change may go unnoticed.
+func noteIncomparableFiles(c *Comparison, out *model.Sink) {
 	var names []string
 	for _, o := range c.Head.Outputs {
-		for _, name := range o.unread {
-			names = append(names, inCase(o.Case, name))
+		for _, name := range o.incomparableFiles {
+			names = append(names, withCaseName(o.Case, name))
 		}
 	}
 	if len(names) > 0 {

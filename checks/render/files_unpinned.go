@@ -11,7 +11,7 @@ var filesUnpinnedRule = model.Rule[*Comparison]{
 		Title:  "The pin does not cover all of the renders",
 		Why:    "A pin of an earlier release may cover only YAML and JSON files, without first lines such as #cloud-config. A change of such a line, a script or an Ignition file goes unnoticed.",
 		Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file. The version can stay.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  folderExample("-- a/user-data.sh --\necho\n-- b/user-data.sh --\necho\n"),
 		Passes: folderExample(""),
 	},
@@ -22,27 +22,27 @@ var filesUnpinnedRule = model.Rule[*Comparison]{
 }
 
 func checkFilesUnpinned(c *Comparison, out *model.Sink) {
-	if c.Pinned == nil || c.Pinned.allFiles {
+	if c.Pinned == nil || c.Pinned.coversAllFiles {
 		return
 	}
 	var names []string
 	for _, o := range c.Head.Outputs {
 		for _, doc := range o.Documents {
-			if doc.file {
-				names = append(names, inCase(o.Case, doc.Label))
+			if doc.isFile {
+				names = append(names, withCaseName(o.Case, doc.Label))
 			}
 		}
 	}
 	if len(names) > 0 {
-		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
+		out.Report(c.finding("the pin covers only YAML and JSON files, not " + lists.Few(names, maxNamed) + ": run " + c.PinCommand))
 	}
 }
 
 func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
-	if c.Pinned == nil || c.Pinned.firstLines {
+	if c.Pinned == nil || c.Pinned.coversFirstLines {
 		return
 	}
 	if names := c.Head.documentsWithFirstLine(); len(names) > 0 {
-		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.Few(names, fewMoved) + ": run " + c.PinCommand))
+		out.Report(c.finding("the pin does not cover the first line, such as #cloud-config, of " + lists.Few(names, maxNamed) + ": run " + c.PinCommand))
 	}
 }

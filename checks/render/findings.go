@@ -9,30 +9,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// finding fills in what all findings of a comparison share.
+// finding returns a finding with the comparison's object and position.
 func (c *Comparison) finding(message string) model.Finding {
 	return model.Finding{Message: message, Object: c.Object, Position: c.Where}
 }
 
-// withFix is for a finding whose message does not say what to do.
+// withFix adds advice to a finding whose message does not say what to do.
 func withFix(f model.Finding, action string) model.Finding {
 	f.Fix = &model.Fix{Description: action}
 	return f
 }
 
-// before describes the state whose comparison with the head decided.
-func (c *Comparison) before() (base *Side, what string) {
+// decidingSide returns the base or the pin, whichever the verdict comes from.
+func (c *Comparison) decidingSide() (base *Side, description string) {
 	if c.Base != nil && c.againstBase() == c.Verdict() {
 		return c.Base, "the base"
 	}
 	return c.Pinned.Side(), "the pin"
 }
 
-// fewMoved is how many documents a message names, and how many fields of each.
-const fewMoved = 3
+// maxNamed is how many documents a message names, and how many fields of each.
+const maxNamed = 3
 
-// moved names the documents and fields that differ from an earlier side. A pin has no fields to name.
-func (c *Comparison) moved(earlier *Side) string {
+// changesText names, in parentheses, the documents and fields that differ from an earlier side. A pin
+// records no fields.
+func (c *Comparison) changesText(earlier *Side) string {
 	changes := c.HeadAgainst(earlier).changesSince(earlier, pathsOnly)
 
 	var documents []string
@@ -43,8 +44,8 @@ func (c *Comparison) moved(earlier *Side) string {
 			end = len(changes)
 		}
 
-		document := inCase(first.Case, cmp.Or(first.File, first.Document))
-		switch fields := lists.Few(changedFields(changes[:end]), fewMoved); {
+		document := withCaseName(first.Case, cmp.Or(first.File, first.Document))
+		switch fields := lists.Few(changedFields(changes[:end]), maxNamed); {
 		case fields == "":
 			documents = append(documents, document)
 		case c.Object != nil:
@@ -58,10 +59,10 @@ func (c *Comparison) moved(earlier *Side) string {
 	if len(documents) == 0 {
 		return ""
 	}
-	return " (" + lists.Few(documents, fewMoved) + ")"
+	return " (" + lists.Few(documents, maxNamed) + ")"
 }
 
-// changedFields lets a map or list that comes or goes stand for all that is in it.
+// changedFields returns the changed paths, without those below an added or removed map or list.
 func changedFields(changes []Change) []string {
 	fields := make([]string, 0, len(changes))
 	for _, ch := range changes {
@@ -73,7 +74,7 @@ func changedFields(changes []Change) []string {
 	return fields
 }
 
-// onVerdict makes the function of a rule that speaks exactly when the verdict is its own.
+// onVerdict returns a rule's check that reports a finding exactly when the comparison has verdict v.
 func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, *model.Sink) {
 	return func(c *Comparison, out *model.Sink) {
 		if c.Verdict() == v {

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// secretMark stands for a value that differs between bundles. It is no JSON
-// string, so no value can be mistaken for it.
+// secretMark is hashed in place of a secret value. It is not a JSON string, so no real value can equal
+// it.
 const secretMark = "secret"
 
 // Digests are the fingerprint of an output and of each of its documents.
@@ -23,9 +23,10 @@ type Digests struct {
 	Documents map[string]map[string]string
 }
 
-// Digest fingerprints outputs. The canonical form is: cases by name, each led by
-// its name; documents by identity, each led by it; one line a path of three JSON
-// strings, path, kind and value, separated by a space; UTF-8 and LF.
+// Digest returns the fingerprints of outputs. Pins store them, so the hashed form must not change:
+// cases sorted by name, each starting with its name; documents sorted by identity, each starting with
+// it; then one line for each path, with path, kind and value as JSON strings separated by spaces. It
+// uses UTF-8 and LF.
 func Digest(outputs []Output) Digests {
 	outputs = slices.Clone(outputs)
 	slices.SortFunc(outputs, func(a, b Output) int { return strings.Compare(a.Case, b.Case) })
@@ -35,16 +36,16 @@ func Digest(outputs []Output) Digests {
 		d.Documents[out.Case] = map[string]string{}
 		writeLine(total, out.Case)
 		for _, doc := range out.Documents {
-			one := sha256.New()
-			doc.canonical(io.MultiWriter(total, one))
-			d.Documents[out.Case][doc.Label] = sum(one)
+			docHash := sha256.New()
+			doc.writeCanonical(io.MultiWriter(total, docHash))
+			d.Documents[out.Case][doc.Label] = formatDigest(docHash)
 		}
 	}
-	d.Fingerprint = sum(total)
+	d.Fingerprint = formatDigest(total)
 	return d
 }
 
-func (c Content) canonical(w io.Writer) {
+func (c Content) writeCanonical(w io.Writer) {
 	writeLine(w, c.identity)
 	var buf bytes.Buffer
 	for _, e := range c.Entries {
@@ -70,7 +71,7 @@ func writeLine(w io.Writer, text string) {
 	_, _ = w.Write(buf.Bytes())
 }
 
-// needsEncoder is false for the characters that JSON has as they are.
+// needsEncoder reports whether a character may need escaping in JSON.
 func needsEncoder(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }
 
 func writeString(buf *bytes.Buffer, text string) {
@@ -87,4 +88,4 @@ func writeString(buf *bytes.Buffer, text string) {
 	buf.Truncate(buf.Len() - 1)
 }
 
-func sum(h hash.Hash) string { return "sha256:" + hex.EncodeToString(h.Sum(nil)) }
+func formatDigest(h hash.Hash) string { return "sha256:" + hex.EncodeToString(h.Sum(nil)) }

@@ -9,15 +9,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// firstLinePointer ends the path of a document's first line. No key gives it, since keys have their ~ escaped.
+// firstLinePointer ends the path of a document's first line: a leading comment that has meaning, such
+// as #cloud-config. No key can produce this path, because ~ is escaped in keys.
 const firstLinePointer = "/~first-line"
 
 func (e Entry) isFirstLine() bool { return strings.HasSuffix(e.Path, firstLinePointer) }
 
-// firstLineAbove finds the first line of the document whose content starts in a line, from 1.
-func firstLineAbove(lines [][]byte, content int, isFirst bool) string {
-	above := lines[:max(0, min(content-1, len(lines)))]
-	if !isFirst {
+// firstLineAbove returns the significant comment above the document whose content starts at
+// contentLine, counted from 1.
+func firstLineAbove(lines [][]byte, contentLine int, isFirstDocument bool) string {
+	above := lines[:max(0, min(contentLine-1, len(lines)))]
+	if !isFirstDocument {
 		marker := len(above) - 1
 		for marker > 0 && !bytes.HasPrefix(above[marker], []byte("---")) {
 			marker--
@@ -27,7 +29,8 @@ func firstLineAbove(lines [][]byte, content int, isFirst bool) string {
 	return firstline.Of(bytes.Join(above, nil))
 }
 
-// withoutFirstLines is the side as a pin has it that does not cover first lines.
+// withoutFirstLines returns the side without first lines, for comparison with older pins, which do not
+// cover them.
 func (s *Side) withoutFirstLines() *Side {
 	if len(s.documentsWithFirstLine()) == 0 {
 		return s
@@ -47,14 +50,14 @@ func (s *Side) documentsWithFirstLine() []string {
 	for _, o := range s.Outputs {
 		for _, doc := range o.Documents {
 			if slices.ContainsFunc(doc.Entries, Entry.isFirstLine) {
-				names = append(names, inCase(o.Case, doc.Label))
+				names = append(names, withCaseName(o.Case, doc.Label))
 			}
 		}
 	}
 	return names
 }
 
-// onlyFirstLinesDiffer reports a change that a pin without first lines cannot have accepted.
+// onlyFirstLinesDiffer reports whether base and head differ in nothing but first lines.
 func (c *Comparison) onlyFirstLinesDiffer() bool {
 	return c.Base.withoutFirstLines().sameFingerprint(c.HeadAgainst(c.Base).withoutFirstLines())
 }

@@ -8,28 +8,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Entry is one path of a document.
+// Entry is one path of a flattened document, with its value.
 type Entry struct {
 	// Path is an RFC 6901 JSON pointer; list items by index.
 	Path string
 	Kind Kind
 	// Value is the canonical text of a scalar, "" for maps and lists.
 	Value string
-	// Secret is set where the bundles differ: Value is dropped and never shown.
+	// Secret is true if the value differs between renders with different secrets. Value is then
+	// dropped.
 	Secret bool
-	// Document is set where the dropped value is a document: the rest of it is dropped, too.
+	// Document is true if the dropped value was an embedded document, so that other changes in it go
+	// unnoticed.
 	Document bool
-	// Masked is set where the value must not be shown although it counts: see Mask.
+	// Masked is true if the value is part of the fingerprint but must not be shown.
 	Masked bool
 }
 
-// Options decide what of a document is output.
+// Options control which parts of a document are compared and shown.
 type Options struct {
-	// Ignore holds globs over JSON pointers that are no output.
+	// Ignore matches the paths that are left out.
 	Ignore Globs
 	// SecretPaths holds globs over JSON pointers whose values are never shown.
 	SecretPaths Globs
-	// OpenEmbedded reads strings that are documents themselves as such.
+	// OpenEmbedded flattens documents that are embedded in strings too.
 	OpenEmbedded bool
 }
 
@@ -52,51 +54,51 @@ type flattener struct {
 	firstLines []Entry
 }
 
-func (f *flattener) document(path string, doc Document, opened int) {
-	f.walk(path, doc.Root, opened)
+func (f *flattener) document(path string, doc Document, depth int) {
+	f.walk(path, doc.Root, depth)
 	if doc.FirstLine != "" && !doc.Root.IsScalar() && !f.options.Ignore.Match(path+firstLinePointer) {
 		f.firstLines = append(f.firstLines, Entry{Path: path + firstLinePointer, Kind: String, Value: doc.FirstLine})
 	}
 }
 
-func (f *flattener) walk(path string, v model.Value, opened int) {
+func (f *flattener) walk(path string, v model.Value, depth int) {
 	switch {
 	case v.IsMap():
 		f.add(path, Map, "")
 		for key, field := range v.Fields() {
-			f.walk(path+"/"+escape(key), field, opened)
+			f.walk(path+"/"+escape(key), field, depth)
 		}
 	case v.IsList():
 		f.add(path, List, "")
 		for i, item := range v.Items() {
-			f.walk(path+"/"+strconv.Itoa(i), item, opened)
+			f.walk(path+"/"+strconv.Itoa(i), item, depth)
 		}
 	default:
-		f.scalar(path, v, opened)
+		f.scalar(path, v, depth)
 	}
 }
 
-func (f *flattener) scalar(path string, v model.Value, opened int) {
-	kind, value := scalar(v)
-	if kind == String && f.options.OpenEmbedded && opened < maxOpened {
-		if inner := open(value); inner != nil {
-			f.embedded(path, inner, opened+1)
+func (f *flattener) scalar(path string, v model.Value, depth int) {
+	kind, value := canonicalScalar(v)
+	if kind == String && f.options.OpenEmbedded && depth < maxEmbeddingDepth {
+		if inner := decodeEmbedded(value); inner != nil {
+			f.embedded(path, inner, depth+1)
 			return
 		}
 	}
 	f.add(path, kind, value)
 }
 
-// embedded walks the documents inside a string; one document continues the
-// path, several are told apart by their index.
-func (f *flattener) embedded(path string, docs Render, opened int) {
+// embedded walks the documents inside a string. A single document continues the path, and several get
+// an index each.
+func (f *flattener) embedded(path string, docs Render, depth int) {
 	if len(docs) == 1 {
-		f.document(path, docs[0], opened)
+		f.document(path, docs[0], depth)
 		return
 	}
 	f.add(path, List, "")
 	for i, doc := range docs {
-		f.document(path+"/"+strconv.Itoa(i), doc, opened)
+		f.document(path+"/"+strconv.Itoa(i), doc, depth)
 	}
 }
 

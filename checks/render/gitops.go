@@ -9,13 +9,14 @@ import (
 // DefaultVersionKey is the annotation that carries an object's render version.
 const DefaultVersionKey = "rollout-pin.dev/render-version"
 
-// serverFields are written by API servers and controllers: no output of a renderer.
+// serverFields are written by API servers and controllers, not by a renderer.
 var serverFields = Globs{
 	"/status", "/metadata/managedFields", "/metadata/resourceVersion", "/metadata/uid", "/metadata/generation",
 	"/metadata/creationTimestamp", "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration",
 }
 
-// VersionKey says where an object carries its version: an annotation, or a field.
+// VersionKey is the annotation or field in which an object has its render version: the number that must
+// be raised whenever the object's content changes.
 type VersionKey struct {
 	path FieldPath
 	text string
@@ -33,8 +34,7 @@ func ParseVersionKey(text string) (VersionKey, error) {
 	return VersionKey{FieldPath{"metadata", "annotations", text}, "annotation " + text}, nil
 }
 
-// Options returns options under which neither server fields nor the version
-// itself are output.
+// Options extends o to ignore server fields and the version itself.
 func (k VersionKey) Options(o Options) Options {
 	o.Ignore = slices.Concat(serverFields, Globs{escapeGlob(k.path.Pointer())}, o.Ignore)
 	return o
@@ -55,7 +55,7 @@ func escapeGlob(pointer string) string {
 
 // Of reads the version of an object.
 func (k VersionKey) Of(doc Content) (Version, error) {
-	if doc.file {
+	if doc.isFile {
 		return Version{}, fmt.Errorf("%s is no object and carries no version: give --base-version and --head-version, or leave it out with --ignore-path", doc.Label)
 	}
 	v := k.path.In(doc.root)
@@ -66,16 +66,17 @@ func (k VersionKey) Of(doc Content) (Version, error) {
 	return version, nil
 }
 
-// Objects pairs the objects of two outputs by identity, or by names that differ only
-// in a hash, and judges each by its own version. An unchanged object without a version is
-// fine; a changed one is not. An object that is only on one side has nothing to be compared with.
+// Objects returns a comparison for each object that is in both outputs, using the object's own version.
+// Names that differ only in a hash count as the same object. Only an object that changed needs a
+// version.
 func Objects(base, head Output, key VersionKey) []*Comparison {
 	var out []*Comparison
 	for _, p := range pairHashedNames(pairDocuments(base.Documents, head.Documents)) {
 		if p.base == nil || p.head == nil {
 			continue
 		}
-		// Similar names are a guess, which must not make an object need a version.
+		// A match by similar names is a guess, so it must not make an unversioned object need a
+		// version.
 		if p.base.identity == p.head.identity || key.path.In(p.base.root).Exists() {
 			out = append(out, compareObject(*p.base, *p.head, key))
 		}
@@ -92,7 +93,7 @@ func compareObject(base, head Content, key VersionKey) *Comparison {
 		return c
 	}
 
-	// Only a changed object needs a version, so a change may end the versioning if it does nothing else.
+	// An unchanged object needs no version, so a change that only removes the version passes.
 	neverReadable := c.Base.VersionErr != nil && c.Head.VersionErr != nil
 	unversioned := neverReadable || !key.path.In(head.root).Present()
 	if unversioned && c.Head.sameFingerprint(c.Base) {
@@ -104,7 +105,8 @@ func compareObject(base, head Content, key VersionKey) *Comparison {
 	return c
 }
 
-// toolFields speak to this gate, to kustomize and kpt, or to SOPS, which rewrites them with any edit.
+// toolFields are meant for this tool, for kustomize and kpt, or for SOPS, which rewrites them on every
+// edit.
 var toolFields = Globs{
 	"/metadata/annotations/rollout-pin.dev~1*",
 	"/metadata/annotations/{,internal.}config.kubernetes.io~1*",
@@ -112,13 +114,13 @@ var toolFields = Globs{
 	"/sops",
 }
 
-// sideOf is an object's version, and the part of the object that needs a bump.
+// sideOf returns an object's version, and the part of the object whose change requires a new version.
 func (k VersionKey) sideOf(doc Content) *Side {
 	// For Kubernetes, empty labels and annotations are the same as none.
 	doc.Entries = slices.DeleteFunc(dropIgnored(doc.Entries, toolFields), func(e Entry) bool {
 		return e.Path == "/metadata/labels" || e.Path == "/metadata/annotations"
 	})
-	outputs, _ := withoutBuildVersion([]Output{{Documents: []Content{doc}}})
+	outputs, _ := withoutChartLabel([]Output{{Documents: []Content{doc}}})
 
 	version, err := k.Of(doc)
 	return NewSide(version, err, outputs)

@@ -21,7 +21,7 @@ func (g Globs) Validate() error {
 	return nil
 }
 
-// Match reports whether the path, or a map or list above it, is covered.
+// Match reports whether a pattern matches the path or any of its parents.
 func (g Globs) Match(path string) bool {
 	for _, pattern := range g {
 		if !mayMatch(pattern, path) {
@@ -36,7 +36,7 @@ func (g Globs) Match(path string) bool {
 	return false
 }
 
-// mayMatch is false if the plain beginning of a pattern already differs from the path.
+// mayMatch is a fast check that returns false if the pattern's literal prefix differs from the path.
 func mayMatch(pattern, path string) bool {
 	for i := range min(len(pattern), len(path)) {
 		switch pattern[i] {
@@ -50,30 +50,33 @@ func mayMatch(pattern, path string) bool {
 	return true
 }
 
-// dropIgnored removes covered paths, and containers that held nothing else:
-// otherwise an object with only an ignored annotation would differ from one
-// without annotations. Entries come in walk order, parents before children.
+// dropIgnored removes the matching paths, and containers that had nothing else. Otherwise an object
+// with only an ignored annotation would differ from one without annotations. Parents must come before
+// their children in entries.
 func dropIgnored(entries []Entry, globs Globs) []Entry {
 	if len(globs) == 0 {
 		return entries
 	}
-	had, left := map[string]int{}, map[string]int{}
+
+	children, keptChildren := map[string]int{}, map[string]int{}
 	keep := make([]bool, len(entries))
 	for i := len(entries) - 1; i >= 0; i-- {
 		e := entries[i]
 		keep[i] = !globs.Match(e.Path)
-		if had[e.Path] > 0 && left[e.Path] == 0 {
+		if children[e.Path] > 0 && keptChildren[e.Path] == 0 {
 			keep[i] = false
 		}
+
 		if e.Path == "" {
 			continue
 		}
 		parent := e.Path[:strings.LastIndexByte(e.Path, '/')]
-		had[parent]++
+		children[parent]++
 		if keep[i] {
-			left[parent]++
+			keptChildren[parent]++
 		}
 	}
+
 	out := make([]Entry, 0, len(entries))
 	for i, e := range entries {
 		if keep[i] {

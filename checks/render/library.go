@@ -2,20 +2,20 @@ package render
 
 import "fmt"
 
-// Rendered is one case of a renderer's own test: what it renders from fixed
-// inputs, once per secrets bundle.
+// Rendered is one case in a renderer's own test: the output for fixed inputs, rendered with several
+// sets of secrets.
 type Rendered struct {
 	Name string
 	// Bundles hold a YAML or JSON stream each, rendered under different secrets.
 	Bundles [][]byte
 }
 
-// Fingerprint returns "sha256:" and 64 hexadecimal digits over everything that
-// the cases render, secrets left out. It fails when a bundle is no valid YAML or
-// JSON, holds a key twice, or has other documents than its siblings.
+// Fingerprint returns "sha256:" and 64 hexadecimal digits over the output of all cases, without
+// secrets. It fails if a bundle is not valid YAML or JSON, repeats a key, or has other documents than
+// the rest of its case.
 //
-// Callers store the result, so it leaves out first lines such as #cloud-config, as it
-// always has. The fingerprint in an error of Verify covers them, and Verify accepts both.
+// Callers store the result, so for compatibility it leaves out first lines such as #cloud-config. The
+// fingerprint in an error of Verify covers them, and Verify accepts both.
 func Fingerprint(cases []Rendered) (string, error) {
 	outputs, err := outputsOf(cases, Options{})
 	if err != nil {
@@ -31,6 +31,7 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 	if err != nil {
 		return err
 	}
+
 	c := &Comparison{Head: NewSide(Version{Number: version}, nil, outputs), Pinned: &pin, HasPin: true}
 	got := c.Head.Digests.Fingerprint
 	switch c.Verdict() {
@@ -57,6 +58,7 @@ func outputsOf(cases []Rendered, o Options) ([]Output, error) {
 			}
 			parsed.Renders = append(parsed.Renders, r)
 		}
+
 		merged := parsed.Merge(o)
 		if len(merged.Unequal) > 0 {
 			return nil, fmt.Errorf("case %s: only some bundles have %v", c.Name, merged.Unequal)

@@ -10,24 +10,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// mask marks entries whose values must not be shown: those of Secret objects, at the
-// configured paths, and those that internal/model/mask hides.
+// mask marks the entries whose values must not be shown: the content of Secrets, the given paths, and
+// whatever package masking hides.
 func mask(entries []Entry, root model.Value, paths Globs) {
-	names, objects := pairNames(entries), objectsIn(entries, root)
+	names := namesBesideValues(entries)
+	objects := objectsIn(entries, root)
 	for i := range entries {
 		e := &entries[i]
 		if e.Kind == Map || e.Kind == List || e.Kind == Null || e.Kind == Bool {
 			continue
 		}
-		e.Masked = paths.Match(e.Path) || slices.ContainsFunc(objects.around(e.Path), func(o enclosing) bool { return o.hides(e, names[e.Path]) })
+		e.Masked = paths.Match(e.Path) || slices.ContainsFunc(objects.enclosing(e.Path), func(o enclosingObject) bool { return o.hides(e, names[e.Path]) })
 	}
 }
 
-// enclosing is a document, or a Kubernetes object inside one, such as a Secret in a ManifestWork.
-type enclosing struct{ path, group, kind string }
+// enclosingObject is a document, or a Kubernetes object inside one, such as a Secret in a ManifestWork.
+type enclosingObject struct{ path, group, kind string }
 
 // objectIndex has the document itself and the objects inside it, by their paths.
-type objectIndex map[string]enclosing
+type objectIndex map[string]enclosingObject
 
 func objectsIn(entries []Entry, root model.Value) objectIndex {
 	kinds := map[string]string{}
@@ -36,19 +37,21 @@ func objectsIn(entries []Entry, root model.Value) objectIndex {
 			kinds[parent] = e.Value
 		}
 	}
+
 	out := objectIndex{"": {group: model.GroupOf(root.Find("apiVersion").Text()), kind: root.Find("kind").Text()}}
 	for _, e := range entries {
 		parent, ok := strings.CutSuffix(e.Path, "/apiVersion")
 		if ok && parent != "" && kinds[parent] != "" {
-			out[parent] = enclosing{parent, model.GroupOf(e.Value), kinds[parent]}
+			out[parent] = enclosingObject{parent, model.GroupOf(e.Value), kinds[parent]}
 		}
 	}
 	return out
 }
 
-// around lists the objects that a value is in. A document may have thousands of others.
-func (x objectIndex) around(path string) []enclosing {
-	var found []enclosing
+// enclosing returns the objects that contain path. It walks up the path, because a document may have
+// thousands of objects.
+func (x objectIndex) enclosing(path string) []enclosingObject {
+	var found []enclosingObject
 	for path != "" {
 		path = path[:strings.LastIndexByte(path, '/')]
 		if o, isObject := x[path]; isObject && path != "" {
@@ -58,12 +61,13 @@ func (x objectIndex) around(path string) []enclosing {
 	return append(found, x[""])
 }
 
-// hides takes an entry inside the object.
-func (o enclosing) hides(e *Entry, names []string) bool {
+// hides reports whether an entry inside the object must be masked. names are the names beside its
+// value.
+func (o enclosingObject) hides(e *Entry, names []string) bool {
 	path := e.Path[len(o.path):]
-	// A reference to a Secret has a kind too, and its name beside it.
+	// A nested object may be only a reference to a Secret, whose name and namespace are not secret.
 	isReference := o.path != "" && (path == "/name" || path == "/namespace")
-	if o.kind == "Secret" && !identityPath(path) && !isReference {
+	if o.kind == "Secret" && !isIdentityPath(path) && !isReference {
 		return true
 	}
 	field := masking.Field{Group: o.group, Kind: o.kind, Path: pathKeys(path), Names: names}
@@ -73,7 +77,7 @@ func (o enclosing) hides(e *Entry, names []string) bool {
 	return field.Hidden()
 }
 
-// ignitionFile finds the content of a file in Ignition's form, also in a text that does not parse.
+// ignitionFile matches the data: URL of an Ignition file, even in text that does not parse.
 var ignitionFile = regexp.MustCompile(`\bdata:[\w/;=+.-]*,\S`)
 
 // embedsSecret reports whether a text is a document with a value that would be hidden if it
@@ -82,7 +86,7 @@ func embedsSecret(text string) bool {
 	if ignitionFile.MatchString(text) {
 		return true
 	}
-	for _, doc := range open(text) {
+	for _, doc := range decodeEmbedded(text) {
 		entries := Flatten(doc.Root, Options{OpenEmbedded: true})
 		mask(entries, doc.Root, nil)
 		if slices.ContainsFunc(entries, func(e Entry) bool { return e.Masked }) {
@@ -92,9 +96,9 @@ func embedsSecret(text string) bool {
 	return false
 }
 
-// pairNames finds the names that stand beside values, as in the environment of a
-// container: {name: DB_PASSWORD, value: ...}.
-func pairNames(entries []Entry) map[string][]string {
+// namesBesideValues maps the path of each "value" field to the names beside it, as in {name:
+// DB_PASSWORD, value: ...}.
+func namesBesideValues(entries []Entry) map[string][]string {
 	if !slices.ContainsFunc(entries, func(e Entry) bool { return strings.HasSuffix(e.Path, "/value") }) {
 		return nil
 	}
@@ -118,6 +122,7 @@ func maskCopies(changes []Change, documents []Content) {
 	if !slices.ContainsFunc(changes, func(c Change) bool { return c.From != nil || c.To != nil }) {
 		return
 	}
+
 	var secrets masking.Secrets
 	var roots []model.Value
 	for _, doc := range documents {
@@ -129,17 +134,19 @@ func maskCopies(changes []Change, documents []Content) {
 		}
 	}
 	secrets.Collect(roots)
+
 	hides := func(value *string) bool { return value != nil && secrets.Hides(*value) }
 	for i := range changes {
 		if c := &changes[i]; hides(c.From) || hides(c.To) {
-			c.From, c.To, c.Secret = nil, nil, true
+			c.From, c.To = nil, nil
+			c.Secret = true
 		}
 	}
 }
 
-// identityPath reports whether the path names the object rather than holding
+// isIdentityPath reports whether the path names the object rather than holding
 // its content.
-func identityPath(path string) bool {
+func isIdentityPath(path string) bool {
 	switch path {
 	case "/apiVersion", "/kind", "/type", "/immutable", "/metadata/name", "/metadata/namespace":
 		return true

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Fingerprints identify a document without metadata by its position, and stored pins
-// depend on that. This file finds better matches for reports only.
+// This file matches the documents of two outputs with each other. Fingerprints do not use it:
+// they identify a document without metadata by its position, and stored pins depend on that.
 
 // pair is a document on both sides. One of them is nil if it was added or removed.
 type pair struct{ base, head *Content }
@@ -26,19 +26,20 @@ func pairDocuments(base, head []Content) []pair {
 	return pairs
 }
 
-// byKindAndName relabels documents such as those of Talos. Documents that have the same
-// kind and name, or none, keep their order.
+// byKindAndName returns the documents with those that lack metadata, as in Talos, identified by kind
+// and name instead of position. Documents with the same kind and name keep their order.
 func byKindAndName(documents []Content) []Content {
 	documents = slices.Clone(documents)
 	seen := map[string]int{}
 	for i := range documents {
 		doc := &documents[i]
-		if doc.Object != nil || doc.file {
+		if doc.Object != nil || doc.isFile {
 			continue
 		}
 		name := doc.kindAndName()
 		seen[name]++
-		doc.identity, doc.Label = fmt.Sprintf("#%s#%08d", name, seen[name]), cmp.Or(name, doc.Label)
+		doc.identity = fmt.Sprintf("#%s#%08d", name, seen[name])
+		doc.Label = cmp.Or(name, doc.Label)
 		if name != "" && seen[name] > 1 {
 			doc.Label += "#" + strconv.Itoa(seen[name])
 		}
@@ -48,7 +49,8 @@ func byKindAndName(documents []Content) []Content {
 }
 
 func (c Content) kindAndName() string {
-	kind, name := c.visibleValue("/kind"), cmp.Or(c.visibleValue("/name"), c.visibleValue("/metadata/name"))
+	kind := c.visibleValue("/kind")
+	name := cmp.Or(c.visibleValue("/name"), c.visibleValue("/metadata/name"))
 	if kind == "" || name == "" {
 		return kind
 	}
@@ -57,7 +59,7 @@ func (c Content) kindAndName() string {
 
 func (c Content) visibleValue(path string) string {
 	i, found := slices.BinarySearchFunc(c.Entries, path, func(e Entry, path string) int { return strings.Compare(e.Path, path) })
-	if !found || hidden(&c.Entries[i]) {
+	if !found || mustHide(&c.Entries[i]) {
 		return ""
 	}
 	return c.Entries[i].Value
@@ -81,7 +83,8 @@ func pairHashedNames(pairs []pair) []pair {
 	return pairRenamed(pairs, func(name string) string { return nameHash.ReplaceAllString(name, "") })
 }
 
-// pairRenamed leaves objects alone if there is more than one way to pair them.
+// pairRenamed joins a removed and an added object whose names have the same stem, unless there are
+// further candidates.
 func pairRenamed(pairs []pair, stem func(name string) string) []pair {
 	unpaired := map[string][]*pair{}
 	for i, p := range pairs {
@@ -90,9 +93,15 @@ func pairRenamed(pairs []pair, stem func(name string) string) []pair {
 			unpaired[key] = append(unpaired[key], &pairs[i])
 		}
 	}
-	for _, same := range unpaired {
-		if len(same) == 2 && (same[0].base == nil) != (same[1].base == nil) {
-			*same[0], *same[1] = pair{cmp.Or(same[0].base, same[1].base), cmp.Or(same[0].head, same[1].head)}, pair{}
+
+	for _, candidates := range unpaired {
+		if len(candidates) != 2 {
+			continue
+		}
+		first, second := candidates[0], candidates[1]
+		if (first.base == nil) != (second.base == nil) {
+			*first = pair{cmp.Or(first.base, second.base), cmp.Or(first.head, second.head)}
+			*second = pair{} // deleted below
 		}
 	}
 	return slices.DeleteFunc(pairs, func(p pair) bool { return p == pair{} })
@@ -101,23 +110,30 @@ func pairRenamed(pairs []pair, stem func(name string) string) []pair {
 // maxShift bounds how far from its expected position a document is looked for in a pin.
 const maxShift = 20
 
-// realign relabels the digests of a pin and of the head, so that an inserted or removed
-// document does not make those after it look changed.
+// realign keeps an inserted or removed document from making those after it look changed. pinned and
+// head map labels such as "#3" to digests. It returns both maps without the documents that only moved,
+// and with the same label for both versions of a changed document.
 func realign(pinned, head map[string]string, documents []Content) (map[string]string, map[string]string) {
-	unmatched, after := maps.Clone(pinned), maps.Clone(head)
+	unmatched := maps.Clone(pinned)
+	after := maps.Clone(head)
+
+	// Drop the documents that the pin has at a nearby position, and track how far positions have shifted.
 	var changed []Content
 	shift := 0
-	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil && !doc.file }) {
+	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil && !doc.isFile }) {
 		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
-		if was, found := findPinned(unmatched, doc, index+shift); found {
-			shift = was - index
-			delete(unmatched, positionLabel(was))
+		if pinnedIndex, found := findPinned(unmatched, doc, index+shift); found {
+			shift = pinnedIndex - index
+			delete(unmatched, positionLabel(pinnedIndex))
 			delete(after, doc.Label)
 			continue
 		}
 		doc.identity = positionLabel(index + shift)
 		changed = append(changed, doc)
 	}
+
+	// Give each changed document a readable label, and pair it with the pin's digest at its expected
+	// position.
 	before := map[string]string{}
 	for _, doc := range changed {
 		label := cmp.Or(doc.kindAndName(), doc.Label)
@@ -142,7 +158,8 @@ func findPinned(pinned map[string]string, doc Content, expected int) (int, bool)
 			if want, ok := pinned[positionLabel(index)]; ok {
 				digest := sha256.New()
 				doc.identity = positionIdentity(index)
-				if doc.canonical(digest); sum(digest) == want {
+				doc.writeCanonical(digest)
+				if formatDigest(digest) == want {
 					return index, true
 				}
 			}

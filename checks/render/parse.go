@@ -14,9 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// ParseRender reads the documents of one stream, YAML or JSON. Empty documents
-// carry nothing. A key that stands twice is an error: which of the two counts is up
-// to the reader. Errors name the file and place, and quote nothing of the text.
+// ParseRender parses a YAML or JSON stream and skips empty documents. A duplicate key is an error,
+// because parsers disagree about it. Errors give the position and never quote the text.
 func ParseRender(file string, data []byte) (Render, error) {
 	return parseRender(file, data, func(*yaml.Node) {})
 }
@@ -34,10 +33,12 @@ func dropOverriddenKeys(node *yaml.Node) {
 	if node.Kind != yaml.MappingNode {
 		return
 	}
+
 	last := map[string]*yaml.Node{}
 	for field := range slices.Chunk(node.Content, 2) {
 		last[field[0].Value] = field[0]
 	}
+
 	var kept []*yaml.Node
 	for field := range slices.Chunk(node.Content, 2) {
 		if key := field[0]; last[key.Value] == key || key.ShortTag() != "!!str" {
@@ -51,6 +52,7 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 	if tooLarge, ok := errors.AsType[*docsize.TooLarge](docsize.Check(data)); ok {
 		return nil, fmt.Errorf("%s:%d: %w", file, tooLarge.Line, tooLarge)
 	}
+
 	dec := yaml.NewDecoder(bytes.NewReader(data))
 	lines := slices.Collect(bytes.Lines(data))
 	var out Render
@@ -66,25 +68,26 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 		if len(doc.Content) == 0 || doc.Content[0].ShortTag() == "!!null" {
 			continue
 		}
+
 		prepare(&doc)
 		t, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
 		if err != nil {
 			return nil, fmt.Errorf("%s:%w", file, err)
 		}
-		one, err := NewDocument(file, model.ValueOf(t))
+		document, err := NewDocument(file, model.ValueOf(t))
 		if err != nil {
 			return nil, err
 		}
-		one.FirstLine = firstLineAbove(lines, doc.Content[0].Line, len(out) == 0)
-		out = append(out, one)
+		document.FirstLine = firstLineAbove(lines, doc.Content[0].Line, len(out) == 0)
+		out = append(out, document)
 	}
 }
 
-// NewDocument refuses a document in which a key stands twice.
+// NewDocument returns a Document, or an error if root has a duplicate key.
 func NewDocument(file string, root model.Value) (Document, error) {
-	for _, twice := range model.RepeatedKeys(root, model.Origin{File: file}) {
+	for _, duplicate := range model.RepeatedKeys(root, model.Origin{File: file}) {
 		return Document{}, fmt.Errorf("%s:%d:%d: duplicate key %s, first on line %d: keep one of them",
-			file, twice.Second.Line, twice.Second.Column, twice.Path, twice.First.Line)
+			file, duplicate.Second.Line, duplicate.Second.Column, duplicate.Path, duplicate.First.Line)
 	}
 	return Document{Root: root, Position: model.Position{File: file, Line: root.Line(), Column: root.Column()}}, nil
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// FieldPath is a place in an object: keys from the root.
+// FieldPath is the keys that lead from an object's root to a field.
 type FieldPath []string
 
 // ParseFieldPath reads a JSONPath of plain keys such as {.spec.renderVersion},
@@ -22,6 +22,7 @@ func ParseFieldPath(text string) (FieldPath, error) {
 	if strings.HasPrefix(body, "/") {
 		return lists.Map(strings.Split(body[1:], "/"), unescape), nil
 	}
+
 	path, err := splitKeys(strings.TrimPrefix(strings.TrimPrefix(body, "$"), "."))
 	if err != nil || len(path) == 0 || strings.HasPrefix(body, "{") {
 		return nil, fmt.Errorf("%q is not a field path such as {.spec.renderVersion}", text)
@@ -70,7 +71,7 @@ func cutKey(text string) (key, rest string) {
 	return b.String(), ""
 }
 
-// In finds the place in an object; list items are named by their index.
+// In returns the field in v. A numeric key selects an item of a list.
 func (p FieldPath) In(v model.Value) model.Value {
 	for _, key := range p {
 		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(v.Items()) && strconv.Itoa(i) == key {

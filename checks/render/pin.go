@@ -20,15 +20,15 @@ const (
 	PinKind       = "RenderPin"
 )
 
-// Pin is a RenderPin file: where the version and the renders are, and the state
-// that was accepted last.
+// Pin is a RenderPin file. It says where to find a renderer's version and output, and stores the
+// fingerprint that was last accepted.
 type Pin struct {
-	APIVersion string   `yaml:"apiVersion"`
-	Kind       string   `yaml:"kind"`
-	Metadata   PinMeta  `yaml:"metadata"`
-	Spec       PinSpec  `yaml:"spec"`
-	Pinned     *Pinned  `yaml:"pinned,omitempty"`
-	place      pinPlace `yaml:"-"`
+	APIVersion string      `yaml:"apiVersion"`
+	Kind       string      `yaml:"kind"`
+	Metadata   PinMeta     `yaml:"metadata"`
+	Spec       PinSpec     `yaml:"spec"`
+	Pinned     *Pinned     `yaml:"pinned,omitempty"`
+	location   pinLocation `yaml:"-"`
 }
 
 // PinMeta names a pin.
@@ -44,7 +44,7 @@ type PinSpec struct {
 	Chart       *PinChart   `yaml:"chart,omitempty"`
 	VersionFrom VersionFrom `yaml:"versionFrom"`
 	Cases       []PinCase   `yaml:"cases"`
-	// IgnorePaths are globs over JSON pointers that are no output.
+	// IgnorePaths are globs over JSON pointers that are left out of the comparison.
 	IgnorePaths Globs `yaml:"ignorePaths,omitempty"`
 	// SecretPaths are globs over JSON pointers whose values are never shown.
 	SecretPaths Globs `yaml:"secretPaths,omitempty"`
@@ -71,7 +71,7 @@ type FieldSource struct {
 	Path string `yaml:"path"`
 }
 
-// PinCase is one case: its renders under different secrets bundles.
+// PinCase is one set of inputs. Its renders differ only in their secrets.
 type PinCase struct {
 	Name string `yaml:"name"`
 	// Renders are files or folders relative to the pin.
@@ -88,17 +88,17 @@ type PinChart struct {
 	APIVersions []string `yaml:"apiVersions,omitempty"`
 }
 
-type pinPlace struct {
+type pinLocation struct {
 	file    string
 	version model.Position
 }
 
-// Place is where the pinned version stands, or the pin itself.
+// Place returns the position of the pinned version, or else the start of the file.
 func (p *Pin) Place() model.Position {
-	if p.place.version.Line > 0 {
-		return p.place.version
+	if p.location.version.Line > 0 {
+		return p.location.version
 	}
-	return model.Position{File: p.place.file, Line: 1, Column: 1}
+	return model.Position{File: p.location.file, Line: 1, Column: 1}
 }
 
 // Options are the pin's options.
@@ -114,11 +114,11 @@ func IsPin(v model.Value) bool {
 // ParsePin reads a RenderPin strictly: unknown keys are errors with their line.
 func ParsePin(file string, data []byte) (*Pin, error) { return parsePin(file, data, true) }
 
-// ParseItemsPin reads a RenderPin whose renders are given otherwise, as the items
-// of a KRM function are; its cases need not name files.
+// ParseItemsPin is like ParsePin, but its cases need not name files, because the renders are the items
+// of a KRM function.
 func ParseItemsPin(file string, data []byte) (*Pin, error) { return parsePin(file, data, false) }
 
-func parsePin(file string, data []byte, files bool) (*Pin, error) {
+func parsePin(file string, data []byte, requireRenders bool) (*Pin, error) {
 	var pin Pin
 	dec := yaml.NewDecoder(bytes.NewReader(data))
 	dec.KnownFields(true)
@@ -128,21 +128,22 @@ func parsePin(file string, data []byte, files bool) (*Pin, error) {
 	if err := dec.Decode(new(yaml.Node)); !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("%s: a pin file must contain one document", file)
 	}
-	pin.place.file = file
+
+	pin.location.file = file
 	var root yaml.Node
 	if err := yaml.Unmarshal(data, &root); err == nil {
 		pin.locate(file, model.NewValue(&root))
 	}
-	return &pin, pin.validate(file, files)
+	return &pin, pin.validate(file, requireRenders)
 }
 
 func (p *Pin) locate(file string, root model.Value) {
 	if v := root.Get("pinned", "version"); v.Exists() {
-		p.place.version = model.Position{File: file, Line: v.Line(), Column: v.Column()}
+		p.location.version = model.Position{File: file, Line: v.Line(), Column: v.Column()}
 	}
 }
 
-func (p *Pin) validate(file string, files bool) error {
+func (p *Pin) validate(file string, requireRenders bool) error {
 	switch {
 	case p.APIVersion != PinAPIVersion || p.Kind != PinKind:
 		return fmt.Errorf("%s: expected apiVersion %s and kind %s; `render-version init` creates such a file", file, PinAPIVersion, PinKind)
@@ -150,23 +151,25 @@ func (p *Pin) validate(file string, files bool) error {
 		return fmt.Errorf("%s: spec.chart needs a path", file)
 	case len(p.Spec.Cases) == 0:
 		return fmt.Errorf("%s: spec.cases is empty: list at least one case with its renders", file)
-	case p.Pinned != nil && (p.place.version.Line == 0 || !digestText.MatchString(p.Pinned.Fingerprint)):
+	case p.Pinned != nil && (p.location.version.Line == 0 || !digestPattern.MatchString(p.Pinned.Fingerprint)):
 		return fmt.Errorf("%s: pinned is damaged, it needs a version and a fingerprint of sha256: and 64 digits: restore it, or remove it and pin again", file)
 	}
+
 	seen := map[string]bool{}
 	for i, c := range p.Spec.Cases {
 		if c.Name == "" || seen[c.Name] {
 			return fmt.Errorf("%s: spec.cases[%d].name must be set and unique", file, i)
 		}
-		chart := p.Spec.Chart != nil
-		if chart && len(c.Renders) > 0 || !chart && len(c.Values) > 0 {
+		hasChart := p.Spec.Chart != nil
+		if (hasChart && len(c.Renders) > 0) || (!hasChart && len(c.Values) > 0) {
 			return fmt.Errorf("%s: spec.cases[%d]: use values with spec.chart, and renders without it", file, i)
 		}
-		if files && !chart && len(c.Renders) == 0 {
+		if requireRenders && !hasChart && len(c.Renders) == 0 {
 			return fmt.Errorf("%s: spec.cases[%d].renders is empty: name the files or folders of case %s", file, i, c.Name)
 		}
 		seen[c.Name] = true
 	}
+
 	if err := errors.Join(p.Spec.IgnorePaths.Validate(), p.Spec.SecretPaths.Validate()); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
@@ -175,8 +178,8 @@ func (p *Pin) validate(file string, files bool) error {
 
 func (v VersionFrom) validate(file string) error {
 	given := 0
-	for _, there := range []bool{v.GoConst != nil, v.Field != nil, !v.Value.IsZero()} {
-		if there {
+	for _, isSet := range []bool{v.GoConst != nil, v.Field != nil, !v.Value.IsZero()} {
+		if isSet {
 			given++
 		}
 	}
@@ -193,10 +196,10 @@ func (v VersionFrom) validate(file string) error {
 }
 
 var (
-	digestText   = regexp.MustCompile(`^sha256:[0-9a-f]{64}$`)
-	yamlLine     = regexp.MustCompile(`line (\d+): (.*)`)
-	unknownField = regexp.MustCompile(`^field (\S+) not found in type`)
-	repeatedKey  = regexp.MustCompile(`^mapping key "?([^"]*)"? already defined at line (\d+)`)
+	digestPattern = regexp.MustCompile(`^sha256:[0-9a-f]{64}$`)
+	yamlLine      = regexp.MustCompile(`line (\d+): (.*)`)
+	unknownField  = regexp.MustCompile(`^field (\S+) not found in type`)
+	repeatedKey   = regexp.MustCompile(`^mapping key "?([^"]*)"? already defined at line (\d+)`)
 )
 
 // decodeError rewrites the decoder's messages: they name Go types and may quote

@@ -7,7 +7,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Pinned is the accepted state. It holds no secret value and no digest of one.
+// Pinned is the accepted version and fingerprint of rendered output. It has no secret value and no
+// digest of one.
 type Pinned struct {
 	Version     int64                        `yaml:"version"`
 	Fingerprint string                       `yaml:"fingerprint"`
@@ -17,17 +18,17 @@ type Pinned struct {
 	// SemanticVersion, if set, takes the place of Version, also in the file.
 	SemanticVersion string `yaml:"-" json:",omitempty"`
 
-	// allFiles says that the files beside the manifests are pinned too. Earlier releases left them out.
-	allFiles bool
-	// firstLines says the same of first lines, such as #cloud-config.
-	firstLines bool
+	// coversAllFiles is true if files other than manifests are pinned too. Older pins leave them out.
+	coversAllFiles bool
+	// coversFirstLines is true if first lines such as #cloud-config are pinned too.
+	coversFirstLines bool
 }
 
 // Side returns the pinned state as a side that has digests but no outputs.
 func (p Pinned) Side() *Side {
 	return &Side{
 		Version: Version{Number: p.Version, Semantic: p.SemanticVersion},
-		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.allFiles, mayLackFirstLines: !p.firstLines,
+		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.coversAllFiles, mayLackFirstLines: !p.coversFirstLines,
 	}
 }
 
@@ -35,12 +36,12 @@ func (p Pinned) Side() *Side {
 func (s *Side) Pinned() Pinned {
 	return Pinned{
 		Version: s.Version.Number, SemanticVersion: s.Version.Semantic, Fingerprint: s.Digests.Fingerprint, Documents: s.Digests.Documents,
-		allFiles:   slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
-		firstLines: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.mayHaveFirstLines }),
+		coversAllFiles:   slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
+		coversFirstLines: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.mayHaveFirstLines }),
 	}
 }
 
-// storedPinned has one field for both kinds of version.
+// storedPinned is the YAML form of Pinned, with one field for both kinds of version.
 type storedPinned struct {
 	Version     yaml.Node                    `yaml:"version"`
 	Fingerprint string                       `yaml:"fingerprint"`
@@ -52,16 +53,17 @@ type storedPinned struct {
 
 // MarshalYAML implements yaml.Marshaler.
 func (p Pinned) MarshalYAML() (any, error) {
-	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.allFiles, p.firstLines, p.Documents, p.Unbumped}, nil
+	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.coversAllFiles, p.coversFirstLines, p.Documents, p.Unbumped}, nil
 }
 
-// UnmarshalYAML has the older signature because only that one keeps unknown keys an error.
+// UnmarshalYAML uses the older callback signature, because only that one keeps unknown keys an error.
 func (p *Pinned) UnmarshalYAML(decode func(any) error) error {
 	var stored storedPinned
 	if err := decode(&stored); err != nil {
 		return err
 	}
-	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, allFiles: stored.AllFiles, firstLines: stored.FirstLines}
+	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, coversAllFiles: stored.AllFiles, coversFirstLines: stored.FirstLines}
+
 	// Decoding would cut a version such as 1.10 down to the integer 1.
 	if stored.Version.ShortTag() != "!!float" && stored.Version.Decode(&p.Version) == nil {
 		return nil

@@ -12,7 +12,8 @@ import (
 // Kind is the kind of a value at a path.
 type Kind string
 
-// The kinds. Varying stands where the bundles of a case do not agree on one.
+// The kinds. Varying means that the renders of a case disagree on the kind, or on whether the path
+// exists.
 const (
 	Map     Kind = "map"
 	List    Kind = "list"
@@ -28,9 +29,9 @@ const (
 // into floats and lose digits.
 var decimal = regexp.MustCompile(`^[-+]?[0-9][0-9_]*$`)
 
-// scalar resolves a scalar as kyaml resolves an untyped node (`yes` is a
-// string) and brings numbers into their shortest exact JSON form.
-func scalar(v model.Value) (Kind, string) {
+// canonicalScalar returns a scalar's kind as kyaml resolves it (`yes` is a string), and its text, with
+// numbers in their shortest exact form.
+func canonicalScalar(v model.Value) (Kind, string) {
 	switch v.Tag() {
 	case "!!null":
 		return Null, ""
@@ -43,26 +44,29 @@ func scalar(v model.Value) (Kind, string) {
 			return Int, i.String()
 		}
 	case "!!float":
-		return float(v.Written())
+		return canonicalFloat(v.Written())
 	}
 	return String, v.Written()
 }
 
-// integerText drops what Go does not read; a leading zero stays octal in both.
+// integerText removes underscores and a leading plus sign. A leading zero means octal in both YAML and
+// Go.
 func integerText(s string) string {
 	return strings.TrimPrefix(strings.ReplaceAll(s, "_", ""), "+")
 }
 
-func float(text string) (Kind, string) {
+func canonicalFloat(text string) (Kind, string) {
 	if decimal.MatchString(text) {
 		if i, ok := new(big.Int).SetString(integerText(text), 10); ok {
 			return Int, i.String()
 		}
 	}
+
 	exact, ok := new(big.Rat).SetString(strings.ReplaceAll(text, "_", ""))
-	if !ok || len(text) > maxNumber {
+	if !ok || len(text) > maxFloatLength {
 		return Float, strings.ToLower(text) // .inf, .nan
 	}
+
 	short, _ := exact.Float64()
 	shortest := strconv.FormatFloat(short, 'g', -1, 64)
 	if back, ok := new(big.Rat).SetString(shortest); ok && back.Cmp(exact) == 0 {
@@ -71,8 +75,8 @@ func float(text string) (Kind, string) {
 	return Float, exactDecimal(text)
 }
 
-// maxNumber bounds the text of a float that is brought into exact form.
-const maxNumber = 400
+// maxFloatLength bounds the text of a float that is brought into exact form.
+const maxFloatLength = 400
 
 // exactDecimal normalises a decimal number that float64 cannot hold, so that
 // two spellings of one number are equal and two numbers never are.

@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Side is one state of a renderer: its version and what it renders.
+// Side is one state of a renderer in a comparison: its version and output. A side made from a pin (a
+// stored fingerprint) has Digests but no Outputs.
 type Side struct {
 	Version Version
 	// VersionErr says why the version cannot be read; the version is then meaningless.
@@ -16,27 +17,27 @@ type Side struct {
 	Outputs    []Output
 	Digests    Digests
 
-	// rendering is the fingerprint without the build version, if the output has one.
-	rendering string
+	// fingerprintWithoutChartLabel is empty unless the output has the helm.sh/chart label.
+	fingerprintWithoutChartLabel string
 	// withoutFiles is set for a pin that covers only manifests.
 	withoutFiles bool
 	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
 	mayLackFirstLines bool
 }
 
-// NewSide digests outputs.
+// NewSide returns a Side with the digests of outputs.
 func NewSide(v Version, versionErr error, outputs []Output) *Side {
 	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: Digest(outputs)}
-	if rest, found := withoutBuildVersion(outputs); found {
-		s.rendering = Digest(rest).Fingerprint
+	if rest, found := withoutChartLabel(outputs); found {
+		s.fingerprintWithoutChartLabel = Digest(rest).Fingerprint
 	}
 	return s
 }
 
-// chartLabel ends the path of the label in which a chart repeats its build version.
+// chartLabel ends the path of the label helm.sh/chart, which changes with every chart version.
 const chartLabel = "/labels/helm.sh~1chart"
 
-func withoutBuildVersion(outputs []Output) (rest []Output, found bool) {
+func withoutChartLabel(outputs []Output) (rest []Output, found bool) {
 	rest = slices.Clone(outputs)
 	for i := range rest {
 		rest[i].Documents = slices.Clone(rest[i].Documents)
@@ -50,19 +51,20 @@ func withoutBuildVersion(outputs []Output) (rest []Output, found bool) {
 	return rest, found
 }
 
-// rendersAs is sameFingerprint, but leaves the build version out of two renders. A pin has only its fingerprint.
-func (s *Side) rendersAs(earlier *Side) bool {
+// sameOutputAs is like sameFingerprint, but ignores the chart label unless earlier is a pin.
+func (s *Side) sameOutputAs(earlier *Side) bool {
 	if s.sameFingerprint(earlier) {
 		return true
 	}
 	if earlier.Outputs == nil {
 		return false
 	}
-	return cmp.Or(s.rendering, s.Digests.Fingerprint) == cmp.Or(earlier.rendering, earlier.Digests.Fingerprint)
+	return cmp.Or(s.fingerprintWithoutChartLabel, s.Digests.Fingerprint) == cmp.Or(earlier.fingerprintWithoutChartLabel, earlier.Digests.Fingerprint)
 }
 
-// covers is true for any case if a pin has only a fingerprint, which does not name its cases.
-func (s *Side) covers(o Output) bool {
+// hasCaseOf reports whether s has the case (set of inputs) of o. A pin that lists no documents is taken
+// to have every case.
+func (s *Side) hasCaseOf(o Output) bool {
 	_, has := s.Digests.Documents[o.Case]
 	return has || len(s.Digests.Documents) == 0
 }
@@ -71,11 +73,11 @@ func (s *Side) casesAddedSince(earlier *Side) []string {
 	if s.sameFingerprint(earlier) {
 		return nil
 	}
-	return lists.Pick(s.Outputs, func(o Output) (string, bool) { return o.Case, !earlier.covers(o) })
+	return lists.Pick(s.Outputs, func(o Output) (string, bool) { return o.Case, !earlier.hasCaseOf(o) })
 }
 
-func (s *Side) inCasesOf(earlier *Side) *Side {
-	return s.withOutputs(lists.Filter(s.Outputs, earlier.covers))
+func (s *Side) limitedToCasesOf(earlier *Side) *Side {
+	return s.withOutputs(lists.Filter(s.Outputs, earlier.hasCaseOf))
 }
 
 // sameFingerprint reports whether two sides have the same output.
@@ -83,11 +85,11 @@ func (s *Side) sameFingerprint(other *Side) bool {
 	return s.Digests.Fingerprint == other.Digests.Fingerprint
 }
 
-// withOutputs is the same version with a part of the output.
+// withOutputs returns a side with the same version and other outputs.
 func (s *Side) withOutputs(outputs []Output) *Side { return NewSide(s.Version, s.VersionErr, outputs) }
 
-// HeadAgainst returns the head as it is compared with base: without what a pin of an
-// earlier release does not cover.
+// HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
+// first lines such as #cloud-config.
 func (c *Comparison) HeadAgainst(base *Side) *Side {
 	head := c.headWithFilesOf(base)
 	if base.mayLackFirstLines && !head.sameFingerprint(base) {
@@ -96,21 +98,24 @@ func (c *Comparison) HeadAgainst(base *Side) *Side {
 	return head
 }
 
-// headWithFilesOf leaves out the files that base lacks, while a pin covers only manifests: they need not be new.
+// headWithFilesOf drops the non-manifest files that base lacks if the pin covers only manifests,
+// because those files need not be new.
 func (c *Comparison) headWithFilesOf(base *Side) *Side {
-	pinCoversFiles := c.Pinned == nil || c.Pinned.allFiles
+	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
 	if pinCoversFiles && !base.withoutFiles {
 		return c.Head
 	}
+
 	outputs := slices.Clone(c.Head.Outputs)
 	dropped := 0
 	for i, o := range outputs {
 		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
 			_, inBase := base.Digests.Documents[o.Case][doc.Label]
-			return !doc.file || inBase
+			return !doc.isFile || inBase
 		})
 		dropped += len(o.Documents) - len(outputs[i].Documents)
 	}
+
 	if dropped == 0 {
 		return c.Head
 	}

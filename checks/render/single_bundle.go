@@ -8,13 +8,13 @@ var singleBundleRule = model.Rule[*Comparison]{
 		Title:  "There is only one render, so secrets are part of the fingerprint",
 		Why:    "Secrets are found by rendering the same inputs twice with different secrets. With one render a new secret looks like a changed output, and the fingerprint depends on secret values.",
 		Fix:    "Render the case a second time with other secrets, or exclude their paths with ignorePaths.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  diffExample("3", "3", "hostname: pool-a"),
 		Passes: bundlesExample("kind: NodeConfig"),
 	},
 	Check: func(c *Comparison, out *model.Sink) {
 		checkSingleBundle(c, out)
-		skipUnread(c, out)
+		noteIncomparableFiles(c, out)
 	},
 }
 
@@ -32,13 +32,14 @@ func checkSingleBundle(c *Comparison, out *model.Sink) {
 			f := c.finding("there is only one render, so secrets cannot be detected and are part of the fingerprint")
 			f.Subject = o.Case
 			f.Order = i
-			out.Report(withFix(f, c.singleRenderAction(side, o)))
+			out.Report(withFix(f, c.singleRenderAdvice(side, o)))
 		}
 	}
 }
 
-// singleRenderAction depends on where the render comes from: only a case can have a second one.
-func (c *Comparison) singleRenderAction(side *Side, o Output) string {
+// singleRenderAdvice returns the advice for a single render. Only a case of a pin can be given a second
+// one.
+func (c *Comparison) singleRenderAdvice(side *Side, o Output) string {
 	switch {
 	case side != c.Head:
 		return "none is needed: only the base lacks a second render"

@@ -13,7 +13,7 @@ var stalePinRule = model.Rule[*Comparison]{
 		Title:  "The pin was not updated for a new version or a new case",
 		Why:    "With an outdated pin, the next change would be compared with the wrong output.",
 		Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  pinExample(8, 7, zeroFingerprint),
 		Passes: pinExample(7, 7, exampleFingerprint),
 	},
@@ -22,9 +22,9 @@ var stalePinRule = model.Rule[*Comparison]{
 
 func stalePinMessage(c *Comparison) string {
 	pin := c.Pinned.Side()
-	if c.outputSince(pin) == inputsWidened {
-		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.Few(c.Head.casesAddedSince(pin), fewMoved), c.PinCommand)
+	if c.outputChangeSince(pin) == casesAdded {
+		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.Few(c.Head.casesAddedSince(pin), maxNamed), c.PinCommand)
 	}
 	return fmt.Sprintf("the version was raised from %s to %s and the output%s changed, but the pin was not updated: run %s",
-		pin.Version.Text(), c.Head.Version.Text(), c.moved(pin), c.PinCommand)
+		pin.Version.Text(), c.Head.Version.Text(), c.changesText(pin), c.PinCommand)
 }

@@ -12,7 +12,7 @@ var unequalBundlesRule = model.Rule[*Comparison]{
 		Title:  "The renders of a case contain different documents",
 		Why:    "Secrets are found by comparing renders of the same inputs. A document that only one render has means that the inputs differ.",
 		Fix:    "Produce all renders of the case from the same inputs with the same renderer.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  bundlesExample("kind: Other"),
 		Passes: bundlesExample("kind: NodeConfig"),
 	},

@@ -8,7 +8,7 @@ var unpinnedRule = model.Rule[*Comparison]{
 		Title:  "Nothing is pinned yet",
 		Why:    "Changes to the output cannot be detected until it is pinned.",
 		Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  pinExample(7, 0, ""),
 		Passes: pinExample(7, 7, exampleFingerprint),
 	},

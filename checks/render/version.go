@@ -21,8 +21,8 @@ type Version struct {
 	Semantic string
 }
 
-// place says where to edit the version, "" for one that no file holds.
-func (v Version) place() string {
+// locationText returns " in FILE:LINE", or "" for a version that is not from a file.
+func (v Version) locationText() string {
 	if v.File == "" {
 		return ""
 	}
@@ -37,16 +37,18 @@ func GoConst(file string, src []byte, name string) (Version, error) {
 	if err != nil {
 		return Version{}, fmt.Errorf("%s: not valid Go source: %w", file, err)
 	}
+
 	found := declarations(tree, name)
 	switch len(found) {
 	case 0:
 		return Version{}, fmt.Errorf("%s: no constant or variable %s at package level", file, name)
 	case 1:
 	default:
-		return Version{}, fmt.Errorf("%s: %s is declared %d times: keep one declaration", at(fset, found[1].name), name, len(found))
+		return Version{}, fmt.Errorf("%s: %s is declared %d times: keep one declaration", positionOf(fset, found[1].name), name, len(found))
 	}
+
 	d := found[0]
-	place := at(fset, d.name)
+	place := positionOf(fset, d.name)
 	if d.value == nil {
 		return Version{}, fmt.Errorf("%s: %s has no value", place, name)
 	}
@@ -54,6 +56,7 @@ func GoConst(file string, src []byte, name string) (Version, error) {
 	if err != nil {
 		return Version{}, fmt.Errorf("%s: %s: %w", place, name, err)
 	}
+
 	p := fset.Position(d.name.Pos())
 	version.Position = model.Position{File: file, Line: p.Line, Column: p.Column}
 	return version, nil
@@ -65,11 +68,11 @@ func constantVersion(e ast.Expr) (Version, error) {
 			return v, nil
 		}
 	}
-	number, err := evaluate(e)
+	number, err := evaluateInteger(e)
 	return Version{Number: number}, err
 }
 
-func at(fset *token.FileSet, n ast.Node) string {
+func positionOf(fset *token.FileSet, n ast.Node) string {
 	p := fset.Position(n.Pos())
 	return fmt.Sprintf("%s:%d:%d", p.Filename, p.Line, p.Column)
 }
@@ -116,9 +119,9 @@ var (
 	errExpression = errors.New("its value is not a plain integer: write the number")
 )
 
-// evaluate computes an expression of integer literals.
-func evaluate(e ast.Expr) (int64, error) {
-	v, err := fold(e)
+// evaluateInteger computes an expression of integer literals.
+func evaluateInteger(e ast.Expr) (int64, error) {
+	v, err := foldConstant(e)
 	if err != nil {
 		return 0, err
 	}
@@ -129,7 +132,7 @@ func evaluate(e ast.Expr) (int64, error) {
 	return number, nil
 }
 
-func fold(e ast.Expr) (constant.Value, error) {
+func foldConstant(e ast.Expr) (constant.Value, error) {
 	switch e := e.(type) {
 	case *ast.BasicLit:
 		if e.Kind != token.INT {
@@ -137,14 +140,14 @@ func fold(e ast.Expr) (constant.Value, error) {
 		}
 		return constant.MakeFromLiteral(e.Value, e.Kind, 0), nil
 	case *ast.ParenExpr:
-		return fold(e.X)
+		return foldConstant(e.X)
 	case *ast.UnaryExpr:
 		return foldUnary(e)
 	case *ast.BinaryExpr:
 		return foldBinary(e)
 	case *ast.CallExpr: // a conversion such as int32(7)
 		if _, named := e.Fun.(*ast.Ident); named && len(e.Args) == 1 {
-			return fold(e.Args[0])
+			return foldConstant(e.Args[0])
 		}
 	case *ast.Ident:
 		if e.Name == "iota" {
@@ -155,7 +158,7 @@ func fold(e ast.Expr) (constant.Value, error) {
 }
 
 func foldUnary(e *ast.UnaryExpr) (constant.Value, error) {
-	x, err := fold(e.X)
+	x, err := foldConstant(e.X)
 	if err != nil {
 		return nil, err
 	}
@@ -166,11 +169,11 @@ func foldUnary(e *ast.UnaryExpr) (constant.Value, error) {
 }
 
 func foldBinary(e *ast.BinaryExpr) (constant.Value, error) {
-	x, err := fold(e.X)
+	x, err := foldConstant(e.X)
 	if err != nil {
 		return nil, err
 	}
-	y, err := fold(e.Y)
+	y, err := foldConstant(e.Y)
 	if err != nil {
 		return nil, err
 	}

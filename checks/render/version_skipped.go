@@ -12,7 +12,7 @@ var versionSkippedRule = model.Rule[*Comparison]{
 		Title:  "The render version was raised by more than one",
 		Why:    "This is normal after merging two changes, but it may be a typo.",
 		Fix:    "None is needed if this is intended.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  diffExample("3", "6", "hostname: pool-b"),
 		Passes: diffExample("3", "4", "hostname: pool-b"),
 	},

@@ -8,7 +8,7 @@ var versionUnreadableRule = model.Rule[*Comparison]{
 		Title:  "The render version cannot be read",
 		Why:    "The change cannot be evaluated without the version, so the check fails.",
 		Fix:    "Point the version source at one integer or semantic version.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  gitopsExample("", ""),
 		Passes: gitopsExample("3", "4"),
 	},

@@ -30,11 +30,11 @@ func TestOnlyTheObjectsAroundAValueAreAskedToHideIt(t *testing.T) {
 
 	asked := 0
 	for _, e := range entries {
-		asked += len(objects.around(e.Path))
+		asked += len(objects.enclosing(e.Path))
 	}
 	assert.Len(t, objects, 501)
 	assert.LessOrEqual(t, asked, 2*len(entries))
-	assert.Equal(t, []enclosing{{"/manifests/10", "", "ConfigMap"}, {"", "example.com", "Bundle"}}, objects.around("/manifests/10/data/text"))
+	assert.Equal(t, []enclosingObject{{"/manifests/10", "", "ConfigMap"}, {"", "example.com", "Bundle"}}, objects.enclosing("/manifests/10/data/text"))
 }
 
 // diffAllocations counts those of a comparison in which every value changes.

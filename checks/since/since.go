@@ -1,5 +1,5 @@
-// Package since compares explained pools of two moments: which changed their state,
-// what is asked for now that was not, and which machines and Secrets came and went.
+// Package since compares explained pools at two moments: which changed their state, which fields were
+// edited, and which machines and Secrets were created or deleted.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package since
@@ -23,12 +23,12 @@ type Moment struct {
 
 // Comparison is what happened between two moments.
 type Comparison struct {
-	// At is the newest time in the earlier input, RFC 3339: it was judged at that. "" when
-	// there is none in it.
+	// At is the newest timestamp in the earlier input, at which that input was evaluated. It is RFC
+	// 3339, or empty.
 	At string `json:"at"`
 	// Changes are in the order of reports.
 	Changes []Change `json:"changes"`
-	// Unchanged counts the pools in which nothing of this changed.
+	// Unchanged counts the pools without a Change.
 	Unchanged int `json:"unchanged"`
 }
 
@@ -47,12 +47,11 @@ type Change struct {
 	Cluster   string `json:"cluster"`
 	Change    string `json:"change"`
 	State     Step   `json:"state"`
-	// Fields are what is asked for otherwise now; Payload is the hash that nodes of a
-	// NodePool get.
+	// Fields are the edits of the spec. Payload is the hash of a NodePool's ignition payload, if it
+	// changed.
 	Fields  []pools.Cause `json:"fields"`
 	Payload *Step         `json:"payload,omitempty"`
-	// Machines and Secrets came and went; nil where one of the inputs does not hold
-	// all of them.
+	// Machines and Secrets are nil unless both inputs have all of them.
 	Machines *Turnover `json:"machines,omitempty"`
 	Secrets  *Turnover `json:"secrets,omitempty"`
 }
@@ -63,14 +62,14 @@ type Step struct {
 	To   string `json:"to,omitempty"`
 }
 
-// Turnover are names that are only on one side, sorted.
+// Turnover has the sorted names of the objects that were created and deleted.
 type Turnover struct {
 	New  []string `json:"new"`
 	Gone []string `json:"gone"`
 }
 
-// side is one pool at one moment.
-type side struct {
+// poolState is one pool at one moment.
+type poolState struct {
 	object                  *model.Object
 	cluster, state, payload string
 	machines, secrets       []string
@@ -78,30 +77,31 @@ type side struct {
 	snapshot                *model.Snapshot
 }
 
-type key struct {
+type poolKey struct {
 	model.GroupKind
 	namespace, name string
 }
 
-func (m Moment) sides() map[key]side {
-	out := map[key]side{}
+func (m Moment) poolStates() map[poolKey]poolState {
+	out := map[poolKey]poolState{}
 	for _, p := range m.NodePools {
-		s := side{
+		s := poolState{
 			object: p.Object, cluster: p.ClusterName, state: string(p.State), payload: p.EffectiveHash,
 			allMachines: p.Has.Machines, allSecrets: p.Has.Secrets, snapshot: m.Snapshot,
 		}
-		for _, m := range p.Machines {
-			s.machines = append(s.machines, m.Object.Name)
+		for _, machine := range p.Machines {
+			s.machines = append(s.machines, machine.Object.Name)
 		}
 		for _, secret := range p.Secrets {
 			s.secrets = append(s.secrets, secret.Name)
 		}
-		out[key{p.Object.GroupKind(), p.Namespace, p.Name}] = s
+		out[poolKey{p.Object.GroupKind(), p.Namespace, p.Name}] = s
 	}
+
 	for _, p := range m.Pools {
-		s := side{object: p.Object, cluster: p.Cluster, state: string(p.State), snapshot: m.Snapshot}
+		s := poolState{object: p.Object, cluster: p.Cluster, state: string(p.State), snapshot: m.Snapshot}
 		s.machines, s.allMachines = p.Machines()
-		out[key{p.Object.GroupKind(), p.Namespace, p.Name}] = s
+		out[poolKey{p.Object.GroupKind(), p.Namespace, p.Name}] = s
 	}
 	return out
 }
@@ -109,87 +109,88 @@ func (m Moment) sides() map[key]side {
 // Compare tells what changed between two moments.
 func Compare(before, now Moment) Comparison {
 	out := Comparison{Changes: []Change{}}
-	old, fresh := before.sides(), now.sides()
-	for k, b := range fresh {
-		a, both := old[k]
-		c := compare(a, b)
+	oldStates := before.poolStates()
+	newStates := now.poolStates()
+	for k, newState := range newStates {
+		oldState, existed := oldStates[k]
+		c := comparePool(oldState, newState)
 		switch {
-		case !both:
+		case !existed:
 			c.Change = New
-		case c.nothing():
+		case c.isEmpty():
 			out.Unchanged++
 			continue
 		}
 		out.Changes = append(out.Changes, c)
 	}
-	for k, a := range old {
-		if _, both := fresh[k]; !both {
+
+	for k, oldState := range oldStates {
+		if _, exists := newStates[k]; !exists {
 			out.Changes = append(out.Changes, Change{
-				Kind: k.Kind, Namespace: k.namespace, Name: k.name, Cluster: a.cluster, Change: Gone, State: Step{From: a.state}, Fields: []pools.Cause{},
+				Kind: k.Kind, Namespace: k.namespace, Name: k.name, Cluster: oldState.cluster, Change: Gone, State: Step{From: oldState.state}, Fields: []pools.Cause{},
 			})
 		}
 	}
+
 	slices.SortFunc(out.Changes, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
 	})
 	return out
 }
 
-// compare makes the change of a pool that is there now; a has no object when it was
-// not there before.
-func compare(a, b side) Change {
+// comparePool returns the change of a pool that exists now. before is zero for a new pool.
+func comparePool(before, after poolState) Change {
 	c := Change{
-		Kind: b.object.Kind, Namespace: b.object.Namespace, Name: b.object.Name, Cluster: b.cluster,
-		Change: Changed, State: Step{a.state, b.state}, Fields: []pools.Cause{},
+		Kind: after.object.Kind, Namespace: after.object.Namespace, Name: after.object.Name, Cluster: after.cluster,
+		Change: Changed, State: Step{before.state, after.state}, Fields: []pools.Cause{},
 	}
-	if a.object == nil {
+	if before.object == nil {
 		return c
 	}
-	c.Fields = pools.Edits(a.object, b.object, a.snapshot, b.snapshot)
-	if a.payload != b.payload {
-		c.Payload = &Step{a.payload, b.payload}
+	c.Fields = pools.Edits(before.object, after.object, before.snapshot, after.snapshot)
+	if before.payload != after.payload {
+		c.Payload = &Step{before.payload, after.payload}
 	}
-	if a.allMachines && b.allMachines {
-		c.Machines = turnover(a.machines, b.machines)
+	if before.allMachines && after.allMachines {
+		c.Machines = turnover(before.machines, after.machines)
 	}
-	if a.allSecrets && b.allSecrets {
-		c.Secrets = turnover(a.secrets, b.secrets)
+	if before.allSecrets && after.allSecrets {
+		c.Secrets = turnover(before.secrets, after.secrets)
 	}
 	return c
 }
 
-// turnover lists what is on one side only.
 func turnover(before, now []string) *Turnover {
-	only := func(list, other []string) []string {
+	subtract := func(list, other []string) []string {
 		out := slices.DeleteFunc(slices.Clone(list), func(name string) bool { return slices.Contains(other, name) })
 		slices.Sort(out)
 		return append([]string{}, out...)
 	}
-	return &Turnover{New: only(now, before), Gone: only(before, now)}
+	return &Turnover{New: subtract(now, before), Gone: subtract(before, now)}
 }
 
-func (t *Turnover) nothing() bool { return t == nil || len(t.New)+len(t.Gone) == 0 }
+func (t *Turnover) isEmpty() bool { return t == nil || len(t.New)+len(t.Gone) == 0 }
 
-func (c Change) nothing() bool {
-	return c.State.From == c.State.To && len(c.Fields) == 0 && c.Payload == nil && c.Machines.nothing() && c.Secrets.nothing()
+func (c Change) isEmpty() bool {
+	return c.State.From == c.State.To && len(c.Fields) == 0 && c.Payload == nil && c.Machines.isEmpty() && c.Secrets.isEmpty()
 }
 
-// Newest is the newest time that an input tells, which is when it was taken at the
-// earliest; zero when it tells none.
+// Newest returns the newest timestamp in a snapshot, which is the earliest time at which it can have
+// been taken, or zero.
 func Newest(s *model.Snapshot) time.Time {
 	var out time.Time
-	see := func(v model.Value) {
+	consider := func(v model.Value) {
 		if t, err := time.Parse(time.RFC3339, v.Text()); err == nil && t.After(out) {
 			out = t.UTC()
 		}
 	}
 	for _, o := range s.All() {
-		see(o.Get("metadata", "creationTimestamp"))
+		consider(o.Get("metadata", "creationTimestamp"))
 		for _, c := range o.Get("status", "conditions").Items() {
-			see(c.Get("lastTransitionTime"))
+			consider(c.Get("lastTransitionTime"))
 		}
 		for _, f := range o.Get("metadata", "managedFields").Items() {
-			see(f.Get("time"))
+			consider(f.Get("time"))
 		}
 	}
 	return out

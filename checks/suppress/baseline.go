@@ -9,13 +9,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// BaselineEntry accepts findings that were there when a baseline was written.
+// BaselineEntry suppresses findings that existed when the baseline file was written.
 type BaselineEntry struct {
 	Rule    string           `json:"rule"`
 	Object  *model.ObjectRef `json:"object,omitempty"`
 	Subject string           `json:"subject,omitempty"`
 	File    string           `json:"file,omitempty"`
-	// Fingerprint is the identity of the finding with the value it is about.
+	// Fingerprint identifies the finding and the value that it is about.
 	Fingerprint string `json:"fingerprint"`
 	// Count is how many findings have this fingerprint; 0 means one.
 	Count int `json:"count,omitempty"`
@@ -27,11 +27,10 @@ type BaselineEntry struct {
 	model.Position `json:"-"`
 }
 
-// baselineReason stands for the reason that an entry does not give.
-const baselineReason = "was there when the baseline was written"
+const defaultBaselineReason = "was there when the baseline was written"
 
-// harmlessValue is what may go into a fingerprint: versions, numbers and
-// booleans. Anything else could be a secret, which even a hash would give away.
+// harmlessValue matches the values that may go into a fingerprint: versions, numbers and booleans.
+// Anything else could be a secret, which even a hash could reveal.
 var harmlessValue = regexp.MustCompile(`^(v?\d{1,9}(\.\d{1,9}){0,2}([-+][0-9A-Za-z.+-]{1,40})?|true|false)$`)
 
 // baselineFingerprint is the fingerprint of the finding together with the value
@@ -46,31 +45,36 @@ func baselineFingerprint(f *model.Finding, o *model.Object) string {
 	return f.FingerprintWith(value)
 }
 
-// NewBaseline makes entries of the findings that count, sorted. Reasons and
-// ends of the earlier entries are kept. Findings about suppressions themselves
-// cannot be accepted.
+// NewBaseline returns sorted entries for the findings that nothing else suppresses. It keeps Reason and
+// Until of unexpired earlier entries. Findings about suppressions are never included.
 func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
-	u := &suppressing{Suppressor: s}
+	run := &suppressionRun{Suppressor: s}
 	entries := map[string]*BaselineEntry{}
 	for _, f := range findings {
-		if f.Suppressed != nil && f.Suppressed.By != "baseline" || aboutSuppressions(f.Rule) {
+		suppressedOtherwise := f.Suppressed != nil && f.Suppressed.By != "baseline"
+		if suppressedOtherwise || aboutSuppressions(f.Rule) {
 			continue
 		}
-		ids := baselineFingerprints(*f, u.find(f.Object))
+
+		ids := baselineFingerprints(*f, run.findObject(f.Object))
 		id := ids[0]
 		if e, ok := entries[id]; ok {
 			e.Count = max(e.Count, 1) + 1
 			continue
 		}
+
 		e := &BaselineEntry{Rule: f.Rule, Object: f.Object, Subject: f.Subject, Fingerprint: id}
 		if f.Object == nil {
 			e.File = f.File
 		}
-		if i := slices.IndexFunc(s.Baseline, func(old BaselineEntry) bool { return slices.Contains(ids, old.Fingerprint) }); i >= 0 && !expired(s.Baseline[i].Until, s.Clock) {
-			e.Reason, e.Until = s.Baseline[i].Reason, s.Baseline[i].Until
+		i := slices.IndexFunc(s.Baseline, func(old BaselineEntry) bool { return slices.Contains(ids, old.Fingerprint) })
+		if i >= 0 && !expired(s.Baseline[i].Until, s.Clock) {
+			e.Reason = s.Baseline[i].Reason
+			e.Until = s.Baseline[i].Until
 		}
 		entries[id] = e
 	}
+
 	out := make([]BaselineEntry, 0, len(entries))
 	for _, e := range entries {
 		out = append(out, *e)
@@ -86,56 +90,59 @@ func aboutSuppressions(rule string) bool {
 	return slices.ContainsFunc(Rules(), func(m model.Meta) bool { return m.ID == rule })
 }
 
-// byBaseline accepts findings up to the count of their entry.
-func (u *suppressing) byBaseline(findings []*model.Finding) {
-	if len(u.Baseline) == 0 {
+// suppressByBaseline suppresses up to Count findings for each entry.
+func (run *suppressionRun) suppressByBaseline(findings []*model.Finding) {
+	if len(run.Baseline) == 0 {
 		return
 	}
-	left := map[string]int{}
+
+	remaining := map[string]int{}
 	entry := map[string]BaselineEntry{}
-	for _, e := range u.Baseline {
-		if !expired(e.Until, u.Clock) {
-			left[e.Fingerprint] += max(e.Count, 1)
+	for _, e := range run.Baseline {
+		if !expired(e.Until, run.Clock) {
+			remaining[e.Fingerprint] += max(e.Count, 1)
 			entry[e.Fingerprint] = e
 		}
 	}
+
 	for _, f := range findings {
-		ids := baselineFingerprints(*f, u.find(f.Object))
-		i := slices.IndexFunc(ids, func(id string) bool { return left[id] > 0 })
+		ids := baselineFingerprints(*f, run.findObject(f.Object))
+		i := slices.IndexFunc(ids, func(id string) bool { return remaining[id] > 0 })
 		if i < 0 {
 			continue
 		}
 		id := ids[i]
-		left[id]--
-		u.usedBaseline[id] = true
+		remaining[id]--
+		run.usedBaseline[id] = true
 		if f.Suppressed == nil {
 			e := entry[id]
-			f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, baselineReason), Until: e.Until, By: "baseline"}
+			f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, defaultBaselineReason), Until: e.Until, By: "baseline"}
 		}
 	}
 }
 
-// baselineFindings tells of entries that are over or no longer occur.
-func (u *suppressing) baselineFindings() []model.Finding {
+// baselineFindings reports the entries that have expired or match no finding.
+func (run *suppressionRun) baselineFindings() []model.Finding {
 	var out []model.Finding
-	for i, e := range u.Baseline {
+	for i, e := range run.Baseline {
 		var f *model.Finding
 		switch {
-		case expired(e.Until, u.Clock):
-			f = suppressionExpired.Finding(fmt.Sprintf("the baseline entry for %s expired on %s, so it suppresses nothing", e.about(), e.Until))
-		case !u.usedBaseline[e.Fingerprint] && u.evaluated([]string{e.Rule}):
-			f = baselineStale.Finding(fmt.Sprintf("the baseline entry for %s no longer occurs", e.about()))
+		case expired(e.Until, run.Clock):
+			f = suppressionExpired.Finding(fmt.Sprintf("the baseline entry for %s expired on %s, so it suppresses nothing", e.description(), e.Until))
+		case !run.usedBaseline[e.Fingerprint] && run.allEvaluated([]string{e.Rule}):
+			f = baselineStale.Finding(fmt.Sprintf("the baseline entry for %s no longer occurs", e.description()))
 		default:
 			continue
 		}
-		f.Subject, f.Position, f.Order = fmt.Sprintf("entries[%d]", i), e.Position, i
+		f.Subject = fmt.Sprintf("entries[%d]", i)
+		f.Position = e.Position
+		f.Order = i
 		out = append(out, *f)
 	}
 	return out
 }
 
-// about names what the entry accepts.
-func (e BaselineEntry) about() string {
+func (e BaselineEntry) description() string {
 	out := e.Rule
 	if e.Object != nil {
 		out += " of " + e.Object.Kind + " " + e.Object.Namespace + "/" + e.Object.Name

@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Comment is a comment in a file that accepts findings about what it stands at.
+// Comment is a comment in a source file that suppresses findings in a range of lines.
 type Comment struct {
 	// Rule is an id, or a pattern in which * stands for any text.
 	Rule string
@@ -14,37 +14,38 @@ type Comment struct {
 	Reason string
 	// Position of the comment; its File is that of the findings.
 	model.Position
-	// From and To are the first and the last line that it speaks of.
+	// From and To are the first and last line that it covers.
 	From, To int
 }
 
 // Accepts reports whether the comment suppresses a finding.
 func (c Comment) Accepts(f *model.Finding) bool {
-	return c.concerns(f) && strings.TrimSpace(c.Reason) != ""
+	return c.matches(f) && strings.TrimSpace(c.Reason) != ""
 }
 
-func (c Comment) concerns(f *model.Finding) bool {
+func (c Comment) matches(f *model.Finding) bool {
 	return matchesRule(c.Rule, f.Rule) && f.File == c.File && f.Line >= c.From && f.Line <= c.To
 }
 
-func (u *suppressing) byComment(f *model.Finding) {
-	for i, c := range u.Comments {
-		if !c.concerns(f) {
+func (run *suppressionRun) suppressByComment(f *model.Finding) {
+	for i, c := range run.Comments {
+		if !c.matches(f) {
 			continue
 		}
-		u.usedComment[i] = true
+		run.usedComment[i] = true
 		if f.Suppressed == nil && c.Accepts(f) {
 			f.Suppressed = &model.Suppression{Reason: c.Reason, By: "comment"}
 		}
 	}
 }
 
-// commentFindings judges the comments.
-func (u *suppressing) commentFindings() []model.Finding {
+// commentFindings reports problems with the suppression comments.
+func (run *suppressionRun) commentFindings() []model.Finding {
 	var out []model.Finding
-	for i, c := range u.Comments {
-		if f := u.judge(c.Rule, c.Reason, "", u.usedComment[i]); f != nil {
-			f.Subject, f.Position = c.Rule, c.Position
+	for i, c := range run.Comments {
+		if f := run.checkSuppression(c.Rule, c.Reason, "", run.usedComment[i]); f != nil {
+			f.Subject = c.Rule
+			f.Position = c.Position
 			out = append(out, *f)
 		}
 	}

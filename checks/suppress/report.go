@@ -8,22 +8,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// annotationFindings judges the ignore annotations of the objects that the
-// report is about.
-func (u *suppressing) annotationFindings() []model.Finding {
+// annotationFindings reports problems with the ignore annotations on the report's objects.
+func (run *suppressionRun) annotationFindings() []model.Finding {
 	var out []model.Finding
-	for _, o := range u.covered {
+	for _, o := range run.covered {
 		for key, v := range o.Get("metadata", "annotations").Fields() {
 			name, ok := strings.CutPrefix(key, IgnoreAnnotation)
 			if !ok {
 				continue
 			}
 			rule := strings.Replace(name, ".", "/", 1)
-			f := u.judge(rule, v.Text(), "", u.usedAnnotation[annotationID(o, key)])
+			f := run.checkSuppression(rule, v.Text(), "", run.usedAnnotation[annotationID(o, key)])
 			if f == nil {
 				continue
 			}
-			f.Object, f.Subject, f.Field, f.Position = o.Ref(), rule, v.Path(), o.At(v)
+
+			f.Object = o.Ref()
+			f.Subject = rule
+			f.Field = v.Path()
+			f.Position = o.At(v)
 			out = append(out, *f)
 		}
 	}
@@ -42,49 +45,50 @@ func (s Suppressor) coveredObjects() []*model.Object {
 	return slices.DeleteFunc(all, func(o *model.Object) bool { return !s.Covers(o) })
 }
 
-// entryFindings judges the entries of the settings.
-func (u *suppressing) entryFindings() []model.Finding {
+// entryFindings reports problems with the ignore entries in the settings.
+func (run *suppressionRun) entryFindings() []model.Finding {
 	var out []model.Finding
-	for i, entry := range u.Ignores {
-		f := u.judge(entry.Rule, entry.Reason, entry.Until, u.usedEntry[i] || !u.concerned(entry))
+	for i, entry := range run.Ignores {
+		f := run.checkSuppression(entry.Rule, entry.Reason, entry.Until, run.usedEntry[i] || !run.appliesToThisRun(entry))
 		if f == nil {
 			continue
 		}
-		f.Subject, f.Position, f.Order = entry.Path, entry.Position, i
+		f.Subject = entry.Path
+		f.Position = entry.Position
+		f.Order = i
 		out = append(out, *f)
 	}
 	return out
 }
 
-// concerned reports whether the entry speaks of anything in this run. Settings
-// serve many runs: an entry about an object of another directory is not unused.
-func (u *suppressing) concerned(entry Ignore) bool {
+// appliesToThisRun reports whether the entry selects any object of this run. Settings serve many runs,
+// so an entry about other objects or about files is not reported as unused.
+func (run *suppressionRun) appliesToThisRun(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.any() || slices.ContainsFunc(u.covered, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
+	return entry.Object.isEmpty() || slices.ContainsFunc(run.covered, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
 }
 
-// judge finds fault with one suppression; nil when it is in order.
-func (u *suppressing) judge(rule, reason, until string, used bool) *model.Finding {
-	known := u.known(rule)
+// checkSuppression returns the problem with one suppression, or nil.
+func (run *suppressionRun) checkSuppression(rule, reason, until string, used bool) *model.Finding {
+	ruleIDs := run.matchingRuleIDs(rule)
 	switch {
-	case len(known) == 0:
-		return u.unknown(rule)
+	case len(ruleIDs) == 0:
+		return run.unknownRuleFinding(rule)
 	case strings.TrimSpace(reason) == "":
 		return suppressionWithoutReason.Finding(fmt.Sprintf("the suppression of %s gives no reason, so it suppresses nothing", rule))
-	case expired(until, u.Clock):
+	case expired(until, run.Clock):
 		return suppressionExpired.Finding(fmt.Sprintf("the suppression of %s expired on %s, so it suppresses nothing", rule, until))
-	case !used && u.evaluated(known):
+	case !used && run.allEvaluated(ruleIDs):
 		return suppressionUnused.Finding(fmt.Sprintf("the suppression of %s matches no finding of this run", rule))
 	}
 	return nil
 }
 
-// known lists the rules that an id or a pattern means.
-func (u *suppressing) known(pattern string) []string {
+func (run *suppressionRun) matchingRuleIDs(pattern string) []string {
 	var out []string
-	for _, m := range u.Rules {
+	for _, m := range run.Rules {
 		if matchesRule(pattern, m.ID) {
 			out = append(out, m.ID)
 		}
@@ -92,18 +96,18 @@ func (u *suppressing) known(pattern string) []string {
 	return out
 }
 
-// evaluated reports whether this run decided all of the rules.
-func (u *suppressing) evaluated(rules []string) bool {
+// allEvaluated reports whether this run fully evaluated all of the rules.
+func (run *suppressionRun) allEvaluated(rules []string) bool {
 	return !slices.ContainsFunc(rules, func(id string) bool {
 		group, _, _ := strings.Cut(id, "/")
-		return u.missing()[id] || !slices.Contains(u.Groups, group)
+		return run.unevaluatedRules()[id] || !slices.Contains(run.Groups, group)
 	})
 }
 
-func (u *suppressing) unknown(rule string) *model.Finding {
+func (run *suppressionRun) unknownRuleFinding(rule string) *model.Finding {
 	message := fmt.Sprintf("the suppression names the rule %q, which does not exist", rule)
-	ids := make([]string, len(u.Rules))
-	for i, m := range u.Rules {
+	ids := make([]string, len(run.Rules))
+	for i, m := range run.Rules {
 		ids[i] = m.ID
 	}
 	f := suppressionUnknownRule.Finding(message)

@@ -2,13 +2,13 @@ package suppress
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Rules describes what Suppressor finds wrong with suppressions themselves.
+// Rules returns the rules about suppressions themselves.
 func Rules() []model.Meta {
 	return []model.Meta{suppressionWithoutReason, suppressionUnknownRule, suppressionExpired, suppressionUnused, baselineStale}
 }
 
-// annotated is the example of a Cluster with an annotation that accepts a finding.
-func annotated(annotation string) model.Example {
+// annotationExample is the example of a Cluster with an annotation that accepts a finding.
+func annotationExample(annotation string) model.Example {
 	return model.Example{Args: "check -f cluster.yaml --base none", Files: `-- cluster.yaml --
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
@@ -27,8 +27,8 @@ spec:
 
 const suppressionSource = "rollout-pin convention: every suppression has a reason and may expire"
 
-// until is an example of a suppression with a last day.
-func until(day string) model.Example {
+// untilExample is an example of a suppression with a last day.
+func untilExample(day string) model.Example {
 	return model.Example{
 		Args: "check -f cluster.yaml --base none --config settings.yaml --now 2026-09-20T00:00:00Z",
 		Files: model.ExampleCluster + `-- settings.yaml --

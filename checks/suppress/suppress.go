@@ -1,6 +1,6 @@
-// Package suppress marks findings that somebody accepted (by an annotation, a
-// comment, an entry of the settings or a baseline), and finds fault with what
-// accepts them: no reason, an unknown rule, over, or no longer needed.
+// Package suppress marks the findings that users have accepted with an annotation, a comment, a
+// settings entry or a baseline. It also reports suppressions that lack a reason, name an unknown rule,
+// have expired or are unused.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package suppress
@@ -15,15 +15,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// IgnoreAnnotation is how the annotations begin that accept findings about
-// their object: the rule id follows, with a dot for its slash; the value is
-// the reason.
+// IgnoreAnnotation is the prefix of the annotations that suppress findings about their object. The rule
+// ID follows, with a dot for its slash. The value is the reason.
 const IgnoreAnnotation = "rollout-pin.dev/ignore."
 
-// Ignore is an entry of the settings that accepts findings. Rule, Subject,
-// File and the fields of Object are patterns in which * stands for any text.
-// Rule is required; another one that is empty matches all. All that are given
-// must match.
+// Ignore is a settings entry that suppresses findings. Rule, Subject, File and the fields of Object are
+// patterns in which * stands for any text, and all must match. Rule is required; any other empty
+// pattern matches everything.
 type Ignore struct {
 	Rule    string   `json:"rule"`
 	Object  Selector `json:"object,omitzero"`
@@ -47,14 +45,13 @@ type Selector struct {
 	Labels    map[string]string `json:"labels,omitempty"`
 }
 
-// any reports whether the selector asks for nothing.
-func (s Selector) any() bool {
+func (s Selector) isEmpty() bool {
 	return s.Kind == "" && s.Namespace == "" && s.Name == "" && len(s.Labels) == 0
 }
 
-// matches judges a reference; the labels are those of o, which may be nil.
+// matches reports whether the selector matches ref. Labels are read from o, which may be nil.
 func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
-	if s.any() {
+	if s.isEmpty() {
 		return true
 	}
 	if ref == nil || !model.Wildcard(s.Kind, ref.Kind) || !model.Wildcard(s.Namespace, ref.Namespace) || !model.Wildcard(s.Name, ref.Name) {
@@ -71,41 +68,39 @@ func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 	return true
 }
 
-// matches reports whether the entry speaks of a finding about object o.
+// matches reports whether the entry covers a finding about o.
 func (i Ignore) matches(f *model.Finding, o *model.Object) bool {
 	return matchesRule(i.Rule, f.Rule) && model.Wildcard(i.Subject, f.Subject) && model.Wildcard(i.File, f.File) && i.Object.matches(f.Object, o)
 }
 
 // expired reports whether the last valid day is over.
-func expired(until string, clock time.Time) bool {
-	return until != "" && clock.UTC().Format(time.DateOnly) > until
+func expired(until string, now time.Time) bool {
+	return until != "" && now.UTC().Format(time.DateOnly) > until
 }
 
-// Suppressor marks findings that somebody accepted, and finds fault with the
-// suppressions themselves.
+// Suppressor marks suppressed findings, and reports problems with the suppressions themselves.
 type Suppressor struct {
 	// Rules are all that exist; suppressions of others are errors.
 	Rules []model.Meta
-	// Groups are those whose rules this run evaluates as far as they apply:
-	// only of these can a suppression be called unused.
+	// Groups are the rule groups that this run evaluates. Only their suppressions can be reported as
+	// unused.
 	Groups []string
-	// Snapshots hold the objects that findings name: first what was judged,
-	// then what it was compared with. The first that has an object decides
-	// which annotations it carries.
+	// Snapshots have the objects that findings name: first the checked ones, then those that they were
+	// compared with. An object's annotations come from the first snapshot that has it.
 	Snapshots []*model.Snapshot
 	// Covers limits which objects of the first snapshot the report is about;
 	// nil stands for all.
 	Covers func(*model.Object) bool
-	// Missing lists the evidence that rules lacked; nil stands for none.
+	// Missing returns the notes about rules that lacked input. It may be nil.
 	Missing func() []model.NotEvaluated
 	// Ignores are the entries of the settings.
 	Ignores []Ignore
-	// Comments are those of the files that were judged.
+	// Comments are the suppression comments in the checked files.
 	Comments []Comment
-	// Baseline holds what was accepted as it stood.
+	// Baseline has the entries of the baseline file.
 	Baseline []BaselineEntry
-	// BaselineOnly leaves everything but the baseline out of account, also
-	// what is marked as suppressed already (--no-suppressions).
+	// BaselineOnly ignores all suppressions but the baseline, even on findings that are already marked
+	// (--no-suppressions).
 	BaselineOnly bool
 	// Clock is the time that Until is compared with.
 	Clock time.Time
@@ -119,9 +114,10 @@ func (s Suppressor) NextExpiry() time.Time {
 	if len(dates) == 0 {
 		return time.Time{}
 	}
+
 	lastDay, err := time.Parse(time.DateOnly, slices.Min(dates))
 	if err != nil {
-		lastDay = s.Clock.UTC().Truncate(24 * time.Hour) // other text can expire with any day
+		lastDay = s.Clock.UTC().Truncate(24 * time.Hour) // an invalid date is compared as text, so it may expire on any day
 	}
 	return lastDay.AddDate(0, 0, 1)
 }
@@ -131,26 +127,28 @@ func (s Suppressor) NextExpiry() time.Time {
 // unreasoned suppressions. Findings that are suppressed already, by a comment,
 // stay as they are.
 func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
-	u := &suppressing{
+	run := &suppressionRun{
 		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[string]bool{}, usedBaseline: map[string]bool{},
-		missing: sync.OnceValue(s.missingRules), covered: s.coveredObjects(),
+		unevaluatedRules: sync.OnceValue(s.missingRules), covered: s.coveredObjects(),
 	}
-	var about []model.Finding
+
+	var problems []model.Finding
 	if s.BaselineOnly {
 		for _, f := range findings {
 			f.Suppressed = nil
 		}
 	} else {
 		for _, f := range findings {
-			o := u.find(f.Object)
-			u.byComment(f)
-			u.byAnnotation(f, o)
-			u.byEntry(f, o)
+			o := run.findObject(f.Object)
+			run.suppressByComment(f)
+			run.suppressByAnnotation(f, o)
+			run.suppressByEntry(f, o)
 		}
-		about = slices.Concat(u.annotationFindings(), u.commentFindings(), u.entryFindings())
+		problems = slices.Concat(run.annotationFindings(), run.commentFindings(), run.entryFindings())
 	}
-	u.byBaseline(findings)
-	return append(about, u.baselineFindings()...)
+
+	run.suppressByBaseline(findings)
+	return append(problems, run.baselineFindings()...)
 }
 
 func (s Suppressor) missingRules() map[string]bool {
@@ -166,23 +164,23 @@ func (s Suppressor) missingRules() map[string]bool {
 	return out
 }
 
-// suppressing is one pass over a report.
-type suppressing struct {
+// suppressionRun tracks which suppressions were used while they are applied to one report.
+type suppressionRun struct {
 	Suppressor
-	usedEntry      map[int]bool
-	usedComment    map[int]bool
-	usedAnnotation map[string]bool
-	usedBaseline   map[string]bool
-	missing        func() map[string]bool
-	covered        []*model.Object
+	usedEntry        map[int]bool
+	usedComment      map[int]bool
+	usedAnnotation   map[string]bool
+	usedBaseline     map[string]bool
+	unevaluatedRules func() map[string]bool
+	covered          []*model.Object
 }
 
-func (u *suppressing) find(ref *model.ObjectRef) *model.Object {
+func (run *suppressionRun) findObject(ref *model.ObjectRef) *model.Object {
 	if ref == nil {
 		return nil
 	}
 	group := model.GroupOf(ref.APIVersion)
-	for _, s := range u.Snapshots {
+	for _, s := range run.Snapshots {
 		if s == nil {
 			continue
 		}
@@ -193,7 +191,7 @@ func (u *suppressing) find(ref *model.ObjectRef) *model.Object {
 	return nil
 }
 
-func (u *suppressing) byAnnotation(f *model.Finding, o *model.Object) {
+func (run *suppressionRun) suppressByAnnotation(f *model.Finding, o *model.Object) {
 	if o == nil || !o.Find("metadata", "annotations").Exists() {
 		return
 	}
@@ -203,7 +201,7 @@ func (u *suppressing) byAnnotation(f *model.Finding, o *model.Object) {
 		if !ok {
 			continue
 		}
-		u.usedAnnotation[annotationID(o, key)] = true
+		run.usedAnnotation[annotationID(o, key)] = true
 		if f.Suppressed == nil && strings.TrimSpace(reason) != "" {
 			f.Suppressed = &model.Suppression{Reason: reason, By: "annotation"}
 		}
@@ -214,13 +212,13 @@ func annotationID(o *model.Object, key string) string {
 	return strings.Join([]string{o.Group(), o.Kind, o.Namespace, o.Name, key}, "\x00")
 }
 
-func (u *suppressing) byEntry(f *model.Finding, o *model.Object) {
-	for i, entry := range u.Ignores {
+func (run *suppressionRun) suppressByEntry(f *model.Finding, o *model.Object) {
+	for i, entry := range run.Ignores {
 		if !entry.matches(f, o) {
 			continue
 		}
-		u.usedEntry[i] = true
-		if f.Suppressed == nil && strings.TrimSpace(entry.Reason) != "" && !expired(entry.Until, u.Clock) {
+		run.usedEntry[i] = true
+		if f.Suppressed == nil && strings.TrimSpace(entry.Reason) != "" && !expired(entry.Until, run.Clock) {
 			f.Suppressed = &model.Suppression{Reason: entry.Reason, Until: entry.Until, By: "config"}
 		}
 	}

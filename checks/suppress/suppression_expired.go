@@ -8,6 +8,6 @@ var suppressionExpired = model.Meta{
 	Why:    "After its `until` date a suppression no longer applies, and the finding counts again.",
 	Fix:    "fix the finding and remove the entry, or set a later `until` date",
 	Source: suppressionSource,
-	Fails:  until("2026-09-19"),
-	Passes: until("2026-09-20"),
+	Fails:  untilExample("2026-09-19"),
+	Passes: untilExample("2026-09-20"),
 }

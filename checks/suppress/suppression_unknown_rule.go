@@ -8,6 +8,6 @@ var suppressionUnknownRule = model.Meta{
 	Why:    "A misspelt rule id suppresses nothing.",
 	Fix:    "use an id that `kubectl rollout-pin rules list` shows",
 	Source: suppressionSource,
-	Fails:  annotated(`rollout-pin.dev/ignore.topology.version-syntaxx: set by a post-renderer`),
-	Passes: annotated(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
+	Fails:  annotationExample(`rollout-pin.dev/ignore.topology.version-syntaxx: set by a post-renderer`),
+	Passes: annotationExample(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
 }

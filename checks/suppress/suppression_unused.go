@@ -8,6 +8,6 @@ var suppressionUnused = model.Meta{
 	Why:    "It would hide a future finding that nobody has reviewed. This is reported only for the rules and objects that the run evaluates.",
 	Fix:    "remove the suppression",
 	Source: suppressionSource,
-	Fails:  annotated(`rollout-pin.dev/ignore.topology.version-ceiling: old`),
-	Passes: annotated(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
+	Fails:  annotationExample(`rollout-pin.dev/ignore.topology.version-ceiling: old`),
+	Passes: annotationExample(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
 }

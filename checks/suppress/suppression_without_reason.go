@@ -8,6 +8,6 @@ var suppressionWithoutReason = model.Meta{
 	Why:    "Without a reason, nobody can tell later whether the suppression still applies. It is therefore ignored.",
 	Fix:    "say why the finding is acceptable, as the value of the annotation or as reason",
 	Source: suppressionSource,
-	Fails:  annotated(`rollout-pin.dev/ignore.topology.version-syntax: ""`),
-	Passes: annotated(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
+	Fails:  annotationExample(`rollout-pin.dev/ignore.topology.version-syntax: ""`),
+	Passes: annotationExample(`rollout-pin.dev/ignore.topology.version-syntax: set by a post-renderer`),
 }

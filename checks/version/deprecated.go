@@ -1,6 +1,6 @@
 package version
 
-// Highest is the counterpart of Lowest.
+// Highest returns the highest of the versions, ignoring zero ones.
 //
 // Deprecated: Use [Newer].
 func Highest(versions ...Version) Version {

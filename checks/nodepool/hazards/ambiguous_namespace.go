@@ -18,7 +18,7 @@ var ambiguousNamespace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleCluster+samplePool),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if len(p.SharedNamespace) > 0 {
-		out.Report(finding(p, p.Object, p.Object.Get("spec", "clusterName"), "HostedCluster "+strings.Join(p.SharedNamespace, ", ")+
+		out.Report(newFinding(p, p.Object, p.Object.Get("spec", "clusterName"), "HostedCluster "+strings.Join(p.SharedNamespace, ", ")+
 			" maps to the same control-plane namespace "+p.ControlPlaneNamespace+"; objects there are attributed by their annotation"))
 	}
 }}

@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// addEdits names the edits for which a pool rolls. They are the cause of a rollout, and change no health.
+// addEdits adds the edits that caused the pool's rollout to the input of its health assessment. They do
+// not affect its health.
 func addEdits(p *nodepool.Pool, in *health.Input) {
 	for _, c := range pools.WhyOfNodePool(p) {
 		in.Edits = append(in.Edits, c.String())
@@ -17,14 +18,14 @@ func addEdits(p *nodepool.Pool, in *health.Input) {
 	}
 }
 
-// reportFaults reports what the pool's assessment has found for a rule. Where the input cannot
-// prove a fault, lacking says what to add.
-func reportFaults(p *nodepool.Pool, out *model.Sink, rule string, lacking func(*nodepool.Pool) model.NotEvaluated) {
+// reportFaults reports the faults that the pool's health assessment found for a rule. For a fault that
+// the input cannot prove, it adds missingInputNote instead.
+func reportFaults(p *nodepool.Pool, out *model.Sink, rule string, missingInputNote func(*nodepool.Pool) model.NotEvaluated) {
 	for _, f := range p.Health().Faults {
 		switch {
 		case f.Rule != rule:
 		case f.Finding == nil:
-			out.Skip(lacking(p))
+			out.Skip(missingInputNote(p))
 		default:
 			out.Report(*f.Finding)
 		}

@@ -26,11 +26,11 @@ var baselineRemoved = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	switch {
 	case !h.WorkloadTarget.Known:
-		out.Skip(lackWorkload(p))
+		out.Skip(missingWorkload(p))
 	case h.WorkloadTarget.Set() && !v.Requested.Known:
-		out.Skip(lackVersion(p))
+		out.Skip(missingVersion(p))
 	case h.WorkloadTarget.Set() && v.Requested.Is(v.Completed.Value):
-		out.Report(finding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
+		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "annotations"), "annotation "+hosted.RolloutKeysOf(p.Object, p.Workload.Object).Baseline+
 			" is missing although the pool has completed a rollout with it: a configuration change made in the meantime never rolls out"))
 	}
 }}

@@ -11,11 +11,11 @@ import (
 
 // The examples' secrets are made up: the token is "example-token".
 const (
-	sampleToken    = "  data: {token: ZXhhbXBsZS10b2tlbg==}\n"
-	freshUserData  = "  stringData:\n    value: '{\"ignition\":{\"config\":{\"merge\":[{\"httpHeaders\":[{\"name\":\"Authorization\",\"value\":\"Bearer ZXhhbXBsZS10b2tlbg==\"}]}]}}}'\n"
-	staleUserData  = "  stringData:\n    value: '{\"ignition\":{\"config\":{\"merge\":[{\"httpHeaders\":[{\"name\":\"Authorization\",\"value\":\"Bearer b2xkZXItdG9rZW4=\"}]}]}}}'\n"
-	userDataHead   = "- metadata:\n    name: user-data-"
-	proxiedCluster = "  platform: {type: Azure}\n  configuration: {proxy: {httpProxy: 'http://proxy.example.com:3128'}}\n---\n"
+	sampleToken       = "  data: {token: ZXhhbXBsZS10b2tlbg==}\n"
+	freshUserData     = "  stringData:\n    value: '{\"ignition\":{\"config\":{\"merge\":[{\"httpHeaders\":[{\"name\":\"Authorization\",\"value\":\"Bearer ZXhhbXBsZS10b2tlbg==\"}]}]}}}'\n"
+	staleUserData     = "  stringData:\n    value: '{\"ignition\":{\"config\":{\"merge\":[{\"httpHeaders\":[{\"name\":\"Authorization\",\"value\":\"Bearer b2xkZXItdG9rZW4=\"}]}]}}}'\n"
+	userDataItemStart = "- metadata:\n    name: user-data-"
+	proxiedCluster    = "  platform: {type: Azure}\n  configuration: {proxy: {httpProxy: 'http://proxy.example.com:3128'}}\n---\n"
 )
 
 var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -24,41 +24,41 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why:    "Machines authenticate to the ignition server with the token in their user-data. The previous token is still accepted, but after one more rotation the server returns HTTP 511 and the machine never joins.",
 	Fix:    fix.BearerStale,
 	Source: "HyperShift token rotation: token and old_token of the token secret",
-	Fails:  example("", sampleSettled+staleUserData, userDataHead, sampleToken+userDataHead),
-	Passes: example("", sampleSettled+freshUserData, userDataHead, sampleToken+userDataHead),
+	Fails:  example("", sampleSettled+staleUserData, userDataItemStart, sampleToken+userDataItemStart),
+	Passes: example("", sampleSettled+freshUserData, userDataItemStart, sampleToken+userDataItemStart),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	reportFaults(p, out, "nodepool/bearer-stale", lackPayloads)
+	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads)
 
 	for _, u := range readableUserData(p, out) {
 		at := u.Secret.Object.Get("metadata", "name")
 		switch u.Bearer {
 		case payload.BearerPrevious:
-			f := about(p, u.Secret, at, "machines that boot with "+u.Secret.Name+" send the previous token, which becomes invalid at the next rotation")
+			f := secretFinding(p, u.Secret, at, "machines that boot with "+u.Secret.Name+" send the previous token, which becomes invalid at the next rotation")
 			f.Severity = model.Warning
 			out.Report(f)
 		case payload.BearerUnknown:
-			skipPayloads(p, out)
+			noteMissingPayloads(p, out)
 		}
 	}
 }}
 
-// readableUserData is the same without the secrets that cannot be read, which
-// are reported as missing evidence where payloads were asked for.
+// readableUserData returns the user-data Secrets in use whose content is readable, and notes the others
+// as missing.
 func readableUserData(p *nodepool.Pool, out *model.Sink) []nodepool.Inspected {
 	if p.Ended() {
 		return nil
 	}
 	return slices.DeleteFunc(p.UserData(), func(u nodepool.Inspected) bool {
 		if u.State != payload.Readable {
-			skipPayloads(p, out)
+			noteMissingPayloads(p, out)
 		}
 		return u.State != payload.Readable
 	})
 }
 
-// skipPayloads says that payloads are missing, if somebody asked for them.
-func skipPayloads(p *nodepool.Pool, out *model.Sink) {
+// noteMissingPayloads adds a not-evaluated note if the user asked for payloads.
+func noteMissingPayloads(p *nodepool.Pool, out *model.Sink) {
 	if p.Params.Payloads {
-		out.Skip(lackPayloads(p))
+		out.Skip(missingPayloads(p))
 	}
 }

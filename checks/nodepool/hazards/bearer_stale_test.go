@@ -7,7 +7,7 @@ import (
 
 func TestBearerStale(t *testing.T) {
 	manifest := func(userData, token string) string {
-		return strings.Replace(sampleSettled, userDataHead, token+userDataHead, 1) + userData
+		return strings.Replace(sampleSettled, userDataItemStart, token+userDataItemStart, 1) + userData
 	}
 	rotated := "  data: {token: bmV3ZXN0, old_token: ZXhhbXBsZS10b2tlbg==}\n"
 	stale := []string{"error user-data-workers-c3481e6f"}

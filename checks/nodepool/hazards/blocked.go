@@ -13,7 +13,7 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fix:    "Fix the cause given in the condition's reason and message.",
 	Source: "HyperShift NodePool conditions that end the reconcile",
 	Fails: example("", samplePool, "  conditions:\n", "  conditions:\n"+
-		condition("ValidReleaseImage", "False", "ValidationFailed", "failed to look up release image")),
+		conditionItem("ValidReleaseImage", "False", "ValidationFailed", "failed to look up release image")),
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for _, stop := range p.Health().Ruled(health.OperatorPass) {
@@ -32,7 +32,7 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 		for _, later := range p.Conditions.Blocking() {
 			if later.Type != f.Subject {
-				f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))
+				f.Related = append(f.Related, relatedAt(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))
 			}
 		}
 		out.Report(f)

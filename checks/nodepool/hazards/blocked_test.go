@@ -12,7 +12,7 @@ func TestBlocked(t *testing.T) {
 		{name: "one", manifest: samplePool, edits: failed, want: []string{"error ValidMachineConfig"}},
 		{
 			name: "the first in the operator's order", manifest: samplePool, want: []string{"error ValidReleaseImage"},
-			edits: []string{"  conditions:\n", "  conditions:\n" + condition("ValidMachineConfig", "False", "X", "") + condition("ValidReleaseImage", "False", "X", "")},
+			edits: []string{"  conditions:\n", "  conditions:\n" + conditionItem("ValidMachineConfig", "False", "X", "") + conditionItem("ValidReleaseImage", "False", "X", "")},
 		},
 		{name: "Unknown is not False", manifest: samplePool, edits: addCondition("ValidMachineConfig", "Unknown", "X", "")},
 		{name: "a condition that stops nothing", manifest: samplePool, edits: addCondition("AllNodesHealthy", "False", "X", "")},

@@ -7,21 +7,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// CELEdited is the variable of the annotations that a write changes and that hold the
-// operator's memory.
+// CELEdited returns a CEL variable that lists the operator-owned annotations that a write changes.
 func CELEdited() model.Variable {
-	return model.Variable{Name: "edited", CEL: "['" + strings.Join(ownedOnPool, "', '") + "'].filter(k, object.metadata.?annotations[?k] != oldObject.metadata.?annotations[?k])"}
+	return model.Variable{Name: "edited", CEL: "['" + strings.Join(operatorOwnedAnnotations, "', '") + "'].filter(k, object.metadata.?annotations[?k] != oldObject.metadata.?annotations[?k])"}
 }
 
 const celHandEdit = "[variables.edited].filter(e, size(e) > 0).map(e, 'NodePool/' + object.metadata.name + ': ' + e.join(', ') + ' holds rollout state, which only the operator may write')"
 
-// CELPool is the variable of the NodePool that a Secret belongs to, "" for none.
+// CELPool returns a CEL variable with the name of the NodePool that a Secret belongs to, or "".
 func CELPool() model.Variable {
 	return model.Variable{Name: "pool", CEL: "oldObject.metadata.?annotations[?'" + nodepool.AnnotationNodePool + "'].orValue('').split('/').filter(part, part != '')" +
 		".map(part, string(part)).transformList(i, part, i == 1, part).join('')"}
 }
 
-// celDeleted tells of a Secret of that role that is deleted although nobody retired it.
+// celDeleted returns a CEL expression that reports the deletion of a pool's Secret that has no expiry
+// annotation. role is the prefix of the Secret's name.
 func celDeleted(role string) string {
 	return "variables.pool != '' && oldObject.metadata.name.startsWith('" + role + "-' + variables.pool + '-') && " +
 		"!('" + nodepool.AnnotationExpiry + "' in oldObject.metadata.?annotations.orValue({})) ? " +

@@ -19,7 +19,7 @@ var completionNotRecorded = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 	if p.Rollout.Complete == nodepool.Unknown || p.Rollout.Complete == "" {
-		out.Skip(lackWorkload(p))
+		out.Skip(missingWorkload(p))
 	}
-	reportFaults(p, out, "nodepool/completion-not-recorded", lackWorkload)
+	reportFaults(p, out, "nodepool/completion-not-recorded", missingWorkload)
 }}

@@ -6,51 +6,52 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// content is something whose hash a token secret records.
-type content struct {
-	key, what string
-	name      func(payload.Cluster) string
-	// counts tells whether the content takes part in the pool's hashes.
-	counts func(*model.Object) bool
-	hash   func(name string) (hash string, o *model.Object, ok bool)
+// hashedContent describes an object that the HostedCluster references, such as its pull secret, and
+// whose content hash the token Secret records under key.
+type hashedContent struct {
+	key, description string
+	nameIn           func(payload.Cluster) string
+	// affectsPoolHash reports whether a NodePool's hashes cover the content. It may be nil.
+	affectsPoolHash func(*model.Object) bool
+	hash            func(name string) (hash string, o *model.Object, ok bool)
 }
 
-// checkContent compares the content of now with the hash in the effective token
-// secret.
-func checkContent(p *nodepool.Pool, out *model.Sink, c content) {
+// checkContent reports a finding if the content has changed since the operator generated the payload
+// that it maintains.
+func checkContent(p *nodepool.Pool, out *model.Sink, c hashedContent) {
 	if p.Ended() || p.EffectiveHash == "" {
 		return
 	}
 	if p.HostedCluster == nil {
 		if p.Params.Payloads {
-			out.Skip(lackCluster(p))
+			out.Skip(missingCluster(p))
 		}
 		return
 	}
 
-	name := c.name(payload.NewCluster(p.HostedCluster))
+	name := c.nameIn(payload.NewCluster(p.HostedCluster))
 	if name == "" {
 		return
 	}
 
 	s, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if !ok {
-		skipPayloads(p, out)
+		noteMissingPayloads(p, out)
 		return
 	}
 
 	recorded, readable := payload.Text(s.Object, c.key)
 	hasRecord := readable && isHash(recorded)
-	present, o, known := c.hash(name)
+	currentHash, o, known := c.hash(name)
 	switch {
 	case !hasRecord || !known:
-		skipPayloads(p, out)
-	case recorded != present:
-		follows := "only its name is hashed, so nothing rolls; use a new name to roll it out"
-		if c.counts != nil && c.counts(p.Object) {
-			follows = "this NodePool's hashes include the content, so its next change rolls the nodes"
+		noteMissingPayloads(p, out)
+	case recorded != currentHash:
+		consequence := "only its name is hashed, so nothing rolls; use a new name to roll it out"
+		if c.affectsPoolHash != nil && c.affectsPoolHash(p.Object) {
+			consequence = "this NodePool's hashes include the content, so its next change rolls the nodes"
 		}
-		f := finding(p, o, o.Get("metadata", "name"), "the content of "+c.what+" "+name+" has changed since payload "+p.EffectiveHash+" was generated: "+follows)
+		f := newFinding(p, o, o.Get("metadata", "name"), "the content of "+c.description+" "+name+" has changed since payload "+p.EffectiveHash+" was generated: "+consequence)
 		f.Subject = s.Name
 		out.Report(f)
 	}
@@ -61,10 +62,10 @@ const (
 	trustBundleHead = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: user-ca, namespace: clusters}\n"
 )
 
-// contentExample is a settled pool with a content of the cluster. The token
-// secret records the hashes of {"auths":{"example.com":{}}} and test-ca-bundle.
+// contentExample returns an example of an idle pool with the given pull secret or trust bundle. Its
+// token Secret records the hashes of {"auths":{"example.com":{}}} and test-ca-bundle.
 func contentExample(content string) model.Example {
 	return example("", sampleCluster+sampleSettled+"---\n"+content,
 		"  platform: {type: Azure}\n---\n", "  additionalTrustBundle: {name: user-ca}\n  platform: {type: Azure}\n---\n",
-		userDataHead, "  stringData: {pull-secret-hash: \"b6059933\", additional-trust-bundle-hash: \"196fecff\"}\n"+userDataHead)
+		userDataItemStart, "  stringData: {pull-secret-hash: \"b6059933\", additional-trust-bundle-hash: \"196fecff\"}\n"+userDataItemStart)
 }

@@ -30,24 +30,24 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	cluster := nodepool.ClusterRelease(p)
 	switch {
 	case p.HostedCluster == nil:
-		out.Skip(lackCluster(p))
+		out.Skip(missingCluster(p))
 	case keepsRelease && clusterUpdated(p, cluster):
-		out.Report(resting(p, finding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
+		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("spec", "release", "image"), fmt.Sprintf(
 			"the update of HostedCluster %s to %s rolls the nodes although the pool stays at %s: %s",
 			p.ClusterName, cluster, v.Requested.Value, strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")))))
 	}
 }}
 
-// clusterUpdated reports whether the HostedCluster went to another release
-// since it was made, or runs another one than the pool.
+// clusterUpdated reports whether the HostedCluster was upgraded since its creation, or runs another
+// release than the pool.
 func clusterUpdated(p *nodepool.Pool, version string) bool {
 	history := p.HostedCluster.Get("status", "version", "history").Items()
 	runsOtherRelease := version != "" && version != p.Versions.Requested.Value
 	return len(history) > 1 || runsOtherRelease
 }
 
-// controlPlaneImageOnly reports whether the image of the control plane
-// operator's container is all that differs.
+// controlPlaneImageOnly reports whether the payloads differ only in the image of the control plane
+// operator's container.
 func controlPlaneImageOnly(p *nodepool.Pool) bool {
 	if !managementOnly(p) {
 		return false

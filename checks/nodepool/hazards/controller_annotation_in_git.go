@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// ownedOnPool are the annotations of a NodePool that only the operator may write.
-var ownedOnPool = []string{
+// operatorOwnedAnnotations are the annotations of a NodePool that only the operator may write.
+var operatorOwnedAnnotations = []string{
 	nodepool.AnnotationCompleted, nodepool.AnnotationCompletedConfig, nodepool.AnnotationBaseline, nodepool.AnnotationInProgress, nodepool.AnnotationTemplate,
 	hosted.RolloutKeysV2.Baseline, hosted.RolloutKeysV2.InProgress,
 }
@@ -24,9 +24,9 @@ var controllerAnnotationInGit = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", renderedPool, "  namespace: clusters\n", "  namespace: clusters\n  annotations:\n    hypershift.openshift.io/nodePoolCurrentConfigVersion: c3481e6f\n"),
 	Passes: example("", renderedPool),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	reportOwned(p, out, p.Object, "", ownedOnPool...)
+	reportOperatorAnnotations(p, out, p.Object, "", operatorOwnedAnnotations...)
 	if p.Workload != nil {
-		reportOwned(p, out, p.Workload.Object, p.WorkloadName(),
+		reportOperatorAnnotations(p, out, p.Workload.Object, p.WorkloadName(),
 			nodepool.AnnotationTarget, hosted.RolloutKeysV2.Target,
 			nodepool.AnnotationInPlaceTarget, nodepool.AnnotationCompleted, nodepool.AnnotationInPlaceProgress, nodepool.AnnotationInPlaceFailed)
 	}
@@ -43,13 +43,15 @@ spec:
   release: {image: registry.example.com/ocp-release:4.18.5-x86_64}
 `
 
-func reportOwned(p *nodepool.Pool, out *model.Sink, o *model.Object, subject string, keys ...string) {
+// reportOperatorAnnotations reports one finding for the given annotations, if o is a rendered manifest
+// that has any.
+func reportOperatorAnnotations(p *nodepool.Pool, out *model.Sink, o *model.Object, subject string, keys ...string) {
 	if !o.Rendered() {
 		return
 	}
 
 	var found []string
-	var list []model.Related
+	var relatedValues []model.Related
 	first := model.Value{}
 	for _, key := range keys {
 		v := o.Get("metadata", "annotations", key)
@@ -60,16 +62,16 @@ func reportOwned(p *nodepool.Pool, out *model.Sink, o *model.Object, subject str
 			first = v
 		}
 		found = append(found, key)
-		list = append(list, related(o, v, key, "remove it"))
+		relatedValues = append(relatedValues, relatedAt(o, v, key, "remove it"))
 	}
 
 	if len(found) == 0 {
 		return
 	}
 
-	f := finding(p, o, first, "the manifest has "+strings.Join(found, ", ")+", which the operator owns: applying it would overwrite the recorded rollout state")
+	f := newFinding(p, o, first, "the manifest has "+strings.Join(found, ", ")+", which the operator owns: applying it would overwrite the recorded rollout state")
 	f.Subject = subject
-	f.Related = list
+	f.Related = relatedValues
 	f.Fix = &model.Fix{Description: "remove the annotation from the manifest"}
 	out.Report(f)
 }

@@ -23,37 +23,37 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 	if p.Workload == nil {
 		if !p.Has.Workload {
-			out.Skip(lackWorkload(p))
+			out.Skip(missingWorkload(p))
 		}
 		return
 	}
 
-	old, native, both := bothCounts(p.Workload)
-	disagree := both && old != native
+	oldComplete, nativeComplete, hasBoth := completionByCounters(p.Workload)
+	disagree := hasBoth && oldComplete != nativeComplete
 	if !disagree || conditions.KubeletsDiffer(p.Workload.Object) {
 		return
 	}
 
 	message := "the v1beta1 counters say complete, the v1beta2 counters (upToDateReplicas) do not; the operator needs both"
-	if native {
+	if nativeComplete {
 		message = "the v1beta2 counters (upToDateReplicas) say complete, the v1beta1 ones do not; the operator needs both"
 	}
 	if p.Workload.Object.Version() == "v1beta2" {
 		message = message[:len(message)-len("the operator needs both")] + "the operator looks at the v1beta2 counters"
 	}
 
-	f := finding(p, p.Workload.Object, p.Workload.Object.Get("status"), message)
+	f := newFinding(p, p.Workload.Object, p.Workload.Object.Get("status"), message)
 	f.Subject = p.WorkloadName()
 	out.Report(f)
 }}
 
-// bothCounts judges completion by the old and by the native counters; both is
-// false where the object carries only one kind.
-func bothCounts(w *nodepool.Workload) (old, native, both bool) {
+// completionByCounters reports whether the workload is complete according to its v1beta1 (old) and its
+// v1beta2 (native) counters. hasBoth is false if it has only one set.
+func completionByCounters(w *nodepool.Workload) (oldComplete, nativeComplete, hasBoth bool) {
 	status := w.Object.Get("status")
 	c := w.Counters
 	if w.Object.Version() != "v1beta2" {
-		return equal(c, c.Updated, c.Total, c.Available), equal(c, c.NativeUpdated, c.NativeAvailable), c.HasNative
+		return allEqualDesired(c, c.Updated, c.Total, c.Available), allEqualDesired(c, c.NativeUpdated, c.NativeAvailable), c.HasNative
 	}
 
 	legacy := status.Get("deprecated", "v1beta1")
@@ -62,11 +62,11 @@ func bothCounts(w *nodepool.Workload) (old, native, both bool) {
 	if updated == nil && available == nil {
 		return false, false, false
 	}
-	return equal(c, updated, available), equal(c, c.Updated, c.Total, c.Available), true
+	return allEqualDesired(c, updated, available), allEqualDesired(c, c.Updated, c.Total, c.Available), true
 }
 
-// equal reports whether all counts are there and what the spec asks for.
-func equal(c nodepool.Counters, counts ...*int) bool {
+// allEqualDesired reports whether all counts are present and equal spec.replicas.
+func allEqualDesired(c nodepool.Counters, counts ...*int) bool {
 	for _, n := range counts {
 		counted := n != nil && c.Desired != nil
 		if !counted || *n != *c.Desired {

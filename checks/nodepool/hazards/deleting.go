@@ -18,10 +18,10 @@ var deleting = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
 	case p.PoolDeleting():
-		out.Report(finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"),
+		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"),
 			"the pool is being deleted; its secrets stay until its last machine is gone"))
 	case p.ClusterDeleting():
-		out.Report(finding(p, p.HostedCluster, p.HostedCluster.Get("metadata", "deletionTimestamp"),
+		out.Report(newFinding(p, p.HostedCluster, p.HostedCluster.Get("metadata", "deletionTimestamp"),
 			"HostedCluster "+p.ClusterName+" is being deleted; secret cleanup expires the tokens and deletes the user-data of its pools"))
 	}
 }}

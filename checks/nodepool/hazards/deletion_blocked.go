@@ -24,7 +24,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 
 	var reasons []string
-	f := finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
+	f := newFinding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
 	if found, stuck := p.Health().DeletionFinding(); stuck {
 		f = found
 		reasons = append(reasons, f.Message)
@@ -41,7 +41,7 @@ var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		f.Message = "the deletion is waiting: " + strings.Join(reasons, "; ")
 		out.Report(f)
 	} else if p.Automated && !p.Has.Machines {
-		out.Skip(lackMachines(p))
+		out.Skip(missingMachines(p))
 	}
 }}
 
@@ -52,8 +52,8 @@ func pullSecretGone(p *nodepool.Pool) (name string, gone bool) {
 		return "", false
 	}
 	name = p.HostedCluster.Get("spec", "pullSecret", "name").Text()
-	_, there := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
-	if name == "" || there {
+	_, exists := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
+	if name == "" || exists {
 		return name, false
 	}
 	return name, p.Snapshot.Complete(nodepool.SecretKind, p.Namespace)

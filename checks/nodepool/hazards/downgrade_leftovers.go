@@ -23,7 +23,7 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	h := p.Evidence.Hashes
 	keys := hosted.RolloutKeysOf(p.Object)
-	var left []string
+	var leftovers []string
 	for _, l := range []struct {
 		what string
 		fact nodepool.Fact
@@ -31,16 +31,16 @@ var downgradeLeftovers = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		{keys.Baseline, h.RolloutBaseline}, {keys.InProgress, h.InProgress}, {keys.Target + " on the workload", h.WorkloadTarget},
 	} {
 		if l.fact.Set() {
-			left = append(left, l.what)
+			leftovers = append(leftovers, l.what)
 		}
 	}
 
-	if len(left) == 0 {
+	if len(leftovers) == 0 {
 		return
 	}
 
-	f := finding(p, p.Object, p.Object.Get("metadata", "annotations"), "the operator rolls nodes on any payload change ("+p.Operator.Basis+
-		"), but a newer one left "+strings.Join(left, ", ")+": the changes that it deferred roll now")
+	f := newFinding(p, p.Object, p.Object.Get("metadata", "annotations"), "the operator rolls nodes on any payload change ("+p.Operator.Basis+
+		"), but a newer one left "+strings.Join(leftovers, ", ")+": the changes that it deferred roll now")
 	f.Assumed = p.Params.Generation != ""
 	out.Report(f)
 }}

@@ -29,25 +29,25 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if drains := lists.Filter(p.Health().Blockers, health.Blocker.IsDrain); len(drains) > 0 {
 		names := lists.Map(drains, func(b health.Blocker) string { return b.Object.Name })
 		budgets := lists.Concat(drains, func(b health.Blocker) []string { return budgetNames(b.Message) })
-		f := p.Health().Finding(drains[0].Problem, plural.Count(len(names), "machine")+" still draining: "+strings.Join(names, ", ")+blamed(budgets))
+		f := p.Health().Finding(drains[0].Problem, plural.Count(len(names), "machine")+" still draining: "+strings.Join(names, ", ")+blockedByText(budgets))
 		f.Related = append(lists.Map(drains, health.Blocker.Related), p.Health().Symptoms()...)
 		out.Report(f)
 		return
 	}
 
 	if !p.Has.Machines {
-		out.Skip(lackMachines(p))
+		out.Skip(missingMachines(p))
 	}
 }}
 
-// budgetName finds the budgets that messages of the drain name.
-var budgetName = regexp.MustCompile(`(?i)(?:PodDisruptionBudget|disruption budget)s?\s+"?([a-z0-9][a-z0-9./-]*[a-z0-9])`)
+// budgetNamePattern matches the PodDisruptionBudgets that a drain's message names.
+var budgetNamePattern = regexp.MustCompile(`(?i)(?:PodDisruptionBudget|disruption budget)s?\s+"?([a-z0-9][a-z0-9./-]*[a-z0-9])`)
 
 func budgetNames(message string) []string {
-	return lists.Map(budgetName.FindAllStringSubmatch(message, -1), func(m []string) string { return m[1] })
+	return lists.Map(budgetNamePattern.FindAllStringSubmatch(message, -1), func(m []string) string { return m[1] })
 }
 
-func blamed(budgets []string) string {
+func blockedByText(budgets []string) string {
 	if len(budgets) == 0 {
 		return ""
 	}

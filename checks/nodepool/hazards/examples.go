@@ -82,8 +82,8 @@ items:
 	sampleArgs = "explain -f pool.yaml --now 2026-09-20T10:30:00Z"
 )
 
-// example makes a runnable example of a manifest and pairs of text to replace
-// in it.
+// example returns a runnable example of a rule. replace has pairs of old and new text, which are
+// applied to the manifest.
 func example(args, manifest string, replace ...string) model.Example {
 	return model.Example{
 		Args:  strings.TrimSpace(sampleArgs + " " + args),
@@ -101,22 +101,22 @@ func secretItem(name, created string, annotations ...string) string {
 	return item
 }
 
-// condition is one more entry for the conditions of samplePool.
-func condition(typ, status, reason, message string) string {
+// conditionItem is one more entry for the conditions of samplePool.
+func conditionItem(typ, status, reason, message string) string {
 	return "  - {type: " + typ + ", status: \"" + status + "\", reason: " + reason + ", message: \"" + message + "\", observedGeneration: 4}\n"
 }
 
 // machineItem is one entry of a MachineList.
-func machineItem(name, reference, rest string) string {
-	return "- metadata:\n    name: " + name + "\n    namespace: clusters-demo\n    annotations: {hypershift.openshift.io/nodePool: clusters/workers}\n" + rest +
+func machineItem(name, reference, extraLines string) string {
+	return "- metadata:\n    name: " + name + "\n    namespace: clusters-demo\n    annotations: {hypershift.openshift.io/nodePool: clusters/workers}\n" + extraLines +
 		"  spec: {bootstrap: {dataSecretName: " + reference + "}}\n"
 }
 
 const machineList = "apiVersion: cluster.x-k8s.io/v1beta2\nkind: MachineList\nitems:\n"
 
-// Payloads of the examples: a proxy document with one image, in two versions
-// and for two containers, and one user document. Each hash is the one that the
-// payload has in the sample cluster.
+// The gzipped, base64-encoded ignition payloads of the examples: two versions each of a proxy document
+// for HAProxy and for the control plane operator (cpo), and one user document. Each hash is the
+// payload's hash in the sample cluster.
 const (
 	haproxyHash1    = "936c803f"
 	haproxyPayload1 = "H4sIAAAAAAAC/0zOu27CMBTG8Z2n8MYCJQ0Xqa46lErlIgFDLwmpOhw7J9gktiPbCdDI7141U9dP+n76l1LnlOyAC6nxxehCngYKPeTggZJOg0JK4mgMtXRoW7RjAbU111sYuBo5JR3vT5R0zhsLJ6SkK2SFjpKvrgYvKJmg55OyYWg1enQTBVoW6Lzrx390D9/dQFUjwo32qL37g01jOVIy7KMeGThczEY43V+yZLfYrP2ZxfPomFRNlm5/DnLJMJ4LlnwsNish+Hrb4rp0m1Xlj0leHeSz5upTQ7qPuC6bLBWCpUuXvc3PLI5aWL1euHqY4bu5bqf3eZFGT8MQvkMIg98AAAD//7mvloQuAQAA"
@@ -130,17 +130,17 @@ const (
 	userPayload     = "H4sIAAAAAAAC/8rOzEuxUvBNTM7IzEt1zs9Ly0znyk0tSUxJLEm0UqjOS8xNtVIoLU4t0k2s5QIEAAD//9/vVMItAAAA"
 )
 
-// payloadExample is the settled pool with a readable payload under a hash.
+// payloadExample returns an example of an idle pool whose token Secret has the given hash and payload.
 func payloadExample(hash, text string) model.Example {
 	return example("", sampleCluster+sampleSettled, "c3481e6f", hash,
-		userDataHead+"workers-c3481e6f", "  stringData: {config: "+text+"}\n"+userDataHead+"workers-"+hash)
+		userDataItemStart+"workers-c3481e6f", "  stringData: {config: "+text+"}\n"+userDataItemStart+"workers-"+hash)
 }
 
-// managementExample is a pool that runs one payload and would get another.
+// managementExample returns an example of a pool that runs one payload and would get another.
 func managementExample(generation, fromHash, from, toHash, to string) model.Example {
 	next := secretItem("token-workers-"+toHash, "2026-09-20T10:20:00Z") + "  stringData: {config: " + to + "}\n"
 	return example("--operator-generation "+generation+" --assume hash="+toHash, updatedCluster+sampleSettled+next, "c3481e6f", fromHash,
-		userDataHead+"workers-c3481e6f", "  stringData: {config: "+from+"}\n"+userDataHead+"workers-"+fromHash)
+		userDataItemStart+"workers-c3481e6f", "  stringData: {config: "+from+"}\n"+userDataItemStart+"workers-"+fromHash)
 }
 
 // updatedCluster is a HostedCluster ahead of its pool.

@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// lingeringTime is how long an expired token may stay before it is odd; the
-// ignition server deletes it when it next looks at the secret.
-const lingeringTime = 12 * time.Hour
+// expiredTokenGracePeriod is how long an expired token may remain before that is a warning. The
+// ignition server deletes it only when it next processes the Secret.
+const expiredTokenGracePeriod = 12 * time.Hour
 
 var expiredLingering = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	ID: "nodepool/expired-lingering", Severity: model.Info,
@@ -24,24 +24,24 @@ var expiredLingering = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T12:00:00Z")),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for _, s := range p.Secrets {
-		if !s.Expired(p.Timer().NowFor(s.Expires)) || effective(p, s) {
+		if !s.Expired(p.Timer().NowFor(s.Expires)) || isEffective(p, s) {
 			continue
 		}
-		out.Report(lingering(p, s))
+		out.Report(lingeringTokenFinding(p, s))
 	}
-	skipSecrets(p, out)
+	noteMissingSecrets(p, out)
 })}
 
-func lingering(p *nodepool.Pool, s *nodepool.Secret) model.Finding {
+func lingeringTokenFinding(p *nodepool.Pool, s *nodepool.Secret) model.Finding {
 	if s.Expires.IsZero() {
-		return about(p, s, expiryOf(s), "the token still exists, and its unreadable expiry counts as expired")
+		return secretFinding(p, s, expiryAnnotation(s), "the token still exists, and its unreadable expiry counts as expired")
 	}
 
-	over := p.Timer().Age(s.Expires, span)
-	f := about(p, s, expiryOf(s), fmt.Sprintf("the token expired %s ago and still exists; this is normal for up to one rotation period", over))
-	if p.Timer().Passed(s.Expires.Add(lingeringTime)) {
+	expiredFor := p.Timer().Age(s.Expires, formatDuration)
+	f := secretFinding(p, s, expiryAnnotation(s), fmt.Sprintf("the token expired %s ago and still exists; this is normal for up to one rotation period", expiredFor))
+	if p.Timer().Passed(s.Expires.Add(expiredTokenGracePeriod)) {
 		f.Severity = model.Warning
-		f.Message = fmt.Sprintf("the token expired %s ago and still exists: the ignition server does not delete expired tokens", over)
+		f.Message = fmt.Sprintf("the token expired %s ago and still exists: the ignition server does not delete expired tokens", expiredFor)
 	}
 	return f
 }

@@ -27,5 +27,5 @@ var expiryOnEffective = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	case len(blocking) > 0:
 		message = "the token of the effective payload is marked to expire, and condition " + blocking[0].Type + " prevents the operator from removing the annotation"
 	}
-	out.Report(resting(p, about(p, s, expiryOf(s), message)))
+	out.Report(markAssumed(p, secretFinding(p, s, expiryAnnotation(s), message)))
 }}

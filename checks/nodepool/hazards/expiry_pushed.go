@@ -21,36 +21,36 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T12:30:00Z")+
 		secretItem("token-workers-7419af7f", "2026-08-02T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T11:00:00Z")),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	pushed := pushedTokens(p)
-	if len(pushed) < 2 {
-		skipSecrets(p, out)
+	postponed := postponedTokens(p)
+	if len(postponed) < 2 {
+		noteMissingSecrets(p, out)
 		return
 	}
 
-	f := finding(p, pushed[0].Object, expiryOf(pushed[0]), fmt.Sprintf(
-		"%d old token secrets still expire two hours from now: every reconcile rewrites the annotation, so they are never deleted", len(pushed)))
-	for _, s := range pushed {
-		f.Related = append(f.Related, related(s.Object, expiryOf(s), s.Name, "expires at "+s.Expires.Format(time.RFC3339)))
+	f := newFinding(p, postponed[0].Object, expiryAnnotation(postponed[0]), fmt.Sprintf(
+		"%d old token secrets still expire two hours from now: every reconcile rewrites the annotation, so they are never deleted", len(postponed)))
+	for _, s := range postponed {
+		f.Related = append(f.Related, relatedAt(s.Object, expiryAnnotation(s), s.Name, "expires at "+s.Expires.Format(time.RFC3339)))
 	}
 	out.Report(f)
 })}
 
-// pushedTokens are old tokens whose mark looks as if it was written this very
-// minute. That one token is retired just now is normal.
-func pushedTokens(p *nodepool.Pool) []*nodepool.Secret {
+// postponedTokens returns the old tokens whose expiry annotation appears to have been written within
+// the last minute. One such token is normal: it may just have been retired.
+func postponedTokens(p *nodepool.Pool) []*nodepool.Secret {
 	var out []*nodepool.Secret
 	for _, s := range p.Secrets {
-		if !s.Marked || effective(p, s) {
+		if !s.Marked || isEffective(p, s) {
 			continue
 		}
 		if s.Expires.IsZero() || s.Created.IsZero() {
 			continue
 		}
 
-		now := p.Timer()
-		marked := s.Expires.Add(-retirementTime)
-		justMarked := now.Reached(marked.Add(-time.Minute)) && !now.Passed(marked.Add(time.Minute))
-		if justMarked && now.Passed(s.Created.Add(cacheLifetime)) {
+		timer := p.Timer()
+		markedAt := s.Expires.Add(-tokenExpiryDelay)
+		justMarked := timer.Reached(markedAt.Add(-time.Minute)) && !timer.Passed(markedAt.Add(time.Minute))
+		if justMarked && timer.Passed(s.Created.Add(tokenLifetime)) {
 			out = append(out, s)
 		}
 	}

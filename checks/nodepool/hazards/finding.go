@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// finding makes a finding about the pool that points at a value of one of its
-// objects. The field is given only where it is the NodePool's own.
-func finding(p *nodepool.Pool, o *model.Object, at model.Value, message string) model.Finding {
+// newFinding returns a finding about the pool, positioned at a value in one of its objects. It names
+// the field only if that object is the NodePool.
+func newFinding(p *nodepool.Pool, o *model.Object, at model.Value, message string) model.Finding {
 	f := model.Finding{Object: p.Object.Ref(), Message: message, Position: o.At(at)}
 	if o == p.Object {
 		f.Field = at.Path()
@@ -20,16 +20,14 @@ func finding(p *nodepool.Pool, o *model.Object, at model.Value, message string) 
 	return f
 }
 
-// about makes a finding about a secret of the pool.
-func about(p *nodepool.Pool, s *nodepool.Secret, at model.Value, message string) model.Finding {
-	f := finding(p, s.Object, at, message)
+func secretFinding(p *nodepool.Pool, s *nodepool.Secret, at model.Value, message string) model.Finding {
+	f := newFinding(p, s.Object, at, message)
 	f.Subject = s.Name
 	return f
 }
 
-// resting marks a finding that follows from the decision as assumed where the
-// decision rests on values that the user gave.
-func resting(p *nodepool.Pool, f model.Finding) model.Finding {
+// markAssumed marks a finding as assumed if the user gave values for the pool with --assume.
+func markAssumed(p *nodepool.Pool, f model.Finding) model.Finding {
 	var keys []string
 	for _, key := range nodepool.Keys() {
 		if _, ok := p.Params.Assumed(p.Namespace, p.Name, key); ok {
@@ -44,23 +42,21 @@ func resting(p *nodepool.Pool, f model.Finding) model.Finding {
 	return f
 }
 
-// related points at an object from a finding.
-func related(o *model.Object, at model.Value, subject, message string) model.Related {
+func relatedAt(o *model.Object, at model.Value, subject, message string) model.Related {
 	return model.Related{Subject: subject, Position: o.At(at), Message: message}
 }
 
-// expiryOf is the place of the mark on a token secret.
-func expiryOf(s *nodepool.Secret) model.Value {
+func expiryAnnotation(s *nodepool.Secret) model.Value {
 	return s.Object.Get("metadata", "annotations", nodepool.AnnotationExpiry)
 }
 
-// effective reports whether a secret is one of the effective payload.
-func effective(p *nodepool.Pool, s *nodepool.Secret) bool {
+// isEffective reports whether a Secret belongs to the payload that the operator maintains.
+func isEffective(p *nodepool.Pool, s *nodepool.Secret) bool {
 	return p.EffectiveHash != "" && s.Hash == p.EffectiveHash
 }
 
-// span writes a duration to the minute, without empty units.
-func span(d time.Duration) string {
+// formatDuration rounds to minutes and omits trailing zero units, as in "2h".
+func formatDuration(d time.Duration) string {
 	text := strings.TrimSuffix(d.Round(time.Minute).String(), "0s")
 	if strings.HasSuffix(text, "h0m") {
 		text = strings.TrimSuffix(text, "0m")

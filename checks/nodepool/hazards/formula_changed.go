@@ -31,9 +31,9 @@ var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	message := fmt.Sprintf("the operator's hash formula changed, and nobody edited %s: the rollout hash %s is the baseline %s with the endpoint %q appended",
 		edited, p.Hashes.RolloutWithoutVersion.Value, p.Hashes.RolloutBaseline.Value, endpoint)
-	f := finding(p, p.Object, p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline), message)
+	f := newFinding(p, p.Object, p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline), message)
 	f.Fix = &model.Fix{Description: "pause the pools that must not roll yet; elsewhere, install the new formula first and change the payload in a second upgrade"}
-	out.Report(resting(p, f))
+	out.Report(markAssumed(p, f))
 })}
 
 func formulaExample(baseline, wanted string) model.Example {

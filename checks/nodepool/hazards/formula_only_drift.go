@@ -23,7 +23,7 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	v := p.Versions
 	driftsToUnknownHash := p.State == nodepool.ManagementDrift && !h.Current.Known
 	if driftsToUnknownHash && p.Params.Payloads {
-		out.Skip(lackHash(p))
+		out.Skip(missingHash(p))
 		return
 	}
 
@@ -33,7 +33,7 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 	if p.HostedCluster == nil {
-		out.Skip(lackCluster(p))
+		out.Skip(missingCluster(p))
 		return
 	}
 
@@ -48,7 +48,7 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 	if fit, ok := payload.FormulaOnly(older, newer, p.Formulas(v.Requested.Value)); ok {
-		out.Report(resting(p, finding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
+		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
 			"hashes %s and %s are consistent with the same machine configuration; only the formula differs (%s)",
 			h.Deployed.Value, h.Current.Value, formulaNote(fit)))))
 	}

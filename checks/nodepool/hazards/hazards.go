@@ -1,5 +1,5 @@
-// Package hazards warns about explained NodePools: each rule looks at one pool
-// and what follows from its evidence, and changes nothing.
+// Package hazards has the rules for HyperShift NodePools that package nodepool has explained. Each rule
+// reads one pool and changes nothing. Package nodepool defines the terms.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package hazards
@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// hazards lists the rules over explained pools in the order of the interface.
+// hazards are the rules, in the order in which they are listed to users.
 var hazards = []model.Rule[*nodepool.Pool]{
 	inconsistentInputs, undetermined, workloadMissing,
 	secretNamePattern, userDataMissing, tokenMissing,
@@ -29,7 +29,8 @@ var hazards = []model.Rule[*nodepool.Pool]{
 	ignitionNotReached, machinesStuck,
 }
 
-// unlessEnded makes a rule body silent about pools that have no rollout state.
+// unlessEnded wraps a check so that it skips pools that are being deleted or whose operator is
+// unsupported.
 func unlessEnded(check func(p *nodepool.Pool, out *model.Sink)) func(*nodepool.Pool, *model.Sink) {
 	return func(p *nodepool.Pool, out *model.Sink) {
 		if !p.Ended() {

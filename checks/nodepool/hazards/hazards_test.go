@@ -106,7 +106,7 @@ var (
 )
 
 func addCondition(typ, status, reason, message string) []string {
-	return []string{"  conditions:\n", "  conditions:\n" + condition(typ, status, reason, message)}
+	return []string{"  conditions:\n", "  conditions:\n" + conditionItem(typ, status, reason, message)}
 }
 
 func TestSettledPoolHasNoFindings(t *testing.T) {

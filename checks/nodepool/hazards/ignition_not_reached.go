@@ -17,7 +17,7 @@ var ignitionNotReached = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for _, problem := range p.Health().Ruled(health.FetchIgnition) {
-		out.Report(finding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+p.Timer().Age(problem.Since, span)+
+		out.Report(newFinding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+p.Timer().Age(problem.Since, formatDuration)+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))
 	}
 })}

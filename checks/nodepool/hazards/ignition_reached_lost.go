@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// annotationRestored is on HostedClusters that came out of a backup.
+// annotationRestored marks a HostedCluster that was restored from a backup.
 const annotationRestored = "hypershift.openshift.io/restored-from-backup"
 
 var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -17,9 +17,9 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "HyperShift, OCPBUGS-77621",
 	Fails: example("", sampleCluster+samplePool, "  name: demo\n", "  name: demo\n  annotations: {hypershift.openshift.io/restored-from-backup: \"true\"}\n",
 		"  version: 4.18.5\n", "  version: 4.18.5\n  replicas: 2\n", "  conditions:\n", "  conditions:\n"+
-			condition("ReachedIgnitionEndpoint", "False", "ignitionNotReached", "")+condition("AllNodesHealthy", "True", "AsExpected", "")),
+			conditionItem("ReachedIgnitionEndpoint", "False", "ignitionNotReached", "")+conditionItem("AllNodesHealthy", "True", "AsExpected", "")),
 	Passes: example("", sampleCluster+samplePool, "  conditions:\n", "  conditions:\n"+
-		condition("ReachedIgnitionEndpoint", "True", "AsExpected", "")),
+		conditionItem("ReachedIgnitionEndpoint", "True", "AsExpected", "")),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	c, _ := p.Conditions.Get(nodepool.ReachedIgnition)
 	notReached := c.False() && c.Reason == "ignitionNotReached"
@@ -35,15 +35,15 @@ var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		_, restored = p.HostedCluster.Annotation(annotationRestored)
 	}
 
-	d := p.Evidence.Hashes.Deployed
-	runsEffective := d.Set() && d.Value == p.EffectiveHash
+	deployed := p.Evidence.Hashes.Deployed
+	runsEffective := deployed.Set() && deployed.Value == p.EffectiveHash
 	finished := p.Outdated == nodepool.No && p.Rollout.Complete == nodepool.Yes
 	switch {
 	case restored:
-		out.Report(finding(p, p.Object, c.Value, "nodes are ready, but ReachedIgnitionEndpoint is False after the cluster was restored from a backup: no MachineHealthCheck exists, auto-repair is off"))
+		out.Report(newFinding(p, p.Object, c.Value, "nodes are ready, but ReachedIgnitionEndpoint is False after the cluster was restored from a backup: no MachineHealthCheck exists, auto-repair is off"))
 	case p.HostedCluster == nil:
-		out.Skip(lackCluster(p))
+		out.Skip(missingCluster(p))
 	case runsEffective && finished:
-		out.Report(finding(p, p.Object, c.Value, "nodes of a finished rollout are ready, but ReachedIgnitionEndpoint is False: no MachineHealthCheck exists, auto-repair is off"))
+		out.Report(newFinding(p, p.Object, c.Value, "nodes of a finished rollout are ready, but ReachedIgnitionEndpoint is False: no MachineHealthCheck exists, auto-repair is off"))
 	}
 }}

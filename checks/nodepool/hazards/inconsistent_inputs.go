@@ -19,7 +19,7 @@ var inconsistentInputs = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if len(p.Contradictions) > 0 {
-		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"),
+		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"),
 			"the observed values contradict each other, so the input is a stale snapshot or an operator of another design wrote part of it: "+
 				strings.Join(p.Contradictions, "; ")))
 	}

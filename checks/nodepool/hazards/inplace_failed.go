@@ -27,6 +27,6 @@ var inPlaceFailure = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 	if p.Workload == nil && !p.Has.Workload {
-		out.Skip(lackWorkload(p))
+		out.Skip(missingWorkload(p))
 	}
 })}

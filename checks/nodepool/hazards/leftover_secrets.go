@@ -16,7 +16,7 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"{type: Azure}", "{type: KubeVirt}"),
 	Passes: example("", sampleSettled+secretItem("user-data-workers-334d04d7", "2026-08-01T09:00:00Z")),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	var list []model.Related
+	var leftovers []model.Related
 	var first *nodepool.Secret
 	for _, v := range p.Verdicts {
 		s, ok := p.SecretNamed(v.Name)
@@ -26,14 +26,14 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		if first == nil {
 			first = s
 		}
-		list = append(list, related(s.Object, s.Object.Get("metadata", "name"), s.Name, "nothing references it"))
+		leftovers = append(leftovers, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "nothing references it"))
 	}
 
 	if first != nil {
-		f := finding(p, first.Object, first.Object.Get("metadata", "name"), plural.Count(len(list), "secret")+
+		f := newFinding(p, first.Object, first.Object.Get("metadata", "name"), plural.Count(len(leftovers), "secret")+
 			" of old payloads left over; on platform "+p.ClusterPlatform+" the operator keeps such secrets forever")
-		f.Related = list
+		f.Related = leftovers
 		out.Report(f)
 	}
-	skipSecrets(p, out)
+	noteMissingSecrets(p, out)
 })}

@@ -15,17 +15,17 @@ var machinesStuck = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"  status: {conditions: [{type: InfrastructureReady, status: \"False\", message: quota exceeded}]}\n")),
 	Passes: example("", sampleSettled),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	var list []model.Related
+	var blockers []model.Related
 	for _, b := range p.Health().Blockers {
 		if !b.IsDrain() {
-			list = append(list, related(b.Object, b.At, b.Subject(), nodepool.Describe(b)))
+			blockers = append(blockers, relatedAt(b.Object, b.At, b.Subject(), nodepool.Describe(b)))
 		}
 	}
 
-	if len(list) > 0 {
+	if len(blockers) > 0 {
 		out.Report(model.Finding{
-			Object: p.Object.Ref(), Position: list[0].Position, Message: list[0].Subject + " " + list[0].Message,
-			Related: append(list[1:], p.Health().Symptoms()...),
+			Object: p.Object.Ref(), Position: blockers[0].Position, Message: blockers[0].Subject + " " + blockers[0].Message,
+			Related: append(blockers[1:], p.Health().Symptoms()...),
 		})
 	}
 })}

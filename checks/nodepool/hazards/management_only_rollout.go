@@ -27,16 +27,16 @@ var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return // the new release brings its own proxy image
 	}
 	if p.Payload.From == "" {
-		skipPayloads(p, out)
+		noteMissingPayloads(p, out)
 		return
 	}
 	if managementOnly(p) {
-		out.Report(resting(p, finding(p, p.Object, model.Value{}, "the nodes roll for a management-side change alone ("+
+		out.Report(markAssumed(p, newFinding(p, p.Object, model.Value{}, "the nodes roll for a management-side change alone ("+
 			strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")+"); an operator with a rollout hash would defer it")))
 	}
 }}
 
-// managementOnly reports whether all that differs comes with the operator.
+// managementOnly reports whether the payloads differ only in content that the operator adds.
 func managementOnly(p *nodepool.Pool) bool {
 	return len(p.Payload.Difference) > 0 &&
 		!slices.ContainsFunc(p.Payload.Difference, func(c payload.Change) bool { return c.Class != payload.Management })

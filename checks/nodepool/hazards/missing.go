@@ -5,30 +5,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Evidence that rules may lack. Every rule says the same about the same
-// evidence, so that a report lists each once with all its rules.
+// This file has the not-evaluated notes for inputs that rules may lack. All rules use the same
+// text for the same input, so that a report lists it once.
 
-func lackSecrets(p *nodepool.Pool) model.NotEvaluated {
+func missingSecrets(p *nodepool.Pool) model.NotEvaluated {
 	if len(p.Secrets) > 0 {
-		return lack(p, "secrets", "the given Secrets are used, but only a SecretList proves that namespace "+p.ControlPlaneNamespace+" has no others",
+		return missingInputNote(p, "secrets", "the given Secrets are used, but only a SecretList proves that namespace "+p.ControlPlaneNamespace+" has no others",
 			"to find missing and leftover ones too, save them as one: "+p.ListSecrets())
 	}
-	return lack(p, "secrets", "the input has no complete list of the token and user-data secrets in namespace "+p.ControlPlaneNamespace,
+	return missingInputNote(p, "secrets", "the input has no complete list of the token and user-data secrets in namespace "+p.ControlPlaneNamespace,
 		"add their metadata: "+p.ListSecrets())
 }
 
-func lackPayloads(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "payloads", "no readable payload: the input lacks the data of the pool's token and user-data secrets, or the objects to compare it with",
+func missingPayloads(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "payloads", "no readable payload: the input lacks the data of the pool's token and user-data secrets, or the objects to compare it with",
 		"include the secrets with their data, or run against the cluster with --payloads and permission to read them")
 }
 
-func lackWorkload(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "workload", p.WorkloadName()+" is not in the input, or does not report its progress",
+func missingWorkload(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "workload", p.WorkloadName()+" is not in the input, or does not report its progress",
 		"add it: kubectl get machinedeployments,machinesets -n "+p.ControlPlaneNamespace+" -o yaml")
 }
 
-// lackMachines asks the API itself, because the List of kubectl get does not tell whether it has all objects.
-func lackMachines(p *nodepool.Pool) model.NotEvaluated {
+// missingMachines suggests a raw API request, because the List of kubectl get does not show whether it
+// is complete.
+func missingMachines(p *nodepool.Pool) model.NotEvaluated {
 	version := "v1beta1"
 	if p.Workload != nil {
 		version = p.Workload.Object.Version()
@@ -36,38 +37,38 @@ func lackMachines(p *nodepool.Pool) model.NotEvaluated {
 	command := "kubectl get --raw /apis/cluster.x-k8s.io/" + version + "/namespaces/" + p.ControlPlaneNamespace + "/machines"
 
 	if len(p.Machines) > 0 {
-		return lack(p, "machines", "the given Machines are used, but only a MachineList proves that there are no others", "save them as one: "+command)
+		return missingInputNote(p, "machines", "the given Machines are used, but only a MachineList proves that there are no others", "save them as one: "+command)
 	}
-	return lack(p, "machines", "the input has no complete list of the pool's Machines", "add the list: "+command)
+	return missingInputNote(p, "machines", "the input has no complete list of the pool's Machines", "add the list: "+command)
 }
 
-func lackConditions(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "conditions", "the pool's conditions are absent or were not written for its current generation",
+func missingConditions(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "conditions", "the pool's conditions are absent or were not written for its current generation",
 		"include the NodePool with its status, read after the operator has reconciled it")
 }
 
-func lackHash(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "current-hash", "it is unknown which payload the operator maintains",
+func missingHash(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "current-hash", "it is unknown which payload the operator maintains",
 		"include the NodePool with current conditions, "+p.WorkloadName()+" and all Secrets of namespace "+p.ControlPlaneNamespace)
 }
 
-func lackVersion(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "release-version", "the release image "+p.ReleaseImage()+" does not show its version",
+func missingVersion(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "release-version", "the release image "+p.ReleaseImage()+" does not show its version",
 		"pass it with --assume version=...")
 }
 
-func lackCluster(p *nodepool.Pool) model.NotEvaluated {
-	return lack(p, "hosted-cluster", "HostedCluster "+p.Namespace+"/"+p.ClusterName+" is not in the input",
+func missingCluster(p *nodepool.Pool) model.NotEvaluated {
+	return missingInputNote(p, "hosted-cluster", "HostedCluster "+p.Namespace+"/"+p.ClusterName+" is not in the input",
 		"add it: kubectl get hostedcluster -n "+p.Namespace+" "+p.ClusterName+" -o yaml")
 }
 
-func lack(p *nodepool.Pool, id, because, how string) model.NotEvaluated {
+func missingInputNote(p *nodepool.Pool, id, because, how string) model.NotEvaluated {
 	return model.NotEvaluated{ID: id, Object: p.Object.Ref(), Because: because, How: how}
 }
 
-// skipSecrets says so where the input does not prove which secrets there are.
-func skipSecrets(p *nodepool.Pool, out *model.Sink) {
+// noteMissingSecrets adds a note unless the input has all Secrets of the namespace.
+func noteMissingSecrets(p *nodepool.Pool, out *model.Sink) {
 	if !p.Has.Secrets {
-		out.Skip(lackSecrets(p))
+		out.Skip(missingSecrets(p))
 	}
 }

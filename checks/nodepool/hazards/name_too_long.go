@@ -18,7 +18,7 @@ var nameTooLong = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if n := len(p.Name); n > labelLimit {
-		out.Report(finding(p, p.Object, p.Object.Get("metadata", "name"), fmt.Sprintf(
+		out.Report(newFinding(p, p.Object, p.Object.Get("metadata", "name"), fmt.Sprintf(
 			"the name has %d characters, but label values on nodes and machines allow at most %d", n, labelLimit)))
 	}
 }}

@@ -18,23 +18,23 @@ var orphanSecret = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for i, v := range p.Verdicts {
 		s, ok := p.SecretNamed(v.Name)
-		if !ok || !orphan(p, v, s) {
+		if !ok || !isOrphan(p, v, s) {
 			continue
 		}
-		f := about(p, s, s.Object.Get("metadata", "name"), v.Name+" belongs to no payload in use: "+strings.Join(v.Because, "; "))
+		f := secretFinding(p, s, s.Object.Get("metadata", "name"), v.Name+" belongs to no payload in use: "+strings.Join(v.Because, "; "))
 		f.Order = i
-		out.Report(resting(p, f))
+		out.Report(markAssumed(p, f))
 	}
-	skipSecrets(p, out)
+	noteMissingSecrets(p, out)
 })}
 
-// orphan tells what the janitor does from what a pass does to the secrets of
-// the completed payload, and from tokens that are retired already.
-func orphan(p *nodepool.Pool, v nodepool.Verdict, s *nodepool.Secret) bool {
+// isOrphan reports whether secret cleanup will remove a Secret. It excludes tokens that already expire,
+// and the Secrets of the completed payload, which the reconcile itself retires.
+func isOrphan(p *nodepool.Pool, v nodepool.Verdict, s *nodepool.Secret) bool {
 	completed := p.Evidence.Hashes.Completed
 	ofCompleted := completed.Set() && s.Hash == completed.Value
-	byPass := ofCompleted && p.Outdated != nodepool.No
-	if s.Marked || byPass {
+	retiredByReconcile := ofCompleted && p.Outdated != nodepool.No
+	if s.Marked || retiredByReconcile {
 		return false
 	}
 	return v.Fate == nodepool.Expiring || v.Fate == nodepool.Deleted

@@ -20,7 +20,7 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	at := p.Object.Get("spec", "pausedUntil")
 	if losesSecrets(p) {
-		f := resting(p, finding(p, p.Object, at, "the pool is paused with a change pending, and this operator still removes the secrets of the deployed payload"))
+		f := markAssumed(p, newFinding(p, p.Object, at, "the pool is paused with a change pending, and this operator still removes the secrets of the deployed payload"))
 		f.Severity = model.Error
 		out.Report(f)
 		return
@@ -30,11 +30,11 @@ var paused = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if p.Outdated == nodepool.Yes {
 		message = "the pool is paused with a change pending: nothing rolls and no secret is maintained until the pause ends"
 	}
-	out.Report(finding(p, p.Object, at, message))
+	out.Report(newFinding(p, p.Object, at, message))
 }}
 
-// losesSecrets reports whether the janitor may remove the secrets of the
-// deployed payload: generation A accepts the current hash only.
+// losesSecrets reports whether secret cleanup may remove the Secrets of the deployed payload. Operator
+// generation A keeps only those of the current hash.
 func losesSecrets(p *nodepool.Pool) bool {
 	if p.Operator.Value != nodepool.GenerationA || p.State != nodepool.WillRoll {
 		return false

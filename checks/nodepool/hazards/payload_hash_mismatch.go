@@ -15,23 +15,23 @@ var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  payloadExample("c3481e6f", userPayload),
 	Passes: payloadExample(userHash, userPayload),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	read := false
+	anyReadable := false
 	for _, x := range p.Payload.Examined {
 		if x.State != payload.Readable || !p.InUse(x.Secret) {
 			continue
 		}
 
-		read = true
+		anyReadable = true
 		switch {
 		case x.ClusterMissing && p.Params.Payloads:
-			out.Skip(lackCluster(p))
+			out.Skip(missingCluster(p))
 		case x.Verified == nodepool.No:
-			out.Report(about(p, x.Secret, x.Secret.Object.Get("metadata", "name"),
+			out.Report(secretFinding(p, x.Secret, x.Secret.Object.Get("metadata", "name"),
 				x.Why+": another operator build, or the names or the cluster configuration have changed since"))
 		}
 	}
 
-	if !read {
-		skipPayloads(p, out)
+	if !anyReadable {
+		noteMissingPayloads(p, out)
 	}
 })}

@@ -13,9 +13,9 @@ var payloadNotGenerated = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fix:    fix.PayloadNotGenerated,
 	Source: "HyperShift condition ValidGeneratedPayload; reason and message of the token secret",
 	Fails: example("", samplePool+sampleWorkload, "  conditions:\n", "  conditions:\n"+
-		condition("ValidGeneratedPayload", "False", "InvalidConfig", "kernelArguments: not valid")),
+		conditionItem("ValidGeneratedPayload", "False", "InvalidConfig", "kernelArguments: not valid")),
 	Passes: example("", samplePool+sampleWorkload, "  conditions:\n", "  conditions:\n"+
-		condition("ValidGeneratedPayload", "True", "AsExpected", "")),
+		conditionItem("ValidGeneratedPayload", "True", "AsExpected", "")),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	reportFaults(p, out, "nodepool/payload-not-generated", lackConditions)
+	reportFaults(p, out, "nodepool/payload-not-generated", missingConditions)
 }}

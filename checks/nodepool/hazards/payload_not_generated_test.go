@@ -7,7 +7,7 @@ import (
 
 func TestPayloadNotGenerated(t *testing.T) {
 	token := func(reason string) string {
-		return strings.Replace(sampleSettled, userDataHead, "  stringData: {reason: "+reason+", message: why}\n"+userDataHead, 1)
+		return strings.Replace(sampleSettled, userDataItemStart, "  stringData: {reason: "+reason+", message: why}\n"+userDataItemStart, 1)
 	}
 	want := []string{"error token-workers-c3481e6f"}
 	testRule(t, payloadNotGenerated, []hazardCase{

@@ -26,15 +26,15 @@ var payloadOnReplace = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 			continue
 		}
 		if len(f.Related) == 0 {
-			f = finding(p, s.Object, v, "")
+			f = newFinding(p, s.Object, v, "")
 		}
-		f.Related = append(f.Related, related(s.Object, v, s.Name, "holds the payload key"))
+		f.Related = append(f.Related, relatedAt(s.Object, v, s.Name, "holds the payload key"))
 	}
 
 	if n := len(f.Related); n > 0 {
 		f.Message = plural.Count(n, "token secret") + " of this Replace pool with the whole payload (key payload), which only in-place upgrades need"
 		out.Report(f)
 	} else if !p.Has.Secrets {
-		out.Skip(lackSecrets(p))
+		out.Skip(missingSecrets(p))
 	}
 }}

@@ -156,7 +156,7 @@ func TestRolloutHashIsComputedOnceCalibrated(t *testing.T) {
 	require.NoError(t, err)
 	formula := payload.RolloutFormulas()[1]
 	baseline := formula.HashWithoutVersion(payload.Sum(doc), in).String()
-	settled := strings.NewReplacer("38c2a3cd", baseline, userDataHead, "  stringData: {config: "+packed(t, doc)+"}\n"+userDataHead).
+	settled := strings.NewReplacer("38c2a3cd", baseline, userDataItemStart, "  stringData: {config: "+packed(t, doc)+"}\n"+userDataItemStart).
 		Replace(sampleCluster + sampleSettled)
 
 	p := hazardCase{manifest: settled}.pool(t)

@@ -15,8 +15,8 @@ var pullSecretContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  contentExample(pullSecretHead + "stringData: {.dockerconfigjson: '{\"auths\":{\"new.example.com\":{}}}'}\n"),
 	Passes: contentExample(pullSecretHead + "stringData: {.dockerconfigjson: '{\"auths\":{\"example.com\":{}}}'}\n"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	checkContent(p, out, content{
-		key: "pull-secret-hash", what: "pull secret", name: payload.Cluster.PullSecret,
+	checkContent(p, out, hashedContent{
+		key: "pull-secret-hash", description: "pull secret", nameIn: payload.Cluster.PullSecret,
 		hash: func(name string) (string, *model.Object, bool) {
 			o, ok := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
 			if !ok {

@@ -9,10 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Times of the ignition server's token rotation.
+// The ignition server accepts a token for tokenLifetime. The operator sets an old token to expire after
+// tokenExpiryDelay.
 const (
-	cacheLifetime  = 11 * time.Hour
-	retirementTime = 2 * time.Hour
+	tokenLifetime    = 11 * time.Hour
+	tokenExpiryDelay = 2 * time.Hour
 )
 
 var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
@@ -25,30 +26,30 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-8d3fc104", "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	d := p.Evidence.Hashes.Deployed
-	noOtherPayload := d.Absent() || d.Is(p.EffectiveHash)
+	deployed := p.Evidence.Hashes.Deployed
+	noOtherPayload := deployed.Absent() || deployed.Is(p.EffectiveHash)
 	if p.Ended() || noOtherPayload {
 		return
 	}
-	if !d.Known {
-		out.Skip(lackWorkload(p))
+	if !deployed.Known {
+		out.Skip(missingWorkload(p))
 		return
 	}
 
-	switch bootsDeployed(p) {
+	switch stillBootsDeployedPayload(p) {
 	case nodepool.Unknown:
-		out.Skip(lackHash(p))
+		out.Skip(missingHash(p))
 	case nodepool.Yes:
 		w := p.Workload
-		out.Report(resting(p, finding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"), fmt.Sprintf(
+		out.Report(markAssumed(p, newFinding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"), fmt.Sprintf(
 			"machines boot with payload %s while the operator refreshes %s: boots fail 5.5 to 11 hours after the last token rotation",
-			d.Value, effectiveName(p)))))
+			deployed.Value, effectiveName(p)))))
 	}
 }}
 
-// bootsDeployed tells whether machines may still be made with a deployed
-// payload that is not the effective one.
-func bootsDeployed(p *nodepool.Pool) nodepool.Answer {
+// stillBootsDeployedPayload returns whether machines may still be created with the workload's payload,
+// although the operator maintains another one.
+func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
 	h := p.Evidence.Hashes
 	completedAnother := h.Completed.Known && h.Completed.Value != h.Deployed.Value
 	stateUnknown := p.State == nodepool.Undetermined || p.State == ""

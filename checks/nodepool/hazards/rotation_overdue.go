@@ -20,28 +20,28 @@ var rotationOverdue = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if !ok || s.Rotated.IsZero() {
 		return
 	}
-	if p.Timer().Passed(s.Rotated.Add(cacheLifetime)) {
-		out.Report(resting(p, about(p, s, s.Object.Get("metadata", "annotations", nodepool.AnnotationRotated), fmt.Sprintf(
-			"the token was last rotated %s ago, more than 11 hours: its controller is not reconciling", p.Timer().Age(s.Rotated, span)))))
+	if p.Timer().Passed(s.Rotated.Add(tokenLifetime)) {
+		out.Report(markAssumed(p, secretFinding(p, s, s.Object.Get("metadata", "annotations", nodepool.AnnotationRotated), fmt.Sprintf(
+			"the token was last rotated %s ago, more than 11 hours: its controller is not reconciling", p.Timer().Age(s.Rotated, formatDuration)))))
 	}
 }}
 
-// effectiveToken finds the token secret of E; where evidence is missing it says
-// so.
+// effectiveToken returns the token Secret of the payload that the operator maintains. It adds a note if
+// the input is insufficient to find it.
 func effectiveToken(p *nodepool.Pool, out *model.Sink) (*nodepool.Secret, bool) {
 	if p.Ended() {
 		return nil, false
 	}
 	if p.EffectiveHash == "" {
 		if p.State == nodepool.Undetermined {
-			out.Skip(lackHash(p))
+			out.Skip(missingHash(p))
 		}
 		return nil, false
 	}
 
 	s, ok := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if !ok && !p.Has.Secrets {
-		out.Skip(lackSecrets(p))
+		out.Skip(missingSecrets(p))
 	}
 	return s, ok
 }

@@ -20,7 +20,7 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	if w == nil {
 		notInInput := p.Automated && !p.Has.Workload
 		if notInInput && !p.Ended() {
-			out.Skip(lackWorkload(p))
+			out.Skip(missingWorkload(p))
 		}
 		return
 	}
@@ -35,7 +35,7 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		reads = fmt.Sprintf("%q as the deployed hash", w.Hash)
 	}
 
-	f := finding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"),
+	f := newFinding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"),
 		fmt.Sprintf("the bootstrap secret %q is not user-data-%s-<8 hexadecimal digits>; the operator reads %s from it", w.Reference, p.Name, reads))
 	f.Subject = p.WorkloadName()
 	out.Report(f)

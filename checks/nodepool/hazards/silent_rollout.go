@@ -24,17 +24,16 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	versionIsFresh := hasVersion && p.Fresh(version)
 	switch {
 	case !configIsFresh || !versionIsFresh:
-		out.Skip(lackConditions(p))
+		out.Skip(missingConditions(p))
 	case !config.False() || !version.False():
 	case p.Rollout.Active == nodepool.Unknown:
-		out.Skip(lackWorkload(p))
+		out.Skip(missingWorkload(p))
 	case p.Rollout.Active == nodepool.Yes:
-		out.Report(finding(p, p.Object, config.Value, "nodes are being replaced or updated although UpdatingConfig and UpdatingVersion are False: "+silentReason(p)))
+		out.Report(newFinding(p, p.Object, config.Value, "nodes are being replaced or updated although UpdatingConfig and UpdatingVersion are False: "+likelySilentRolloutReason(p)))
 	}
 }}
 
-// silentReason picks the likely one of the five reasons.
-func silentReason(p *nodepool.Pool) string {
+func likelySilentRolloutReason(p *nodepool.Pool) string {
 	h := p.Evidence.Hashes
 	if _, failed := p.InPlaceFailure(); failed {
 		return "an in-place upgrade failed"

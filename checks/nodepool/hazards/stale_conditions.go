@@ -20,20 +20,20 @@ var staleConditions = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool, "UpdatingConfig, status: \"False\", observedGeneration: 4", "UpdatingConfig, status: \"False\", observedGeneration: 3"),
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	list := p.Conditions.Blocking()
+	blocking := p.Conditions.Blocking()
 	switch old, at := oldConditions(p); {
 	case len(old) > 0:
-		out.Report(finding(p, p.Object, at, "these conditions were written for an older generation of the pool: "+strings.Join(old, ", ")+
+		out.Report(newFinding(p, p.Object, at, "these conditions were written for an older generation of the pool: "+strings.Join(old, ", ")+
 			"; the result relies only on the spec and the recorded hashes"))
 	case p.Pass.InputEdited != "":
-		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"), p.Pass.InputEdited+"; the operator's desired payload is unknown"))
-	case len(list) > 0:
-		out.Report(finding(p, p.Object, list[0].Value, "condition "+list[0].Type+" stops the operator's reconcile, so later conditions are stale"))
+		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"), p.Pass.InputEdited+"; the operator's desired payload is unknown"))
+	case len(blocking) > 0:
+		out.Report(newFinding(p, p.Object, blocking[0].Value, "condition "+blocking[0].Type+" stops the operator's reconcile, so later conditions are stale"))
 	}
 })}
 
-// oldConditions lists the conditions of older generations, and the first one's
-// place.
+// oldConditions returns the types of the conditions that were written for an older generation, and the
+// position of the first.
 func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 	for _, c := range p.Conditions {
 		old := c.ObservedGeneration != 0 && !p.Fresh(c)

@@ -5,11 +5,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-const templateTrue = `  - {type: UpdatingPlatformMachineTemplate, status: "True", reason: AsExpected, message: "Target template: workers-9c8f11aa", observedGeneration: 4}
+const updatingTemplateCondition = `  - {type: UpdatingPlatformMachineTemplate, status: "True", reason: AsExpected, message: "Target template: workers-9c8f11aa", observedGeneration: 4}
 `
 
-// templateChange tells whether the machine template is being changed: the
-// condition says so, or the workload names another one than the completed one.
+// templateChange returns whether the machine template is being changed, and the value that shows it:
+// the pool's condition, or its annotation if the workload names another template.
 func templateChange(p *nodepool.Pool) (model.Value, nodepool.Answer) {
 	if c, ok := p.Current(nodepool.UpdatingTemplate); ok {
 		return c.Value, nodepool.AnswerOf(c.True())
@@ -35,9 +35,9 @@ func templateChange(p *nodepool.Pool) (model.Value, nodepool.Answer) {
 	return model.Value{}, nodepool.No
 }
 
-func lackTemplate(p *nodepool.Pool) model.NotEvaluated {
+func missingTemplateStatus(p *nodepool.Pool) model.NotEvaluated {
 	if !p.Paused() {
-		return lackConditions(p)
+		return missingConditions(p)
 	}
-	return lack(p, "conditions", "while the pool is paused, no condition shows whether the machine template changed", "read the NodePool again after the pause")
+	return missingInputNote(p, "conditions", "while the pool is paused, no condition shows whether the machine template changed", "read the NodePool again after the pause")
 }

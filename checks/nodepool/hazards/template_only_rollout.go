@@ -11,7 +11,7 @@ var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why:    "Nodes roll because of the platform part of the pool (instance type, disks). Payload, secrets and version stay, so UpdatingConfig and UpdatingVersion remain False.",
 	Fix:    "Nothing.",
 	Source: "HyperShift condition UpdatingPlatformMachineTemplate",
-	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
+	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", updatingTemplateCondition+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || !p.Automated {
@@ -26,8 +26,8 @@ var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	at, answer := templateChange(p)
 	switch answer {
 	case nodepool.Yes:
-		out.Report(resting(p, finding(p, p.Object, at, "only the machine template differs: nodes roll, no secret changes")))
+		out.Report(markAssumed(p, newFinding(p, p.Object, at, "only the machine template differs: nodes roll, no secret changes")))
 	case nodepool.Unknown:
-		out.Skip(lackTemplate(p))
+		out.Skip(missingTemplateStatus(p))
 	}
 }}

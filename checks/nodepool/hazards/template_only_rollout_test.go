@@ -6,7 +6,7 @@ import (
 )
 
 func TestTemplateOnlyRollout(t *testing.T) {
-	changing := []string{"  - {type: UpdatingVersion", templateTrue + "  - {type: UpdatingVersion"}
+	changing := []string{"  - {type: UpdatingVersion", updatingTemplateCondition + "  - {type: UpdatingVersion"}
 	testRule(t, templateOnlyRollout, []hazardCase{
 		{name: "settled", manifest: samplePool + sampleWorkload, edits: changing, want: []string{"info"}},
 		{name: "nothing changes", manifest: samplePool + sampleWorkload},

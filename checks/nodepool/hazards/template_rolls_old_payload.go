@@ -12,7 +12,7 @@ var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fix:    "If the new management content is desired as well, make a configuration or version change together with the template change.",
 	Source: "NodePool Rollout State Machine, CAPI Propagation; ManagementDrift",
 	Fails: example("", samplePool+sampleWorkload, "ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift",
-		"  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
+		"  - {type: UpdatingVersion", updatingTemplateCondition+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload, "ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || p.State != nodepool.ManagementDrift {
@@ -22,8 +22,8 @@ var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	at, answer := templateChange(p)
 	switch answer {
 	case nodepool.Yes:
-		out.Report(resting(p, finding(p, p.Object, at, "a machine template change rolls the nodes during management drift: the new ones still boot with the old payload "+p.EffectiveHash)))
+		out.Report(markAssumed(p, newFinding(p, p.Object, at, "a machine template change rolls the nodes during management drift: the new ones still boot with the old payload "+p.EffectiveHash)))
 	case nodepool.Unknown:
-		out.Skip(lackTemplate(p))
+		out.Skip(missingTemplateStatus(p))
 	}
 }}

@@ -6,7 +6,7 @@ import (
 )
 
 func TestTemplateRollsOldPayload(t *testing.T) {
-	changing := []string{"  - {type: UpdatingVersion", templateTrue + "  - {type: UpdatingVersion"}
+	changing := []string{"  - {type: UpdatingVersion", updatingTemplateCondition + "  - {type: UpdatingVersion"}
 	recorded := []string{"nodePoolCurrentConfigVersion: c3481e6f", "nodePoolCurrentConfigVersion: c3481e6f\n    hypershift.openshift.io/nodePoolPlatformMachineTemplate: workers-00000000"}
 	testRule(t, templateRollsOldPayload, []hazardCase{
 		{name: "drift alone", manifest: samplePool + sampleWorkload, edits: drift},

@@ -15,8 +15,8 @@ var trustBundleContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  contentExample(trustBundleHead + "data: {ca-bundle.crt: edited}\n"),
 	Passes: contentExample(trustBundleHead + "data: {ca-bundle.crt: test-ca-bundle}\n"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	checkContent(p, out, content{
-		key: "additional-trust-bundle-hash", what: "trust bundle", name: payload.Cluster.TrustBundle, counts: nodepool.ContentCounts,
+	checkContent(p, out, hashedContent{
+		key: "additional-trust-bundle-hash", description: "trust bundle", nameIn: payload.Cluster.TrustBundle, affectsPoolHash: nodepool.ContentCounts,
 		hash: func(name string) (string, *model.Object, bool) {
 			o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, name)
 			if !ok {

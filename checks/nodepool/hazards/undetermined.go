@@ -20,7 +20,7 @@ var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.State == nodepool.Undetermined {
-		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p)))
+		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p)))
 	}
 }}
 

@@ -18,6 +18,6 @@ metadata: {name: workers, namespace: clusters-demo}
 	Passes: example("", samplePool),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.State == nodepool.Unsupported {
-		out.Report(finding(p, p.Object, model.Value{}, "the state cannot be determined: "+p.Operator.Basis))
+		out.Report(newFinding(p, p.Object, model.Value{}, "the state cannot be determined: "+p.Operator.Basis))
 	}
 }}

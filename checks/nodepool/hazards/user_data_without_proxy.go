@@ -19,12 +19,12 @@ var userDataWithoutProxy = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	case p.Ended():
 	case p.HostedCluster == nil:
 		if p.Params.Payloads {
-			out.Skip(lackCluster(p))
+			out.Skip(missingCluster(p))
 		}
 	case payload.NewCluster(p.HostedCluster).HasProxy():
 		for _, u := range readableUserData(p, out) {
 			if !u.Proxy {
-				out.Report(about(p, u.Secret, u.Secret.Object.Get("metadata", "name"),
+				out.Report(secretFinding(p, u.Secret, u.Secret.Object.Get("metadata", "name"),
 					"HostedCluster "+p.ClusterName+" has a proxy, but the ignition config in "+u.Secret.Name+" does not: machines behind the proxy cannot fetch their configuration"))
 			}
 		}

@@ -21,26 +21,26 @@ var workloadMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	switch {
 	case !p.Has.Workload:
-		out.Skip(lackWorkload(p))
-	case started(p):
+		out.Skip(missingWorkload(p))
+	case hadWorkload(p):
 		when := "the operator recreates it on the next reconcile"
 		if p.Paused() {
 			when = "it is recreated only after the pool is unpaused"
 		}
-		out.Report(finding(p, p.Object, model.Value{}, p.WorkloadName()+" does not exist in namespace "+p.ControlPlaneNamespace+": "+when))
+		out.Report(newFinding(p, p.Object, model.Value{}, p.WorkloadName()+" does not exist in namespace "+p.ControlPlaneNamespace+": "+when))
 	}
 }}
 
-// otherWorkload proves that the list of a namespace was read.
+// otherWorkload is a complete list that lacks the example pool's MachineDeployment.
 const otherWorkload = `apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeploymentList
 items:
 - metadata: {name: other, namespace: clusters-demo, annotations: {hypershift.openshift.io/nodePool: clusters/other}}
 `
 
-// started reports whether the operator has ever made a workload for the pool;
-// that a new pool has none is no loss.
-func started(p *nodepool.Pool) bool {
+// hadWorkload reports whether the operator ever created a workload for the pool. A new pool has none
+// yet.
+func hadWorkload(p *nodepool.Pool) bool {
 	h := p.Evidence.Hashes
 	v := p.Evidence.Versions
 	hasHash := h.Completed.Set() || h.InProgress.Set()

@@ -8,12 +8,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Class says whose change it is.
+// Class says where a change of the ignition payload comes from.
 type Class string
 
-// The classes. A management change comes with the operator; an endpoint change
-// moves the address of the API server and a spec change is a user's, so both
-// are meant to roll nodes.
+// A Management change comes with the operator. An Endpoint change moves the API server's address, and a
+// Spec change is made by a user; both are meant to roll nodes.
 const (
 	Management Class = "management"
 	Endpoint   Class = "endpoint"
@@ -34,14 +33,14 @@ type Change struct {
 	Note string `json:"note,omitempty"`
 }
 
-// Difference lists what the second payload has that the first has not, by
-// document. Only names, and images of the operator's own containers, are in it.
+// Difference returns the documents that differ between two payloads. It reveals only their names, and
+// the images of the operator's own containers.
 func Difference(from, to *Payload) []Change {
-	before := group(split(from.text))
-	after := group(split(to.text))
+	before := groupByKey(splitDocuments(from.text))
+	after := groupByKey(splitDocuments(to.text))
 	var out []Change
-	for _, k := range keys(before, after) {
-		out = append(out, compare(k, before[k], after[k])...)
+	for _, k := range sortedKeyUnion(before, after) {
+		out = append(out, compareDocuments(k, before[k], after[k])...)
 	}
 
 	slices.SortStableFunc(out, func(a, b Change) int {
@@ -50,12 +49,11 @@ func Difference(from, to *Payload) []Change {
 	return out
 }
 
-// keys are those of either map, sorted.
-func keys[V any](a, b map[string]V) []string {
+func sortedKeyUnion[V any](a, b map[string]V) []string {
 	return lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
 }
 
-func group(docs []document) map[string][]document {
+func groupByKey(docs []document) map[string][]document {
 	out := map[string][]document{}
 	for _, d := range docs {
 		out[d.key] = append(out[d.key], d)
@@ -63,26 +61,26 @@ func group(docs []document) map[string][]document {
 	return out
 }
 
-// compare pairs documents of one key; equal ones cancel out first, because two
-// ConfigMaps may carry documents of the same name.
-func compare(key string, before, after []document) []Change {
-	before, after = without(before, after), without(after, before)
+// compareDocuments compares the documents with one Kind/name. There can be several, because two
+// ConfigMaps may have documents of the same name, so identical ones are removed first.
+func compareDocuments(key string, before, after []document) []Change {
+	before, after = subtractDocuments(before, after), subtractDocuments(after, before)
 	var out []Change
 	for i := range max(len(before), len(after)) {
 		switch {
 		case i >= len(before):
-			out = append(out, Change{Document: key, Change: "added", Class: wholeClass(key)})
+			out = append(out, Change{Document: key, Change: "added", Class: classOfAddedOrRemoved(key)})
 		case i >= len(after):
-			out = append(out, Change{Document: key, Change: "removed", Class: wholeClass(key)})
+			out = append(out, Change{Document: key, Change: "removed", Class: classOfAddedOrRemoved(key)})
 		default:
-			out = append(out, changed(key, before[i], after[i]))
+			out = append(out, classifyChange(key, before[i], after[i]))
 		}
 	}
 	return out
 }
 
-// without returns the documents whose text the other list lacks.
-func without(list, other []document) []document {
+// subtractDocuments returns the documents of list whose text is not in other.
+func subtractDocuments(list, other []document) []document {
 	rest := slices.Clone(other)
 	var out []document
 	for _, d := range list {
@@ -96,23 +94,23 @@ func without(list, other []document) []document {
 	return out
 }
 
-// wholeClass judges a document that is there on one side only. The proxy's
-// document comes and goes with the control plane release that renders it, which
-// says nothing about who asked for it.
-func wholeClass(key string) Class {
+// classOfAddedOrRemoved classifies a document that only one payload has. The class is Unknown for a
+// document without a name (key "#N"), and for that of the API server proxy, whose presence depends on
+// the control plane's release.
+func classOfAddedOrRemoved(key string) Class {
 	if key == proxyKey || key[0] == '#' {
 		return Unknown
 	}
 	return Spec
 }
 
-func changed(key string, before, after document) Change {
+func classifyChange(key string, before, after document) Change {
 	c := Change{Document: key, Change: "changed", Class: Spec}
 	switch {
 	case key[0] == '#':
 		c.Class = Unknown
 	case key == proxyKey:
-		c.Files, c.Class = openProxy(before.value, after.value)
+		c.Files, c.Class = compareProxyDocuments(before.value, after.value)
 	case sameContent(before.value, after.value):
 		c.Class = Unknown
 		c.Note = "same content, serialized differently by another operator build"

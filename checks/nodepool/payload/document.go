@@ -11,8 +11,8 @@ import (
 
 const (
 	separator = "\n---\n"
-	// proxyKey is the document of the API server proxy on the nodes, which the
-	// operator renders and dual-hash operators keep out of the rollout hash.
+	// proxyKey identifies the document of the API server proxy on the nodes. The operator renders it,
+	// and leaves it out of the rollout hash if it has one.
 	proxyKey = "MachineConfig/20-apiserver-haproxy"
 )
 
@@ -24,9 +24,9 @@ type document struct {
 	value model.Value
 }
 
-// split cuts a payload where the operator joined it. Values are trees of nodes:
-// aliases are never expanded, so that no document can grow.
-func split(text string) []document {
+// splitDocuments splits a payload at the operator's separators. It never expands YAML aliases, so that
+// a document cannot grow without bound.
+func splitDocuments(text string) []document {
 	var out []document
 	for i, part := range strings.Split(text, separator) {
 		if strings.TrimSpace(part) == "" {

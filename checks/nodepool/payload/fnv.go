@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Hash is a 32 bit FNV-1a sum, and at the same time the state from which more
-// text can be added: the algorithm has no finishing step.
+// Hash is a 32-bit FNV-1a sum. The algorithm has no final step, so a Hash is also the state to which
+// more text can be appended.
 type Hash uint32
 
 const (
@@ -18,7 +18,7 @@ const (
 	inverse = 0x359c449b
 )
 
-var hashText = regexp.MustCompile(`^[0-9a-f]{8}$`)
+var hashPattern = regexp.MustCompile(`^[0-9a-f]{8}$`)
 
 // Sum hashes text the way the operator names secrets.
 func Sum(text string) Hash {
@@ -27,9 +27,8 @@ func Sum(text string) Hash {
 	return Hash(h.Sum32())
 }
 
-// SumList hashes a byte slice the way the operator does where it prints the
-// slice instead of the text: as decimal numbers in brackets. It concerns
-// pull-secret-hash and the suffix of machine templates.
+// SumList hashes the text that fmt prints for a byte slice, such as "[104 105]". The operator computes
+// pull-secret-hash and the suffix of machine templates that way.
 func SumList(b []byte) Hash {
 	var text strings.Builder
 	text.WriteByte('[')
@@ -46,7 +45,7 @@ func SumList(b []byte) Hash {
 
 // ParseHash reads 8 lower-case hexadecimal digits.
 func ParseHash(text string) (Hash, bool) {
-	if !hashText.MatchString(text) {
+	if !hashPattern.MatchString(text) {
 		return 0, false
 	}
 	n, err := strconv.ParseUint(text, 16, 32)

@@ -12,10 +12,10 @@ import (
 
 // Cluster reads hash inputs from a HostedCluster (or a HostedControlPlane,
 // whose spec has the same fields).
-type Cluster struct{ whole, spec model.Value }
+type Cluster struct{ object, spec model.Value }
 
 // NewCluster wraps the object.
-func NewCluster(o *model.Object) Cluster { return Cluster{whole: o.Value, spec: o.Get("spec")} }
+func NewCluster(o *model.Object) Cluster { return Cluster{object: o.Value, spec: o.Get("spec")} }
 
 // PullSecret is the name of the pull secret.
 func (c Cluster) PullSecret() string { return c.spec.Get("pullSecret", "name").Text() }
@@ -29,9 +29,9 @@ func (c Cluster) HasProxy() bool {
 	return p.Get("httpProxy").Text() != "" || p.Get("httpsProxy").Text() != ""
 }
 
-// object is the frame of the two configuration objects. The creation time is
-// null, as the operator's encoder prints it.
-type object struct {
+// configObject is a Proxy or Image object as the operator encodes it for the hash, with a null creation
+// time. The field order and JSON tags of the types below determine the hash.
+type configObject struct {
 	Metadata struct {
 		Name              string  `json:"name"`
 		CreationTimestamp *string `json:"creationTimestamp"`
@@ -40,8 +40,8 @@ type object struct {
 	Status any `json:"status"`
 }
 
-func newObject(spec, status any) object {
-	o := object{Spec: spec, Status: status}
+func newConfigObject(spec, status any) configObject {
+	o := configObject{Spec: spec, Status: status}
 	o.Metadata.Name = "cluster"
 	return o
 }
@@ -69,8 +69,7 @@ type imageSpec struct {
 	ExternalRegistryHostnames  []string           `json:"externalRegistryHostnames,omitempty"`
 	AdditionalTrustedCA        reference          `json:"additionalTrustedCA"`
 	RegistrySources            registrySources    `json:"registrySources"`
-	// The operator removes the empty text; printing it only when set has the
-	// same effect.
+	// The operator removes this field if it is empty, which omitempty reproduces.
 	ImageStreamImportMode string `json:"imageStreamImportMode,omitempty"`
 }
 
@@ -99,7 +98,7 @@ type tlsCiphers struct {
 	MinTLSVersion string   `json:"minTLSVersion"`
 }
 
-// Elements says which parts of the global configuration a hash takes.
+// Elements selects the optional parts of the cluster configuration that a hash includes.
 type Elements struct {
 	// ProxyStatus adds the computed proxy status; rollout hashes leave it out.
 	ProxyStatus bool
@@ -130,7 +129,7 @@ func (c Cluster) GlobalConfig(e Elements) (string, error) {
 		return "", err
 	}
 
-	parts := []any{newObject(spec, status), newObject(image, struct{}{})}
+	parts := []any{newConfigObject(spec, status), newConfigObject(image, struct{}{})}
 	if e.TLSProfile {
 		profile, err := c.tlsProfile()
 		if err != nil {
@@ -138,11 +137,11 @@ func (c Cluster) GlobalConfig(e Elements) (string, error) {
 		}
 		parts = append(parts, profile)
 	}
-	return lines(parts)
+	return encodeJSONLines(parts)
 }
 
-// lines encodes with the escaping of Go's default encoder, as the operator does.
-func lines(parts []any) (string, error) {
+// encodeJSONLines uses the escaping of Go's default encoder, as the operator does.
+func encodeJSONLines(parts []any) (string, error) {
 	var out bytes.Buffer
 	enc := json.NewEncoder(&out)
 	for _, p := range parts {
@@ -162,8 +161,8 @@ func (c Cluster) tlsProfile() (*tlsProfile, error) {
 	return &profile, decode(v, &profile)
 }
 
-// proxyStatus computes what the operator computes: without a proxy nothing,
-// else the addresses that never go through it, sorted and without repetition.
+// proxyStatus computes the Proxy's status as the operator does. With a proxy, NoProxy has the sorted,
+// distinct addresses that bypass it.
 func (c Cluster) proxyStatus(spec proxySpec) proxyStatus {
 	status := proxyStatus{HTTPProxy: spec.HTTPProxy, HTTPSProxy: spec.HTTPSProxy}
 	if spec.HTTPProxy == "" && spec.HTTPSProxy == "" {
@@ -204,9 +203,8 @@ func (c Cluster) platformAddresses() []string {
 	return nil
 }
 
-// decode reads a value into a struct by its JSON names; unknown fields are
-// dropped, as a typed client drops them. The error names the place, never what
-// stands there.
+// decode reads v into a struct by its JSON names, and drops unknown fields as a typed client does.
+// Errors name the path but never the value.
 func decode(v model.Value, into any) error {
 	if !v.Exists() {
 		return nil

@@ -1,10 +1,10 @@
-// Package payload does the arithmetic of NodePool payloads: the hashes that
-// name token and user-data secrets, the payload text inside a token secret, the
-// difference of two payloads and what a user-data secret would make a machine
-// send.
+// Package payload reads the ignition payloads of HyperShift NodePools. It computes the hashes that name
+// their token and user-data Secrets, compares two payloads, and inspects user-data.
 //
-// It is pure, and it never hands out a secret value: tokens are compared here
-// and only the outcome leaves the package; payload text stays inside Payload.
+// The full hash covers a payload's MachineConfig text followed by a Suffix. The rollout hash leaves out
+// content that the operator adds. A formula is the way in which one operator build computes a hash.
+//
+// It does no I/O, and only the results of comparing tokens and payloads leave the package.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package payload
@@ -23,8 +23,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// MaxText bounds the decompressed payload. Payloads are 10 to 100 kB; an object
-// of 1 MiB that grows beyond this is no payload.
+// MaxText bounds the size of a decompressed payload. Real payloads are 10 to 100 kB.
 const MaxText = 16 << 20
 
 // ErrTooLarge says that a payload grows beyond MaxText.
@@ -50,8 +49,8 @@ func Read(secret *model.Object) (*Payload, State) {
 	return &Payload{text}, Readable
 }
 
-// Decode reads the two forms of a payload: gzip, and base64 text of gzip, which
-// newer operators write. Errors hold nothing of the input.
+// Decode decompresses a payload, which is gzip or, from newer operators, base64 of gzip. Errors never
+// quote the input.
 func Decode(raw []byte) (string, error) {
 	if !isGzip(raw) {
 		decoded, err := base64.StdEncoding.DecodeString(strings.TrimSpace(string(raw)))
@@ -82,20 +81,20 @@ func gunzip(raw []byte, limit int64) (string, error) {
 	return out.String(), nil
 }
 
-// Hash is the state after the MachineConfig text.
+// Hash returns the hash of the MachineConfig text alone, to which a Suffix can be appended.
 func (p *Payload) Hash() Hash { return Sum(p.text) }
 
-// HashWithoutProxy is the same without the API server proxy's document, the
-// part that rollout hashes start from.
+// HashWithoutProxy is like Hash, but omits the API server proxy's document. Rollout hashes start from
+// it.
 func (p *Payload) HashWithoutProxy() Hash {
-	keep := lists.Pick(split(p.text), func(d document) (string, bool) { return d.text, d.key != proxyKey })
+	keep := lists.Pick(splitDocuments(p.text), func(d document) (string, bool) { return d.text, d.key != proxyKey })
 	return Sum(strings.Join(keep, separator))
 }
 
 // Runc reports whether the payload selects the runc container runtime, which
 // changes the default RHEL stream.
 func (p *Payload) Runc() bool {
-	return slices.ContainsFunc(split(p.text), func(d document) bool {
+	return slices.ContainsFunc(splitDocuments(p.text), func(d document) bool {
 		return strings.HasPrefix(d.key, "ContainerRuntimeConfig/") && d.value.Get("spec", "containerRuntimeConfig", "defaultRuntime").Text() == "runc"
 	})
 }

@@ -12,21 +12,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// FileChange is the difference of one file of the API server proxy.
+// FileChange is a difference in one file of the API server proxy (HAProxy) that HyperShift installs on
+// nodes.
 type FileChange struct {
 	// Path on the node.
 	Path string `json:"path"`
 	// Change is added, removed or changed.
 	Change string `json:"change"`
 	Class  Class  `json:"class"`
-	// Container, From and To name an image that moved.
+	// Container, From and To describe a changed container image.
 	Container string `json:"container,omitempty"`
 	From      string `json:"from,omitempty"`
 	To        string `json:"to,omitempty"`
 }
 
-// maxFile bounds one decompressed file; the proxy's files are a few kB.
-const maxFile = 1 << 20
+// maxFileSize bounds one decompressed file; the proxy's files are a few kB.
+const maxFileSize = 1 << 20
 
 // podPath is the static pod of the proxy; its images are the operator's choice.
 const podPath = "/etc/kubernetes/manifests/kube-apiserver-proxy.yaml"
@@ -38,17 +39,18 @@ var endpointPaths = []string{
 	"/usr/local/bin/teardown-apiserver-ip.sh",
 }
 
-// openProxy compares the document of the proxy file by file. The class of the
-// whole is unknown as soon as one part is, else endpoint if one part is.
-func openProxy(before, after model.Value) ([]FileChange, Class) {
+// compareProxyDocuments compares two versions of the proxy's MachineConfig file by file. The overall
+// class is Unknown if any difference is unexplained, or else Endpoint if the API server's address
+// changed, or else Management.
+func compareProxyDocuments(before, after model.Value) ([]FileChange, Class) {
 	a := ignitionFiles(before)
 	b := ignitionFiles(after)
 	var out []FileChange
-	for _, path := range keys(a, b) {
+	for _, path := range sortedKeyUnion(a, b) {
 		out = append(out, compareFile(path, a[path], b[path])...)
 	}
 
-	if frame(before) != frame(after) || len(out) == 0 {
+	if encodeWithoutFiles(before) != encodeWithoutFiles(after) || len(out) == 0 {
 		return out, Unknown
 	}
 
@@ -64,26 +66,24 @@ func openProxy(before, after model.Value) ([]FileChange, Class) {
 	return out, class
 }
 
-// file is a file of an ignition config; ok is false where it is absent or its
-// content cannot be read.
-type file struct {
-	present, ok bool
-	content     string
+// ignitionFile is a file in an ignition config.
+type ignitionFile struct {
+	present, readable bool
+	content           string
 	// attributes is the text of everything but the content.
 	attributes string
 }
 
-func ignitionFiles(v model.Value) map[string]file {
-	out := map[string]file{}
+func ignitionFiles(v model.Value) map[string]ignitionFile {
+	out := map[string]ignitionFile{}
 	for _, f := range v.Get("spec", "config", "storage", "files").Items() {
-		content, ok := dataURL(f.Get("contents", "source").Text(), f.Get("contents", "compression").Text())
-		out[f.Get("path").Text()] = file{present: true, ok: ok, content: content, attributes: encodeWithout(f, "source")}
+		content, ok := decodeDataURL(f.Get("contents", "source").Text(), f.Get("contents", "compression").Text())
+		out[f.Get("path").Text()] = ignitionFile{present: true, readable: ok, content: content, attributes: encodeWithout(f, "source")}
 	}
 	return out
 }
 
-// dataURL decodes the inline form of ignition contents.
-func dataURL(source, compression string) (string, bool) {
+func decodeDataURL(source, compression string) (string, bool) {
 	rest, ok := strings.CutPrefix(source, "data:")
 	if !ok {
 		return "", false
@@ -107,49 +107,49 @@ func dataURL(source, compression string) (string, bool) {
 	}
 
 	if compression == "gzip" {
-		text, err = gunzip([]byte(text), maxFile)
+		text, err = gunzip([]byte(text), maxFileSize)
 	}
 	return text, err == nil
 }
 
-func compareFile(path string, a, b file) []FileChange {
+func compareFile(path string, before, after ignitionFile) []FileChange {
 	c := FileChange{Path: path, Change: "changed", Class: Unknown}
 	if slices.Contains(endpointPaths, path) {
 		c.Class = Endpoint
 	}
 
-	bothReadable := a.ok && b.ok
+	bothReadable := before.readable && after.readable
 	switch {
-	case !a.present:
+	case !before.present:
 		c.Change = "added"
-	case !b.present:
+	case !after.present:
 		c.Change = "removed"
-	case !bothReadable || a.attributes != b.attributes:
+	case !bothReadable || before.attributes != after.attributes:
 		c.Class = Unknown
-	case a.content == b.content:
+	case before.content == after.content:
 		return nil
 	case path == podPath:
-		return comparePod(c, a.content, b.content)
+		return comparePod(c, before.content, after.content)
 	}
 	return []FileChange{c}
 }
 
-// comparePod tells images, which are pure management, from the rest of the pod.
+// comparePod classifies a change of the proxy's static pod as Management if only its images differ.
 func comparePod(c FileChange, before, after string) []FileChange {
-	a, restA, okA := images(before)
-	b, restB, okB := images(after)
-	bothReadable := okA && okB
-	if !bothReadable || restA != restB {
+	imagesBefore, restBefore, okBefore := extractImages(before)
+	imagesAfter, restAfter, okAfter := extractImages(after)
+	bothReadable := okBefore && okAfter
+	if !bothReadable || restBefore != restAfter {
 		return []FileChange{c}
 	}
 
 	c.Class = Management
 	var out []FileChange
-	for _, name := range slices.Sorted(maps.Keys(a)) {
-		if a[name] != b[name] {
+	for _, name := range slices.Sorted(maps.Keys(imagesBefore)) {
+		if imagesBefore[name] != imagesAfter[name] {
 			c.Container = name
-			c.From = a[name]
-			c.To = b[name]
+			c.From = imagesBefore[name]
+			c.To = imagesAfter[name]
 			out = append(out, c)
 		}
 	}
@@ -160,8 +160,8 @@ func comparePod(c FileChange, before, after string) []FileChange {
 	return out
 }
 
-// images returns the image of each container and the pod without them.
-func images(text string) (byContainer map[string]string, rest string, ok bool) {
+// extractImages returns the image of each container and the pod without them.
+func extractImages(text string) (byContainer map[string]string, rest string, ok bool) {
 	var node yaml.Node
 	if err := yaml.Unmarshal([]byte(text), &node); err != nil {
 		return nil, "", false

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// RolloutInputs are what rollout hashes of dual-hash operators are made of
-// beside the MachineConfig text without the proxy's document.
+// RolloutInputs are the inputs of a rollout hash other than the MachineConfig text. Newer operators
+// roll nodes only when that hash changes; it leaves out the content that the operator adds.
 type RolloutInputs struct {
 	// Suffix holds version, names, stream and the user-set part of the global
 	// configuration.
@@ -25,7 +25,7 @@ func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
 		return RolloutInputs{}, err
 	}
 
-	endpoint := hosted.EndpointOf(c.whole)
+	endpoint := hosted.EndpointOf(c.object)
 	return RolloutInputs{
 		publicHost: endpoint.PublicHost,
 		publicPort: endpoint.PublicPort,
@@ -63,29 +63,27 @@ func RolloutFormulas() []RolloutFormula {
 	return out
 }
 
-// Hash is RolloutHash for the state after the MachineConfig text without the
-// proxy's document (Payload.HashWithoutProxy).
+// Hash returns the operator's RolloutHash. config is the result of Payload.HashWithoutProxy.
 func (f RolloutFormula) Hash(config Hash, in RolloutInputs) Hash { return f.sum(config, in, true) }
 
-// HashWithoutVersion is RolloutHashWithoutVersion.
+// HashWithoutVersion returns the operator's RolloutHashWithoutVersion.
 func (f RolloutFormula) HashWithoutVersion(config Hash, in RolloutInputs) Hash {
 	return f.sum(config, in, false)
 }
 
-func (f RolloutFormula) sum(config Hash, in RolloutInputs, version bool) Hash {
+func (f RolloutFormula) sum(config Hash, in RolloutInputs, withVersion bool) Hash {
 	s := in.Suffix
-	if version {
+	if withVersion {
 		config = config.Append(s.Version)
 	}
 	return config.Append(s.PullSecret + s.TrustBundle + s.GlobalConfig + s.Stream + f.endpoint(in))
 }
 
-// Calibration holds the formulas that explain what a settled pool recorded.
-// What they do not agree on stays unknown.
+// Calibration is the set of formulas that reproduce the hashes which a pool has recorded.
 type Calibration []RolloutFormula
 
-// Calibrate finds the formulas that turn the deployed payload of a settled pool
-// into its recorded baseline and, where one is given, its recorded target.
+// Calibrate returns the formulas that turn the payload of an idle pool into its recorded baseline (the
+// rollout hash without version) and, if given, its target (the hash with version).
 func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calibration {
 	var out Calibration
 	for _, f := range RolloutFormulas() {
@@ -99,17 +97,17 @@ func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calib
 	return out
 }
 
-// Hash is RolloutHash where all calibrated formulas agree.
+// Hash returns the rollout hash, or false unless all formulas agree on it.
 func (c Calibration) Hash(config Hash, in RolloutInputs) (Hash, bool) {
-	return c.agree(func(f RolloutFormula) Hash { return f.Hash(config, in) })
+	return c.commonHash(func(f RolloutFormula) Hash { return f.Hash(config, in) })
 }
 
-// HashWithoutVersion is RolloutHashWithoutVersion where they agree.
+// HashWithoutVersion is like Hash, but leaves out the version.
 func (c Calibration) HashWithoutVersion(config Hash, in RolloutInputs) (Hash, bool) {
-	return c.agree(func(f RolloutFormula) Hash { return f.HashWithoutVersion(config, in) })
+	return c.commonHash(func(f RolloutFormula) Hash { return f.HashWithoutVersion(config, in) })
 }
 
-func (c Calibration) agree(sum func(RolloutFormula) Hash) (Hash, bool) {
+func (c Calibration) commonHash(sum func(RolloutFormula) Hash) (Hash, bool) {
 	if len(c) == 0 {
 		return 0, false
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// State says what stands under a key of a Secret.
+// State says whether the value of a Secret's key is readable, and why not.
 type State string
 
 // The states. Only Readable comes with a value.
@@ -21,15 +21,15 @@ const (
 	Redacted State = "redacted"
 	// Encrypted values belong to SOPS.
 	Encrypted State = "encrypted"
-	// Malformed values are no base64, no gzip or larger than any payload.
+	// Malformed values are not base64, not gzip, or too large.
 	Malformed State = "malformed"
 	Readable  State = "readable"
 )
 
-// maxValue bounds one value of a Secret; the API server allows 1 MiB in all.
-const maxValue = 4 << 20
+// maxValueSize bounds one value of a Secret; the API server allows 1 MiB in all.
+const maxValueSize = 4 << 20
 
-var elided = regexp.MustCompile(`^\d+ bytes long$`)
+var elidedPattern = regexp.MustCompile(`^\d+ bytes long$`)
 
 // Field reads a key of a Secret; stringData wins over data, as on the API
 // server. The value is for comparing only and must not be printed.
@@ -38,18 +38,18 @@ func Field(secret *model.Object, key string) ([]byte, State) {
 		return nil, Encrypted
 	}
 	if v := secret.Find("stringData", key); v.Present() {
-		return judge([]byte(v.Text()))
+		return classifyValue([]byte(v.Text()))
 	}
 
 	v := secret.Find("data", key)
 	switch text := v.Text(); {
 	case !v.Present():
 		return nil, Absent
-	case masked(text):
+	case isRedacted(text):
 		return nil, Redacted
 	case poolspec.Encrypted(text):
 		return nil, Encrypted
-	case len(text) > maxValue/3*4:
+	case len(text) > maxValueSize/3*4:
 		return nil, Malformed
 	default:
 		if strings.Contains(text, " ") || strings.Contains(text, "\t") {
@@ -59,32 +59,32 @@ func Field(secret *model.Object, key string) ([]byte, State) {
 		if err != nil {
 			return nil, Malformed
 		}
-		return judge(raw)
+		return classifyValue(raw)
 	}
 }
 
-func judge(raw []byte) ([]byte, State) {
-	const notice = 1000 // bytes that are enough to tell a value from what stands for it
-	switch text := string(raw[:min(len(raw), notice)]); {
-	case elided.MatchString(text):
+// classifyValue returns a decoded value unless it is a stand-in for the real one, or too large.
+func classifyValue(raw []byte) ([]byte, State) {
+	const prefixLength = 1000 // enough bytes to recognize a stand-in
+	switch text := string(raw[:min(len(raw), prefixLength)]); {
+	case elidedPattern.MatchString(text):
 		return nil, Elided
-	case masked(text):
+	case isRedacted(text):
 		return nil, Redacted
 	case poolspec.Encrypted(text):
 		return nil, Encrypted
-	case len(raw) > maxValue:
+	case len(raw) > maxValueSize:
 		return nil, Malformed
 	}
 	return raw, Readable
 }
 
-// masked recognizes what other redactors leave behind.
-func masked(text string) bool {
+// isRedacted recognizes empty text, asterisks and variants of "<redacted>".
+func isRedacted(text string) bool {
 	return strings.Trim(text, "*") == "" || strings.EqualFold(strings.Trim(text, "<>[]"), "redacted")
 }
 
-// Text is Field for values that are no secrets, such as release-version and
-// reason.
+// Text returns the value of a key that is not secret, such as release-version.
 func Text(secret *model.Object, key string) (string, bool) {
 	raw, state := Field(secret, key)
 	return string(raw), state == Readable

@@ -4,7 +4,7 @@ package payload
 type Suffix struct {
 	// Version is the OCP version of the NodePool's release.
 	Version string
-	// PullSecret and TrustBundle are names; the contents take no part.
+	// PullSecret and TrustBundle are names. Their contents are not hashed.
 	PullSecret, TrustBundle string
 	// GlobalConfig is the text that Cluster.GlobalConfig makes.
 	GlobalConfig string
@@ -16,9 +16,8 @@ func (s Suffix) full() string {
 	return s.Version + s.PullSecret + s.TrustBundle + s.GlobalConfig + s.Stream
 }
 
-// withoutVersion leaves the global configuration out as well; that is how the
-// operator has always done it, and why a proxy change alone does not move
-// nodePoolCurrentConfig.
+// withoutVersion also omits the global configuration, as the operator does. That is why a proxy change
+// alone does not change nodePoolCurrentConfig.
 func (s Suffix) withoutVersion() string { return s.PullSecret + s.TrustBundle + s.Stream }
 
 // WithVersion returns the suffix for another release.
@@ -27,18 +26,17 @@ func (s Suffix) WithVersion(version string) Suffix {
 	return s
 }
 
-// Full is the hash that names secrets, from the state after the MachineConfig
-// text.
+// Full returns the hash that names the Secrets, given the hash of the MachineConfig text.
 func (s Suffix) Full(config Hash) Hash { return config.Append(s.full()) }
 
 // WithoutVersion is the hash in nodePoolCurrentConfig and, for generation A, in
 // the message of UpdatingConfig.
 func (s Suffix) WithoutVersion(config Hash) Hash { return config.Append(s.withoutVersion()) }
 
-// Config is the state after the MachineConfig text, from a full hash.
+// Config recovers the hash of the MachineConfig text from a full hash.
 func (s Suffix) Config(full Hash) Hash { return full.Strip(s.full()) }
 
-// ConfigOfWithoutVersion is the same from a hash without version.
+// ConfigOfWithoutVersion recovers it from a hash without version.
 func (s Suffix) ConfigOfWithoutVersion(h Hash) Hash { return h.Strip(s.withoutVersion()) }
 
 // SameConfig reports whether two full hashes are consistent with one and the

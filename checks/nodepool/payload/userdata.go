@@ -25,8 +25,8 @@ const (
 	BearerUnknown Bearer = "unknown"
 )
 
-// UserData is what a user-data secret would make a machine do. It holds no
-// value of the secret.
+// UserData describes the ignition request of a machine that boots with a user-data Secret. It has no
+// secret value.
 type UserData struct {
 	// Bearer compares the authorization header with the token secret.
 	Bearer Bearer
@@ -40,7 +40,7 @@ type UserData struct {
 	Proxy bool
 }
 
-type ignition struct {
+type ignitionConfig struct {
 	Ignition struct {
 		Config struct {
 			Merge []struct {
@@ -72,13 +72,13 @@ func InspectUserData(userData, token *model.Object, pool string) (UserData, Stat
 		Pool:   headers["nodepool"] == pool,
 		Proxy:  config.Ignition.Proxy.HTTPProxy != "" || config.Ignition.Proxy.HTTPSProxy != "",
 	}
-	if h := headers["targetconfigversionhash"]; hashText.MatchString(h) {
+	if h := headers["targetconfigversionhash"]; hashPattern.MatchString(h) {
 		out.TargetHash = h
 	}
 	return out, Readable
 }
 
-func readIgnition(userData *model.Object) (config ignition, state State) {
+func readIgnition(userData *model.Object) (config ignitionConfig, state State) {
 	raw, state := Field(userData, "value")
 	if state != Readable {
 		return config, state
@@ -100,14 +100,14 @@ func compareBearer(header string, token *model.Object) Bearer {
 	}
 
 	sent, ok := strings.CutPrefix(header, "Bearer ")
-	if ok && carries(sent, current) {
+	if ok && matchesToken(sent, current) {
 		return BearerCurrent
 	}
 
 	previous, state := Field(token, "old_token")
 	canCompare := ok && state == Readable
 	switch {
-	case canCompare && carries(sent, previous):
+	case canCompare && matchesToken(sent, previous):
 		return BearerPrevious
 	case state == Readable, state == Absent, token.Get("data", "old_token").Text() == "":
 		return BearerStale
@@ -115,7 +115,7 @@ func compareBearer(header string, token *model.Object) Bearer {
 	return BearerUnknown
 }
 
-func carries(sent string, token []byte) bool {
+func matchesToken(sent string, token []byte) bool {
 	want := base64.StdEncoding.EncodeToString(token)
 	return subtle.ConstantTimeCompare([]byte(sent), []byte(want)) == 1
 }

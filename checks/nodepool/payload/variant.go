@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Inputs are what suffixes are made of: the present values, and values that may
-// have been in force when a payload was made.
+// Inputs are the values from which hash suffixes (the text after the machine configuration) are built:
+// the current ones, and those that may have applied when a payload was generated.
 type Inputs struct {
 	Cluster Cluster
 	// Version is the expected release; OtherVersions are tried after it.
@@ -22,8 +22,8 @@ type Inputs struct {
 	OtherPullSecrets, OtherTrustBundles []string
 }
 
-// Variant is one suffix and how it departs from the present values under the
-// present formula.
+// Variant is a candidate hash suffix, with how it differs from the suffix that the latest operator
+// builds from the current values.
 type Variant struct {
 	Suffix Suffix
 	// Formula says what another operator build would do differently.
@@ -32,18 +32,18 @@ type Variant struct {
 	Inputs []string
 }
 
-// Present reports whether the variant departs in nothing.
+// Present reports whether the variant has the current values and the latest formula.
 func (v Variant) Present() bool { return len(v.Formula)+len(v.Inputs) == 0 }
 
-// Notes joins all departures.
+// Notes describes all differences in one line.
 func (v Variant) Notes() string { return strings.Join(slices.Concat(v.Formula, v.Inputs), "; ") }
 
-// Variants lists the suffixes worth trying, the present one first, then those
-// that depart least. The error names a cluster field that cannot be read.
+// Variants returns the suffixes worth trying, those with the fewest differences first. An error names a
+// cluster field that cannot be read.
 func Variants(in Inputs) ([]Variant, error) {
 	var out []Variant
 	for _, version := range slices.Concat([]string{in.Version}, in.OtherVersions) {
-		texts, err := globalTexts(in.Cluster, version)
+		forms, err := globalConfigForms(in.Cluster, version)
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +53,7 @@ func Variants(in Inputs) ([]Variant, error) {
 			start.Inputs = append(start.Inputs, "version "+version)
 		}
 
-		for _, withGlobal := range globals(start, texts) {
+		for _, withGlobal := range withGlobalConfigs(start, forms) {
 			out = append(out, withNames(withGlobal, in)...)
 		}
 	}
@@ -73,33 +73,33 @@ func FormulaVariants(in Inputs) ([]Variant, error) {
 	return slices.DeleteFunc(all, func(v Variant) bool { return len(v.Inputs) > 0 }), err
 }
 
-// text is one form of the global configuration.
-type text struct {
-	text           string
-	formula, input string
+// globalConfigForm is one way in which the cluster configuration may have been hashed. The notes say
+// how it differs from the current way.
+type globalConfigForm struct {
+	text                   string
+	formulaNote, inputNote string
 }
 
-// globalTexts lists the forms of the global configuration: that of the present
-// operator, those of older ones, and that of a cluster without proxy and image
-// configuration.
-func globalTexts(c Cluster, version string) ([]text, error) {
+// globalConfigForms returns the form of the latest operator, those of older ones, and that of a cluster
+// without proxy and image configuration.
+func globalConfigForms(c Cluster, version string) ([]globalConfigForm, error) {
 	elements := ElementsOf(version)
 	present, err := c.GlobalConfig(elements)
 	if err != nil {
 		return nil, err
 	}
 
-	list := []text{{text: present}}
+	list := []globalConfigForm{{text: present}}
 	if elements.TLSProfile {
 		without, err := c.GlobalConfig(Elements{ProxyStatus: true})
 		if err != nil {
 			return nil, err
 		}
-		list = append(list, text{text: without, formula: "no TLS profile in the hash"})
+		list = append(list, globalConfigForm{text: without, formulaNote: "no TLS profile in the hash"})
 	}
 
 	if mode := withEmptyImportMode(present); mode != present {
-		list = append(list, text{text: mode, formula: "an empty imageStreamImportMode in the hash"})
+		list = append(list, globalConfigForm{text: mode, formulaNote: "an empty imageStreamImportMode in the hash"})
 	}
 
 	plain, err := Cluster{}.GlobalConfig(elements)
@@ -107,13 +107,12 @@ func globalTexts(c Cluster, version string) ([]text, error) {
 		return nil, err
 	}
 	if plain != present {
-		list = append(list, text{text: plain, input: "no proxy, image or TLS configuration"})
+		list = append(list, globalConfigForm{text: plain, inputNote: "no proxy, image or TLS configuration"})
 	}
 	return list, nil
 }
 
-// withEmptyImportMode is what operators of early 2025 hashed: the field was new
-// and printed although empty.
+// withEmptyImportMode adds an empty imageStreamImportMode, which operators of early 2025 hashed.
 func withEmptyImportMode(global string) string {
 	const field = `"imageStreamImportMode"`
 	end := `},"status":{}}` + "\n"
@@ -129,22 +128,23 @@ func withEmptyImportMode(global string) string {
 	return global[:i+j] + "," + field + `:""` + global[i+j:]
 }
 
-func globals(v Variant, texts []text) []Variant {
+// withGlobalConfigs returns a variant of v for each form, with and without its RHEL stream.
+func withGlobalConfigs(v Variant, forms []globalConfigForm) []Variant {
 	var out []Variant
-	for _, t := range texts {
-		next := v.with(func(s *Suffix) { s.GlobalConfig = t.text })
-		next.note(t.formula, t.input)
+	for _, t := range forms {
+		next := v.withSuffix(func(s *Suffix) { s.GlobalConfig = t.text })
+		next.addNotes(t.formulaNote, t.inputNote)
 		out = append(out, next)
 		if next.Suffix.Stream != "" {
-			older := next.with(func(s *Suffix) { s.Stream = "" })
-			older.note("no RHEL stream in the hash", "")
+			older := next.withSuffix(func(s *Suffix) { s.Stream = "" })
+			older.addNotes("no RHEL stream in the hash", "")
 			out = append(out, older)
 		}
 	}
 	return out
 }
 
-// withNames crosses the variant with the names of pull secret and trust bundle.
+// withNames returns a variant of v for each combination of pull secret and trust bundle name.
 func withNames(v Variant, in Inputs) []Variant {
 	pull := in.Cluster.PullSecret()
 	trust := in.Cluster.TrustBundle()
@@ -156,15 +156,15 @@ func withNames(v Variant, in Inputs) []Variant {
 	var out []Variant
 	for _, p := range slices.Concat([]string{pull}, in.OtherPullSecrets) {
 		for _, b := range bundles {
-			next := v.with(func(s *Suffix) {
+			next := v.withSuffix(func(s *Suffix) {
 				s.PullSecret = p
 				s.TrustBundle = b
 			})
 			if p != pull {
-				next.note("", "pull secret "+p)
+				next.addNotes("", "pull secret "+p)
 			}
 			if b != trust {
-				next.note("", "trust bundle "+cmp.Or(b, "(none)"))
+				next.addNotes("", "trust bundle "+cmp.Or(b, "(none)"))
 			}
 			out = append(out, next)
 		}
@@ -172,14 +172,14 @@ func withNames(v Variant, in Inputs) []Variant {
 	return out
 }
 
-func (v Variant) with(edit func(*Suffix)) Variant {
+func (v Variant) withSuffix(edit func(*Suffix)) Variant {
 	edit(&v.Suffix)
 	v.Formula = slices.Clone(v.Formula)
 	v.Inputs = slices.Clone(v.Inputs)
 	return v
 }
 
-func (v *Variant) note(formula, input string) {
+func (v *Variant) addNotes(formula, input string) {
 	if formula != "" {
 		v.Formula = append(v.Formula, formula)
 	}
@@ -188,8 +188,7 @@ func (v *Variant) note(formula, input string) {
 	}
 }
 
-// Fit finds the first variant under which the MachineConfig state gives the
-// full hash.
+// Fit returns the first variant that turns the hash of the MachineConfig text into the full hash.
 func Fit(full, config Hash, variants []Variant) (Variant, bool) {
 	i := slices.IndexFunc(variants, func(v Variant) bool { return v.Suffix.Full(config) == full })
 	if i < 0 {
@@ -198,9 +197,8 @@ func Fit(full, config Hash, variants []Variant) (Variant, bool) {
 	return variants[i], true
 }
 
-// FormulaOnly reports whether two full hashes are consistent with the same
-// MachineConfig text and the same inputs under two different formulas, and how
-// the first one's formula departs from the second's.
+// FormulaOnly reports whether two full hashes can come from the same MachineConfig text and inputs
+// under different formulas. It returns the variant of the older hash.
 func FormulaOnly(older, newer Hash, variants []Variant) (Variant, bool) {
 	for _, b := range variants {
 		for _, a := range variants {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// atLeast compares major and minor; a pre-release counts as its release. An
-// unreadable version is not at least anything.
+// atLeast reports whether version is major.minor or later. A pre-release counts as its release, and an
+// invalid version gives false.
 func atLeast(version string, major, minor int) bool {
 	parts := strings.SplitN(version, ".", 3)
 	if len(parts) < 2 {
@@ -24,9 +24,8 @@ func atLeast(version string, major, minor int) bool {
 	return y >= minor
 }
 
-// Stream is the RHEL stream as the hash takes it: the one the pool asks for,
-// and nothing when that is what the version has anyway. The default is rhel-9
-// below 5.0 and rhel-10 from there, but rhel-9 for pools that run runc.
+// Stream returns the RHEL stream as it is hashed: the requested one, or "" if that is the default. The
+// default is rhel-10 from release 5.0 on, and rhel-9 before that or with runc.
 func Stream(requested, version string, runc bool) string {
 	standard := "rhel-9"
 	if atLeast(version, 5, 0) && !runc {

@@ -11,37 +11,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-const prefix = "hypershift.openshift.io/"
+const annotationPrefix = "hypershift.openshift.io/"
 
 const (
-	enableSpot = prefix + "enable-spot"
-	httpTokens = prefix + "ec2-instance-metadata-http-tokens"
-	publicIPs  = prefix + "aws-machine-public-ips"
+	enableSpotAnnotation = annotationPrefix + "enable-spot"
+	httpTokensAnnotation = annotationPrefix + "ec2-instance-metadata-http-tokens"
+	publicIPsAnnotation  = annotationPrefix + "aws-machine-public-ips"
 )
 
 // templateAnnotation is an annotation that enters the machine template of one platform.
 type templateAnnotation struct {
 	platform string
-	// kind is the object that the operator reads it from; "" for both.
+	// kind is the kind from which the operator reads it. "" means both NodePool and HostedCluster.
 	kind string
-	// hashed reduces a value to what makes a difference.
-	hashed func(model.Value) string
+	// normalize reduces a value to what affects the template's hash.
+	normalize func(model.Value) string
 }
 
 var templateAnnotations = map[string]templateAnnotation{
-	httpTokens:                       {"AWS", "NodePool", switchedOnBy("required")},
-	publicIPs:                        {"AWS", "HostedCluster", switchedOnBy("true")},
-	prefix + "kubevirt-vm-jsonpatch": {"KubeVirt", "", jsonPatch},
-	prefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v model.Value) string { return strconv.FormatBool(v.Exists()) }},
+	httpTokensAnnotation:                       {"AWS", "NodePool", switchedOnBy("required")},
+	publicIPsAnnotation:                        {"AWS", "HostedCluster", switchedOnBy("true")},
+	annotationPrefix + "kubevirt-vm-jsonpatch": {"KubeVirt", "", canonicalJSONPatch},
+	annotationPrefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v model.Value) string { return strconv.FormatBool(v.Exists()) }},
 	// It sets only tags and labels, which are updated in place.
-	enableSpot: {"AWS", "NodePool", func(model.Value) string { return "" }},
+	enableSpotAnnotation: {"AWS", "NodePool", func(model.Value) string { return "" }},
 }
 
 func switchedOnBy(value string) func(model.Value) string {
 	return func(v model.Value) string { return strconv.FormatBool(v.Text() == value) }
 }
 
-func jsonPatch(v model.Value) string {
+func canonicalJSONPatch(v model.Value) string {
 	var operations []any
 	if json.Unmarshal([]byte(v.Text()), &operations) != nil {
 		return v.Text()
@@ -49,12 +49,12 @@ func jsonPatch(v model.Value) string {
 	if len(operations) == 0 {
 		return ""
 	}
-	return canonical(operations)
+	return canonicalJSON(operations)
 }
 
-// controlPlane are annotations of a HostedCluster that its control plane alone reads, and
-// what runs as pods in the cluster. Source: HyperShift API, HostedCluster.
-var controlPlane = []string{
+// controlPlaneOnlyAnnotations affect only the control plane of a HostedCluster and pods in the cluster.
+// Source: HyperShift API, HostedCluster.
+var controlPlaneOnlyAnnotations = []string{
 	"restart-date", "force-upgrade-to", "destroy-grace-period", "cleanup-cloud-resources", "skip-delete-hosted-controlplane-namespace",
 	"control-plane-priority-class", "api-critical-priority-class", "etcd-priority-class", "pod-security-admission-label-override",
 	"konnectivity-server-image", "konnectivity-agent-image", "machine-approver-image", "cluster-autoscaler-image", "portieris-image",
@@ -65,33 +65,33 @@ var controlPlane = []string{
 	"topology", "cluster-scheduled", "request-serving-node-additional-selector", "aws-load-balancer-subnets", "private-ingress-controller", "ingress-controller-load-balancer-scope",
 }
 
-// annotationEffects are those of HyperShift's annotations on a NodePool or
-// HostedCluster. Many reach the nodes, so one that is not known here may.
-func annotationEffects(before, now *model.Object) []effect {
+// annotationEffects returns what changed HyperShift annotations on a NodePool or HostedCluster do to
+// the nodes. Many annotations reach the nodes, so an unrecognized one has an unknown effect.
+func annotationEffects(before, after *model.Object) []effect {
 	var out []effect
-	a := before.Get("metadata", "annotations")
-	b := now.Get("metadata", "annotations")
-	for _, key := range keys(a, b) {
-		if !strings.HasPrefix(key, prefix) || judgedElsewhere(key) {
+	oldAnnotations := before.Get("metadata", "annotations")
+	newAnnotations := after.Get("metadata", "annotations")
+	for _, key := range sortedKeyUnion(oldAnnotations, newAnnotations) {
+		if !strings.HasPrefix(key, annotationPrefix) || isHandledElsewhere(key) {
 			continue
 		}
-		if !annotationChanges(before, now, key) {
+		if !annotationChanges(before, after, key) {
 			continue
 		}
 
-		what := now.Kind + " " + now.Name + ": annotation " + key + " changes"
-		t, known := templateAnnotations[key]
-		platform := now.Find("spec", "platform", "type").Text()
-		mayBeItsPlatform := platform == t.platform || model.HoldsPlaceholder(platform)
+		what := after.Kind + " " + after.Name + ": annotation " + key + " changes"
+		annotation, known := templateAnnotations[key]
+		platform := after.Find("spec", "platform", "type").Text()
+		mayBeItsPlatform := platform == annotation.platform || model.HoldsPlaceholder(platform)
 		switch {
-		case now.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlane, strings.TrimPrefix(key, prefix)):
+		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
 			out = append(out, effect{rolls: nodepool.No, reason: what + ", which affects only the control plane"})
 		case !known:
 			out = append(out, effect{rolls: nodepool.Unknown, reason: what + ", with unknown effect on nodes"})
-		case t.kind != "" && t.kind != now.Kind:
-			out = append(out, effect{rolls: nodepool.No, reason: what + ", but the operator reads it only from the " + t.kind})
-		case mayBeItsPlatform && t.hashed(a.Get(key)) != t.hashed(b.Get(key)):
-			out = append(out, effect{rolls: nodepool.Yes, template: true, reason: what + ", so the machine template does"})
+		case annotation.kind != "" && annotation.kind != after.Kind:
+			out = append(out, effect{rolls: nodepool.No, reason: what + ", but the operator reads it only from the " + annotation.kind})
+		case mayBeItsPlatform && annotation.normalize(oldAnnotations.Get(key)) != annotation.normalize(newAnnotations.Get(key)):
+			out = append(out, effect{rolls: nodepool.Yes, onlyTemplate: true, reason: what + ", so the machine template does"})
 		}
 	}
 	return out
@@ -99,13 +99,13 @@ func annotationEffects(before, now *model.Object) []effect {
 
 // annotationChanges reports whether applying a manifest changes an annotation. One that the
 // manifest omits is removed only if an earlier apply set it.
-func annotationChanges(before, now *model.Object, key string) bool {
-	was := before.Find("metadata", "annotations", key)
-	is := now.Find("metadata", "annotations", key)
-	if same(was, is) {
+func annotationChanges(before, after *model.Object, key string) bool {
+	oldValue := before.Find("metadata", "annotations", key)
+	newValue := after.Find("metadata", "annotations", key)
+	if equalValues(oldValue, newValue) {
 		return false
 	}
-	if is.Present() || before.Rendered() {
+	if newValue.Present() || before.Rendered() {
 		return true
 	}
 
@@ -114,18 +114,18 @@ func annotationChanges(before, now *model.Object, key string) bool {
 }
 
 // appliedAnnotation is the value that an annotation has once a manifest is applied.
-func appliedAnnotation(before, now *model.Object, key string) string {
-	if annotationChanges(before, now, key) {
-		return now.Find("metadata", "annotations", key).Text()
+func appliedAnnotation(before, after *model.Object, key string) string {
+	if annotationChanges(before, after, key) {
+		return after.Find("metadata", "annotations", key).Text()
 	}
 	return before.Find("metadata", "annotations", key).Text()
 }
 
-// judgedElsewhere: the proxy's image has its own effect, validation and health checks
-// have none on nodes that run.
-func judgedElsewhere(key string) bool {
+// isHandledElsewhere reports whether annotationEffects skips an annotation. The proxy image is
+// evaluated separately, and validation and health checks do not affect running nodes.
+func isHandledElsewhere(key string) bool {
 	if key == nodepool.AnnotationProxyImage || key == nodepool.AnnotationSkipValidation {
 		return true
 	}
-	return strings.HasPrefix(key, prefix+"machine-health-check-")
+	return strings.HasPrefix(key, annotationPrefix+"machine-health-check-")
 }

@@ -14,22 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// cluster is a HostedCluster with both sides of the change.
+// cluster is a HostedCluster before and after the change.
 type cluster struct {
-	// object is nil when no side has it, old when the base does not.
+	// object is the HostedCluster after the change, and nil if neither side has it. old is the one in
+	// the base (the existing state), or nil.
 	object, old *model.Object
-	// version is the one that it has reached, assumed when only its manifest
-	// tells.
+	// version is the release that the cluster has reached.
 	version version.Version
-	assumed bool
-	// next is the version that the change takes it to, zero when it stays.
-	next version.Version
-	// effects on every pool, and those only on pools from release 4.23 on.
-	effects, from423 []effect
+	// versionAssumed is true if version was read from the spec for lack of a status.
+	versionAssumed bool
+	// nextVersion is the release to which the change upgrades the cluster, or zero.
+	nextVersion version.Version
+	// effects apply to every pool of the cluster, and effectsSince423 to pools of release 4.23 or
+	// later.
+	effects, effectsSince423 []effect
 }
 
-func (r *reader) cluster(o *model.Object) *cluster {
-	key := [2]string{o.Namespace, clusterName(o)}
+// clusterOf returns the HostedCluster of a NodePool, with the effects of its changes. Results are
+// cached.
+func (r *reader) clusterOf(nodePool *model.Object) *cluster {
+	key := [2]string{nodePool.Namespace, clusterName(nodePool)}
 	if c, ok := r.clusters[key]; ok {
 		return c
 	}
@@ -49,7 +53,7 @@ func (r *reader) cluster(o *model.Object) *cluster {
 	c.readVersion()
 	switch {
 	case onBothSides:
-		c.compare()
+		c.addSpecEffects()
 		c.effects = append(c.effects, annotationEffects(old, now)...)
 	case now != nil && r.Base != nil:
 		c.effects = []effect{{rolls: nodepool.Unknown, reason: "HostedCluster " + now.Name + " is not in the base, so what changes in it is unknown"}}
@@ -57,7 +61,7 @@ func (r *reader) cluster(o *model.Object) *cluster {
 
 	onlyInBase := now == nil && old != nil
 	if onlyInBase && r.SameFiles {
-		c.effects = []effect{goes(old.Name)}
+		c.effects = []effect{clusterRemovedEffect(old.Name)}
 	}
 	if old != nil {
 		c.effects = append(c.effects, r.sshEffects(c)...)
@@ -66,8 +70,8 @@ func (r *reader) cluster(o *model.Object) *cluster {
 	return c
 }
 
-// readVersion takes the version that the status tells. Where no side has a
-// status, as in a repository, the operator falls back to the wanted release.
+// readVersion reads the cluster's version from its status. Without a status, as in a repository, it
+// uses the release in the spec, as the operator does.
 func (c *cluster) readVersion() {
 	for _, o := range []*model.Object{c.old, c.object} {
 		if o != nil && c.version.IsZero() {
@@ -79,19 +83,19 @@ func (c *cluster) readVersion() {
 		return
 	}
 
-	wanted := nodepool.Version(nodepool.TagVersion(image(c.object)))
+	wanted := nodepool.Version(nodepool.TagVersion(releaseImage(c.object)))
 	if c.version.IsZero() {
 		c.version = wanted
-		c.assumed = !wanted.IsZero()
+		c.versionAssumed = !wanted.IsZero()
 	}
-	if c.upgrades() {
-		c.next = wanted
+	if c.changesRelease() {
+		c.nextVersion = wanted
 	}
 }
 
-// validating is the HostedCluster with the settings of the operator's
-// validation. An annotation of the persisted one may outlast a manifest that lacks it.
-func (c *cluster) validating() *model.Object {
+// objectForValidation returns the HostedCluster whose settings govern release validation. That is the
+// existing one if its skip-validation annotation survives the apply.
+func (c *cluster) objectForValidation() *model.Object {
 	if c.old != nil {
 		if _, skip := c.old.Annotation(nodepool.AnnotationSkipValidation); skip && !annotationChanges(c.old, c.object, nodepool.AnnotationSkipValidation) {
 			return c.old
@@ -100,10 +104,9 @@ func (c *cluster) validating() *model.Object {
 	return c.object
 }
 
-func image(o *model.Object) string { return o.Get("spec", "release", "image").Text() }
+func releaseImage(o *model.Object) string { return o.Get("spec", "release", "image").Text() }
 
-// rolling are the fields whose change rolls every pool of the HostedCluster.
-var rolling = [][]string{
+var fieldsThatRollAllPools = [][]string{
 	{"pullSecret", "name"},
 	{"additionalTrustBundle", "name"},
 	{"imageContentSources"},
@@ -111,32 +114,32 @@ var rolling = [][]string{
 	{"configuration", "image"},
 }
 
-// tlsProfile counts in releases from 4.23 on.
-var tlsProfile = []string{"configuration", "apiServer", "tlsSecurityProfile"}
+// tlsProfilePath rolls nodes only from release 4.23 on.
+var tlsProfilePath = []string{"configuration", "apiServer", "tlsSecurityProfile"}
 
-// compare finds what reaches the nodes.
-func (c *cluster) compare() {
+// addSpecEffects records what the changes of the spec do to the nodes.
+func (c *cluster) addSpecEffects() {
 	before := c.old.Get("spec")
 	now := c.object.Get("spec")
-	for _, path := range rolling {
+	for _, path := range fieldsThatRollAllPools {
 		if a, b := before.Get(path...), now.Get(path...); !maps.Equal(flatten(a), flatten(b)) {
-			c.effects = append(c.effects, c.edited(flatten(a).verdict(flatten(b)), a, b))
+			c.effects = append(c.effects, c.fieldEffect(flatten(a).differFrom(flatten(b)), a, b))
 		}
 	}
 
-	c.compareNetwork()
+	c.addNetworkEffects()
 	// FIPS is immutable only once it is set.
 	if a, b := before.Get("fips"), now.Get("fips"); (poolspec.Text(a) == "true") != (poolspec.Text(b) == "true") {
-		c.effects = append(c.effects, c.edited(nodepool.Yes, a, b))
+		c.effects = append(c.effects, c.fieldEffect(nodepool.Yes, a, b))
 	}
 
-	for _, key := range keys(before, now) {
-		if !slices.Contains(clusterFields, key) && !same(before.Get(key), now.Get(key)) {
-			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, field: "spec." + key, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffect})
+	for _, key := range sortedKeyUnion(before, now) {
+		if !slices.Contains(knownClusterFields, key) && !equalValues(before.Get(key), now.Get(key)) {
+			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, field: "spec." + key, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffectSuffix})
 		}
 	}
 
-	if c.upgrades() {
+	if c.changesRelease() {
 		upgraded := "only the control plane"
 		if hosted.HasAutoNode(c.old.Value) {
 			upgraded = "the control plane and Karpenter's nodes, but no NodePool"
@@ -144,44 +147,45 @@ func (c *cluster) compare() {
 		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded})
 	}
 
-	if a, b := before.Get(tlsProfile...), now.Get(tlsProfile...); !same(a, b) {
-		c.from423 = append(c.from423, c.edited(nodepool.Yes, a, b))
+	if a, b := before.Get(tlsProfilePath...), now.Get(tlsProfilePath...); !equalValues(a, b) {
+		c.effectsSince423 = append(c.effectsSince423, c.fieldEffect(nodepool.Yes, a, b))
 	}
 }
 
-// clusterFields are the fields of a HostedCluster's spec whose effect on nodes is known.
-var clusterFields = strings.Fields(`additionalTrustBundle auditWebhook autoNode autoscaling capabilities channel clusterID configuration
+// knownClusterFields are the fields of a HostedCluster's spec whose effect on nodes is known.
+var knownClusterFields = strings.Fields(`additionalTrustBundle auditWebhook autoNode autoscaling capabilities channel clusterID configuration
 	controlPlaneRelease controllerAvailabilityPolicy dns etcd fips imageContentSources infraID infrastructureAvailabilityPolicy issuerURL
 	kubeAPIServerDNSName labels monitoring networking nodeSelector olmCatalogPlacement operatorConfiguration pausedUntil platform
 	pullSecret release secretEncryption serviceAccountSigningKey services sshKey tolerations updateService`)
 
 // The address at which nodes reach the API server locally.
 var (
-	apiPort    = []string{"networking", "apiServer", "port"}
-	apiAddress = []string{"networking", "apiServer", "advertiseAddress"}
+	apiPortPath    = []string{"networking", "apiServer", "port"}
+	apiAddressPath = []string{"networking", "apiServer", "advertiseAddress"}
 )
 
-// compareNetwork finds changes in how nodes reach the API server and the proxy.
-func (c *cluster) compareNetwork() {
-	before, now := c.sides()
+// addNetworkEffects records changes in how nodes reach the API server and the proxy.
+func (c *cluster) addNetworkEffects() {
+	before, now := c.beforeAndAfter()
 	rollsIf := func(changed bool, path ...string) {
 		if changed {
-			c.effects = append(c.effects, c.edited(nodepool.Yes, before.Get("spec").Get(path...), now.Get("spec").Get(path...)))
+			c.effects = append(c.effects, c.fieldEffect(nodepool.Yes, before.Get("spec").Get(path...), now.Get("spec").Get(path...)))
 		}
 	}
-	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPort...)
-	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), apiAddress...)
+	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPortPath...)
+	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), apiAddressPath...)
 	for _, path := range accessFields {
 		rollsIf(hosted.Private(before.Find("spec").Find(path...)) != hosted.Private(now.Find("spec").Find(path...)), path...)
 	}
 
-	if same(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy")) && !slices.Equal(noProxy(before), noProxy(now)) {
+	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))
+	if sameProxy && !slices.Equal(noProxyEntries(before), noProxyEntries(now)) {
 		c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: "HostedCluster " + c.object.Name + ": its networks or region change, and with them the no-proxy list of the nodes"})
 	}
 }
 
-// sides are the HostedCluster before and after the change; the same where only one is known.
-func (c *cluster) sides() (before, now model.Value) {
+// beforeAndAfter returns the same value twice if only one side has the HostedCluster.
+func (c *cluster) beforeAndAfter() (before, now model.Value) {
 	switch {
 	case c.object == nil:
 		return before, now
@@ -194,15 +198,14 @@ func (c *cluster) sides() (before, now model.Value) {
 // tunesNodes is false when the capability that reads spec.tuningConfig is disabled.
 func (c *cluster) tunesNodes() bool { return reconcile.TunesNodes(c.object) }
 
-// edited is the effect of a field of the HostedCluster that goes from a to b.
-func (c *cluster) edited(rolls nodepool.Answer, a, b model.Value) effect {
-	return effect{rolls: rolls, field: b.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, differs(b.Path(), a, b))}
+func (c *cluster) fieldEffect(rolls nodepool.Answer, before, after model.Value) effect {
+	return effect{rolls: rolls, field: after.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, describeChange(after.Path(), before, after))}
 }
 
-// upgrades reports whether the release image of the control plane changes.
-func (c *cluster) upgrades() bool {
+// changesRelease reports whether the release image of the control plane changes.
+func (c *cluster) changesRelease() bool {
 	if c.old == nil || c.object == nil {
 		return false
 	}
-	return image(c.old) != image(c.object)
+	return releaseImage(c.old) != releaseImage(c.object)
 }

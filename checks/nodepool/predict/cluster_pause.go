@@ -2,20 +2,21 @@ package predict
 
 import "github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 
-// clusterPauseEffects are those of the end of a HostedCluster's pause. The operator keeps
-// reconciling its NodePools, but pauses their Cluster API Cluster, so their machines wait.
+// clusterPauseEffects returns the effect of ending a HostedCluster's pause. During the pause the
+// operator still reconciles the NodePools, but their Cluster API Cluster is paused, so their machines
+// wait.
 func (p *pool) clusterPauseEffects() []effect {
 	if !p.clusterResumes() {
 		return nil
 	}
 
 	ends := "the pause of HostedCluster " + p.cluster.object.Name + " ends"
-	if p.observed == nil || p.old.Rendered() {
+	if p.basePool == nil || p.old.Rendered() {
 		return []effect{{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}}
 	}
 
 	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
-		if c, _ := p.observed.Conditions.Get(name); c.True() {
+		if c, _ := p.basePool.Conditions.Get(name); c.True() {
 			return []effect{{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}}
 		}
 	}

@@ -12,40 +12,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// configEffects compares the ConfigMaps that a pool refers to. The operator hashes their
-// sorted manifests, so neither names nor order count.
+// configEffects returns what changes to the pool's ConfigMaps do to its nodes. The operator hashes
+// their sorted manifests, so neither names nor order count.
 func (p *pool) configEffects() []effect {
-	out := p.listEffects(machineConfigs, p.configVerdict, "the configuration that the operator hashes stays the same")
+	out := p.configListEffects(machineConfigs, p.configVerdict, "the configuration that the operator hashes stays the same")
 	if p.cluster.tunesNodes() {
-		out = append(out, p.listEffects(tuningConfigs, p.tuningVerdict, "no kernel argument or PerformanceProfile changes")...)
+		out = append(out, p.configListEffects(tuningConfigs, p.tuningVerdict, "no kernel argument or PerformanceProfile changes")...)
 	}
 	return out
 }
 
-// listEffects gives every edit of a list of ConfigMaps the verdict about the whole list.
-func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harmless string) []effect {
+// configListEffects returns an effect for each edit of spec.config or spec.tuningConfig. All edits get
+// the verdict (whether nodes roll) of the whole list.
+func (p *pool) configListEffects(list configList, verdict func() nodepool.Answer, whyHarmless string) []effect {
 	field := "spec." + list.field
-	before := slices.Sorted(slices.Values(names(p.old.Follow(field))))
-	now := slices.Sorted(slices.Values(names(p.object.Follow(field))))
-	var edited, unseen []string
+	before := slices.Sorted(slices.Values(referenceNames(p.old.Follow(field))))
+	now := slices.Sorted(slices.Values(referenceNames(p.object.Follow(field))))
+	var edited, incomparable []string
 	if !slices.Equal(before, now) {
-		edited = append(edited, fmt.Sprintf("%s: %s becomes %s", field, orNothing(before), orNothing(now)))
+		edited = append(edited, fmt.Sprintf("%s: %s becomes %s", field, joinOrNothing(before), joinOrNothing(now)))
 	}
 
-	unreadable := false // a ConfigMap comes or goes whose content is not at hand
+	unreadable := false // whether the input lacks the content of an added or removed ConfigMap
 	for _, name := range lists.Set(slices.Concat(before, now)) {
-		was, inBase := p.previous().content(list, name)
-		is, found := p.desired().content(list, name)
+		oldContent, inBase := p.stateBefore().content(list, name)
+		newContent, found := p.stateAfter().content(list, name)
 		switch {
 		case !slices.Contains(before, name):
 			unreadable = unreadable || !found
 		case !slices.Contains(now, name):
 			unreadable = unreadable || !inBase
 		case found && !inBase:
-			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
-		case was == is:
-		case poolspec.Encrypted(was) || poolspec.Encrypted(is):
-			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
+			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
+		case oldContent == newContent:
+		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
+			incomparable = append(incomparable, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
 		default:
 			edited = append(edited, fmt.Sprintf("%s: the content of ConfigMap %s changes", field, name))
 		}
@@ -64,40 +65,40 @@ func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harm
 		case rolls == nodepool.Unknown:
 			note = ", which may change kernel arguments"
 		case rolls == nodepool.No:
-			note = ", but " + harmless
+			note = ", but " + whyHarmless
 		}
 		out = lists.Map(edited, func(what string) effect { return effect{rolls: rolls, field: field, reason: what + note} })
-	} else if !same(p.old.Follow(field), p.object.Follow(field)) {
+	} else if !equalValues(p.old.Follow(field), p.object.Follow(field)) {
 		out = append(out, effect{rolls: nodepool.No, reason: field + " is only reordered"})
 	}
-	return append(out, lists.Map(unseen, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
+	return append(out, lists.Map(incomparable, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
 }
 
 func (p *pool) configVerdict() nodepool.Answer {
-	hashed := func(s state) []string {
+	hashed := func(s poolState) []string {
 		docs, _ := s.documents(machineConfigs)
-		return slices.Sorted(slices.Values(lists.Map(docs, document.hashed)))
+		return slices.Sorted(slices.Values(lists.Map(docs, document.hashedText)))
 	}
-	if slices.Equal(hashed(p.previous()), hashed(p.desired())) {
+	if slices.Equal(hashed(p.stateBefore()), hashed(p.stateAfter())) {
 		return nodepool.No
 	}
 	return nodepool.Yes
 }
 
-// noteConfig lists ConfigMaps that the pool names anew and neither side holds: a misspelt
-// one is a rollout that is told and never comes.
-func (p *pool) noteConfig() {
+// noteMissingConfigMaps adds a note for each newly referenced ConfigMap that neither side has. If its
+// name is misspelled, the predicted rollout never happens.
+func (p *pool) noteMissingConfigMaps() {
 	if base := p.sides.base; base != nil && base.Complete(nodepool.ConfigMapKind, p.object.Namespace) {
-		return // a missing one is an error
+		return // a missing ConfigMap is then reported as an error
 	}
 
-	for _, ref := range references {
+	for _, ref := range configLists {
 		var before []string
 		if p.old != nil {
-			before = names(p.old.Get("spec", ref.field))
+			before = referenceNames(p.old.Get("spec", ref.field))
 		}
 
-		for _, name := range names(p.object.Get("spec", ref.field)) {
+		for _, name := range referenceNames(p.object.Get("spec", ref.field)) {
 			now, old := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
 			if now != nil || old != nil {
 				continue
@@ -106,7 +107,7 @@ func (p *pool) noteConfig() {
 				continue
 			}
 
-			p.missing = append(p.missing, model.NotEvaluated{
+			p.notEvaluated = append(p.notEvaluated, model.NotEvaluated{
 				ID: "reference", Object: p.object.Ref(),
 				Because: fmt.Sprintf("ConfigMap %s of spec.%s is in neither the input nor the base; if it does not exist, the operator stops reconciling the pool", name, ref.field),
 				How:     "correct the name, add its file with --filename, or use --base live",
@@ -115,4 +116,4 @@ func (p *pool) noteConfig() {
 	}
 }
 
-func orNothing(list []string) string { return cmp.Or(strings.Join(list, ", "), "nothing") }
+func joinOrNothing(list []string) string { return cmp.Or(strings.Join(list, ", "), "nothing") }

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// validate finds the manifests that the operator cannot decode. It quotes no values, as they may be secret.
+// validate returns a stop (a mistake that fails the reconcile) for each manifest in the pool's
+// ConfigMaps that the operator cannot decode. It quotes no values, as they may be secret.
 func (l configList) validate(docs []document) []reconcile.Stop {
 	var stops []reconcile.Stop
 	for _, d := range docs {
@@ -23,6 +24,8 @@ func (l configList) validate(docs []document) []reconcile.Stop {
 	return stops
 }
 
+// problemOf returns why the operator rejects a manifest, or "". Text that is encrypted or has
+// placeholders (opaque) is not checked.
 func (l configList) problemOf(d document) string {
 	kind := d.kind()
 	name := d.ref.Text()
@@ -39,7 +42,7 @@ func (l configList) problemOf(d document) string {
 		return fmt.Sprintf("ConfigMap %s holds a %s, but spec.%s accepts only %s", name, kind, l.field, strings.Join(l.kinds, ", "))
 	}
 
-	problem := manifestTypes[kind].problemOf(d, l.strict())
+	problem := manifestTypes[kind].problemOf(d, l.isStrict())
 	if problem == "" && !opaque {
 		problem = profileProblem(d)
 	}
@@ -67,10 +70,10 @@ func profileProblem(d document) string {
 		return ""
 	}
 
-	taken := cpuset.New()
+	assigned := cpuset.New()
 	for _, field := range []string{"reserved", "isolated", "offlined", "shared"} {
 		text := d.text("spec", "cpu", field)
-		if hugeCPU.MatchString(text) {
+		if hugeCPUList.MatchString(text) {
 			continue
 		}
 
@@ -81,10 +84,10 @@ func profileProblem(d document) string {
 			return "spec.cpu." + field + " is not a list of CPUs"
 		case required && cpus.IsEmpty():
 			return "spec.cpu." + field + " is required"
-		case !taken.Intersection(cpus).IsEmpty():
+		case !assigned.Intersection(cpus).IsEmpty():
 			return "spec.cpu." + field + " overlaps another set of CPUs"
 		}
-		taken = taken.Union(cpus)
+		assigned = assigned.Union(cpus)
 	}
 
 	if selector := d.section("spec", "nodeSelector"); selector == nil || len(selector) > 1 {
@@ -93,5 +96,5 @@ func profileProblem(d document) string {
 	return ""
 }
 
-// hugeCPU matches lists of CPUs that would take long to expand.
-var hugeCPU = regexp.MustCompile(`\d{5}|.{1000}`)
+// hugeCPUList matches lists of CPUs that would take long to expand.
+var hugeCPUList = regexp.MustCompile(`\d{5}|.{1000}`)

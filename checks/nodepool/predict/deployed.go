@@ -11,32 +11,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
-// While the operator is stopped or paused, the spec in the cluster is not what the nodes have.
-// The edit that lets it go on rolls them only if the result differs from what is deployed.
+// While the operator is paused or stopped by a mistake, the spec in the base (the existing state) is
+// not what the nodes have. An edit that lets the operator continue rolls them only if the result
+// differs from what is deployed. This file makes that comparison.
 
-// live reports whether the base shows the pool with its status.
-func (p *pool) live() bool {
-	if p.observed == nil || p.old == nil {
+func (p *pool) baseHasStatus() bool {
+	if p.basePool == nil || p.old == nil {
 		return false
 	}
 	return !p.old.Rendered()
 }
 
-// readFromCluster tells a live base from a dump.
-func (p *pool) readFromCluster() bool { return p.live() && p.old.Origin.File == "" }
+func (p *pool) baseIsFromCluster() bool { return p.baseHasStatus() && p.old.Origin.File == "" }
 
-// baseStop is the step at which the operator fails in the base.
-func (p *pool) baseStop() reconcile.Step {
+func (p *pool) failingStepInBase() reconcile.Step {
 	step := reconcile.None
-	if !p.live() {
+	if !p.baseHasStatus() {
 		return step
 	}
 
-	if b, _ := p.observed.Blocked(); b.Holds() {
+	if b, _ := p.basePool.Blocked(); b.Holds() {
 		step = reconcile.StepOf(b.Type, b.Message)
 	}
 
-	for _, stop := range p.previous().fieldStops() {
+	for _, stop := range p.stateBefore().fieldStops() {
 		if stop.Step.Silent() {
 			step = reconcile.First(step, stop.Step)
 		}
@@ -44,22 +42,21 @@ func (p *pool) baseStop() reconcile.Step {
 	return step
 }
 
-// removesStops reports whether the input shows mistakes in the base, and none after the change.
-func (p *pool) removesStops() bool {
-	return len(p.previous().stops()) > 0 && len(p.desired().stops()) == 0
+func (p *pool) removesAllMistakes() bool {
+	return len(p.stateBefore().stops()) > 0 && len(p.stateAfter().stops()) == 0
 }
 
-// repairs reports whether the change removes what stops the operator, or may.
-func (p *pool) repairs() bool {
-	step := p.baseStop()
-	if step == reconcile.None || len(p.desired().stops()) > 0 {
+// mayRepairPool reports whether the change may remove the mistake that stops the operator.
+func (p *pool) mayRepairPool() bool {
+	step := p.failingStepInBase()
+	if step == reconcile.None || len(p.stateAfter().stops()) > 0 {
 		return false
 	}
-	if p.removesStops() {
+	if p.removesAllMistakes() {
 		return true
 	}
 
-	// Only a condition shows the mistake, so an edit of what its step reads may be the repair.
+	// Only a condition shows the mistake, so any edit of the failing step's inputs may repair it.
 	switch step {
 	case reconcile.Release:
 		return p.mayRepairRelease()
@@ -73,7 +70,7 @@ func (p *pool) repairs() bool {
 }
 
 func (p *pool) mayRepairRelease() bool {
-	if image(p.old) != image(p.object) {
+	if releaseImage(p.old) != releaseImage(p.object) {
 		return true
 	}
 
@@ -87,108 +84,115 @@ func (p *pool) mayRepairRelease() bool {
 	case annotationChanges(before, now, nodepool.AnnotationSkipValidation):
 		return true
 	}
-	return suppliesPullSecret(p.sides.fresh, p.observed)
+	return suppliesPullSecret(p.sides.head, p.basePool)
 }
 
-// clusterCatchesUp reports whether the change upgrades the HostedCluster far enough for a release that waits.
-func (p *pool) clusterCatchesUp() bool {
-	if _, held := p.deployedVersion(); !held || p.cluster.next.IsZero() {
+// clusterUpgradeAllowsRelease reports whether the change upgrades the HostedCluster far enough that the
+// operator accepts the pool's pending release.
+func (p *pool) clusterUpgradeAllowsRelease() bool {
+	if _, pending := p.deployedVersion(); !pending || p.cluster.nextVersion.IsZero() {
 		return false
 	}
 
 	upgraded := p.releases()
-	upgraded.Cluster = p.cluster.next
+	upgraded.Cluster = p.cluster.nextVersion
 	return upgraded.Refusal() == ""
 }
 
-func (p *pool) resumes() bool {
-	return p.live() && pauseEndsSooner(p.observed, &nodepool.Pool{Object: p.object, Params: p.parameters})
+func (p *pool) endsPause() bool {
+	return p.baseHasStatus() && pauseEndsSooner(p.basePool, &nodepool.Pool{Object: p.object, Params: p.parameters})
 }
 
-// deployedVersion is the release that the workload has. Held is true if the base asks for another in vain.
-func (p *pool) deployedVersion() (version nodepool.Fact, held bool) {
-	if !p.live() {
-		return p.before, false
+// deployedVersion returns the release that the nodes were given. otherIsPending is true if the base
+// requests another one, which the stopped or paused operator has not applied.
+func (p *pool) deployedVersion() (version nodepool.Fact, otherIsPending bool) {
+	if !p.baseHasStatus() {
+		return p.oldVersion, false
 	}
-	if p.baseStop() == reconcile.None && !p.observed.Paused() {
-		return p.before, false
+	if p.failingStepInBase() == reconcile.None && !p.basePool.Paused() {
+		return p.oldVersion, false
 	}
 
 	deployed := ""
-	if w := p.observed.Workload; w != nil {
+	if w := p.basePool.Workload; w != nil {
 		deployed = w.Version
-	} else if c, _ := p.observed.Conditions.Get(nodepool.UpdatingVersion); c.False() {
+	} else if c, _ := p.basePool.Conditions.Get(nodepool.UpdatingVersion); c.False() {
 		deployed = p.old.Find("status", "version").Text()
 	}
 
-	if deployed == "" || p.before.Is(deployed) {
-		return p.before, false
+	if deployed == "" || p.oldVersion.Is(deployed) {
+		return p.oldVersion, false
 	}
 	return nodepool.Fact{Value: deployed, Known: true}, true
 }
 
-// againstDeployed corrects the effects of a change that lets the operator go on.
-func (p *pool) againstDeployed(effects []effect) []effect {
-	if !p.repairs() && !p.resumes() {
+// adjustForDeployedState corrects the effects of a change that repairs or resumes the pool.
+func (p *pool) adjustForDeployedState(effects []effect) []effect {
+	if !p.mayRepairPool() && !p.endsPause() {
 		return effects
 	}
 
 	effects = p.withPendingPayload(effects)
 	effects = p.withPendingTemplate(effects)
-	return p.withAssumptions(effects)
+	return p.withCaveat(effects)
 }
 
 func mayRoll(effects []effect) bool {
 	return slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
 }
 
-// withAssumptions says what a repair or resume that rolls nothing could not be compared with.
-func (p *pool) withAssumptions(effects []effect) []effect {
+// withCaveat adds a caveat if nothing rolls, but the deployed template or configuration could not
+// be compared.
+func (p *pool) withCaveat(effects []effect) []effect {
 	if mayRoll(effects) {
 		return effects
 	}
 
-	var unseen []string
+	var notCompared []string
 	if !p.knowsDeployedTemplate() {
-		unseen = append(unseen, "machine template")
+		notCompared = append(notCompared, "machine template")
 	}
-	if _, readable := p.deployedConfig(); !readable && p.stoppedByOwnField() {
-		unseen = append(unseen, "machine configuration")
+	if _, readable := p.deployedConfig(); !readable && p.stoppedByNonConfigField() {
+		notCompared = append(notCompared, "machine configuration")
 	}
-	if len(unseen) == 0 {
+	if len(notCompared) == 0 {
 		return effects
 	}
 
 	edit := "the edit that paused the pool"
-	if p.repairs() {
+	if p.mayRepairPool() {
 		edit = "the refused edit"
 	}
 
-	reason := "nodes still roll if " + edit + " also changed the " + strings.Join(unseen, " or ") + ": the base lacks the deployed one"
+	reason := "nodes still roll if " + edit + " also changed the " + strings.Join(notCompared, " or ") + ": the base lacks the deployed one"
 	return append(effects, effect{rolls: nodepool.No, reason: reason})
 }
 
+// withPendingPayload accounts for a change of the ignition payload that the operator has not applied
+// yet.
 func (p *pool) withPendingPayload(effects []effect) []effect {
-	// Tuning enters the payload only after the operator has accepted it, so no hash shows what waits.
-	if p.baseStop() == reconcile.Tuning {
-		doubt(effects, func(e effect) bool { return e.field == "spec."+tuningConfigs.field })
+	// Tuning enters the payload only after the operator has accepted it, so no hash shows a pending
+	// edit.
+	if p.failingStepInBase() == reconcile.Tuning {
+		downgradeToUnknown(effects, func(e effect) bool { return e.field == "spec."+tuningConfigs.field })
 	}
 
 	pending := p.payloadPending()
 	if pending == nodepool.No {
-		return effects // the base has the deployed payload, so the comparison with it holds
+		return effects // the base has the deployed payload, so comparing with the base is correct
 	}
 
+	// A new edit of the payload may revert the pending one.
 	if slices.ContainsFunc(effects, editsPayload) {
 		pending = nodepool.Unknown
-		doubt(effects, func(e effect) bool { return !e.template && !e.release })
+		downgradeToUnknown(effects, func(e effect) bool { return !e.onlyTemplate && !e.editsRelease })
 	}
 
-	reported := slices.ContainsFunc(effects, func(e effect) bool { return !e.template && e.rolls != nodepool.No })
+	reported := slices.ContainsFunc(effects, func(e effect) bool { return !e.onlyTemplate && e.rolls != nodepool.No })
 	if reported {
 		return effects
 	}
-	if !p.repairs() && !p.inputsEditedWhileHeld() {
+	if !p.mayRepairPool() && !p.inputsEditedWhileStopped() {
 		return effects // pauseEffect reports what waits behind a pause
 	}
 
@@ -196,18 +200,19 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	if pending == nodepool.Yes {
 		what = "the pending change reaches the nodes"
 	}
-	return append(effects, effect{rolls: pending, resume: true, reason: "the operator reconciles the pool again, and " + what})
+	return append(effects, effect{rolls: pending, resumesPool: true, reason: "the operator reconciles the pool again, and " + what})
 }
 
 func editsPayload(e effect) bool {
-	if e.template || e.resume {
+	if e.onlyTemplate || e.resumesPool {
 		return false
 	}
-	return e.release || e.rolls != nodepool.No
+	return e.editsRelease || e.rolls != nodepool.No
 }
 
-// doubt makes rollouts unknown that may only take back what the operator never applied.
-func doubt(effects []effect, applies func(effect) bool) {
+// downgradeToUnknown changes the selected effects from Yes to Unknown, because they may only revert an
+// edit that the operator never applied.
+func downgradeToUnknown(effects []effect, applies func(effect) bool) {
 	for i, e := range effects {
 		if e.rolls == nodepool.Yes && applies(e) {
 			effects[i].rolls = nodepool.Unknown
@@ -216,70 +221,72 @@ func doubt(effects []effect, applies func(effect) bool) {
 	}
 }
 
-// payloadPending tells whether the base asks for another payload than the deployed one.
-// A refused release does not count: releaseEffects compares that.
+// payloadPending returns whether the base requests another payload than the deployed one. A refused
+// release does not count, because releaseEffects handles it.
 func (p *pool) payloadPending() nodepool.Answer {
 	switch {
-	case p.baseStop().ReportsUpdates():
-		return p.running().WillWrite()
-	case !p.stoppedByOwnField(), p.editedWhileHeld(), p.inputsEditedWhileHeld(), p.configMayBePending():
+	// If the reconcile gets far enough to update its conditions, they show the answer.
+	case p.failingStepInBase().ReportsUpdates():
+		return p.explainedBase().WillWrite()
+	case !p.stoppedByNonConfigField(), p.editedWhileStopped(), p.inputsEditedWhileStopped(), p.configMayBePending():
 		return nodepool.Unknown
 	}
 	return nodepool.No
 }
 
-// stoppedByOwnField reports whether the mistake is in the NodePool, and outside its machine configuration.
-func (p *pool) stoppedByOwnField() bool {
-	_, releaseHeld := p.deployedVersion()
-	step := p.baseStop()
+// stoppedByNonConfigField reports whether the mistake is in the NodePool itself, and outside its
+// machine configuration.
+func (p *pool) stoppedByNonConfigField() bool {
+	_, releasePending := p.deployedVersion()
+	step := p.failingStepInBase()
 	if step == reconcile.Release {
-		return releaseHeld
+		return releasePending
 	}
 	return step == reconcile.Management
 }
 
-// editedWhileHeld reports whether the NodePool has had more edits since its last whole reconcile
-// than the one that stopped or paused it.
-func (p *pool) editedWhileHeld() bool {
+// editedWhileStopped reports whether the NodePool has had other edits, since its last complete
+// reconcile, than the one that stopped or paused it.
+func (p *pool) editedWhileStopped() bool {
 	// This condition is written last, after the workload.
-	last, found := p.observed.Conditions.Get("AutorepairEnabled")
+	last, found := p.basePool.Conditions.Get("AutorepairEnabled")
 	if !found || last.ObservedGeneration == 0 {
 		return false
 	}
 
 	generation, _ := p.old.Find("metadata", "generation").Int()
 	edits := generation - last.ObservedGeneration
-	if same(p.old.Get("spec"), p.object.Get("spec")) {
+	if equalValues(p.old.Get("spec"), p.object.Get("spec")) {
 		return edits > 0 // the mistake was in another object
 	}
-	return edits > 1
+	return edits > 1 // the first edit is the one that stopped the pool
 }
 
-// inputsEditedWhileHeld reports whether the HostedCluster, a ConfigMap or the pool's HAProxy
+// inputsEditedWhileStopped reports whether the HostedCluster, a ConfigMap or the pool's HAProxy
 // annotation may have changed since the operator stopped. The pool's generation shows none of them.
-func (p *pool) inputsEditedWhileHeld() bool {
-	if p.writtenWhileHeld(p.old, "metadata", "annotations", nodepool.AnnotationProxyImage) {
+func (p *pool) inputsEditedWhileStopped() bool {
+	if p.writtenWhileStopped(p.old, "metadata", "annotations", nodepool.AnnotationProxyImage) {
 		return true
 	}
 
 	for _, ref := range p.inputs() {
-		o := get(p.sides.base, ref.GroupKind, ref.Namespace, ref.Name)
+		o := getObject(p.sides.base, ref.GroupKind, ref.Namespace, ref.Name)
 		if o == nil {
 			continue
 		}
-		if p.writtenWhileHeld(o, "spec") || p.writtenWhileHeld(o, "data") {
+		if p.writtenWhileStopped(o, "spec") || p.writtenWhileStopped(o, "data") {
 			return true
 		}
 	}
 	return false
 }
 
-// writtenWhileHeld reports whether managedFields record a write by a manager of a field that is
-// not known to precede the stop or pause.
-func (p *pool) writtenWhileHeld(o *model.Object, path ...string) bool {
-	block, _ := p.observed.Blocked()
+// writtenWhileStopped reports whether managedFields show that a field may have been written since the
+// operator stopped or was paused.
+func (p *pool) writtenWhileStopped(o *model.Object, path ...string) bool {
+	block, _ := p.basePool.Blocked()
 	since := block.Changed
-	if active, _ := p.observed.Conditions.Get("ReconciliationActive"); active.False() {
+	if active, _ := p.basePool.Conditions.Get("ReconciliationActive"); active.False() {
 		since = active.Changed
 	}
 

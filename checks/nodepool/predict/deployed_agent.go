@@ -10,10 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// hasAgentTemplateOf reports whether the name of the deployed machine template proves that it is the
-// one that a NodePool asks for. The name ends in a hash of the spec, which on Agent is only a selector.
+// hasAgentTemplateOf reports whether the deployed machine template is the one that NodePool o requests.
+// The template's name ends in a hash of its spec, which can be computed for the Agent platform, where
+// the spec is only a selector.
 func (p *pool) hasAgentTemplateOf(o *model.Object) bool {
-	w := p.observed.Workload
+	w := p.basePool.Workload
 	if w == nil || p.platformType() != "Agent" {
 		return false
 	}
@@ -27,7 +28,7 @@ func (p *pool) hasAgentTemplateOf(o *model.Object) bool {
 			return false
 		}
 
-		decoder := json.NewDecoder(strings.NewReader(canonical(plain)))
+		decoder := json.NewDecoder(strings.NewReader(canonicalJSON(plain)))
 		decoder.DisallowUnknownFields()
 		if decoder.Decode(&spec) != nil {
 			return false

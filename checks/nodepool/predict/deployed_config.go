@@ -11,8 +11,9 @@ import (
 // operatorManifests are the names of the MachineConfigs that the operator adds to a payload.
 var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
 
-// configMayBePending reports whether the edit that stopped the pool may
-// also have changed its machine configuration.
+// configMayBePending reports whether the edit that stopped the operator from reconciling the pool may
+// also have changed its machine configuration. It compares the base (the existing objects) with the
+// deployed payload.
 func (p *pool) configMayBePending() bool {
 	stream := p.old.Find("spec", "osImageStream", "name").Text()
 	if stream != "" && stream != p.old.Find("status", "osImageStream", "name").Text() {
@@ -22,41 +23,42 @@ func (p *pool) configMayBePending() bool {
 	deployed, readable := p.deployedConfig()
 	if !readable {
 		// Only the token Secret shows a ConfigMap that was dropped from the list.
-		if p.readFromCluster() {
+		if p.baseIsFromCluster() {
 			return true
 		}
-		return p.writtenWhileHeld(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
+		return p.writtenWhileStopped(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
 	}
 
 	if !p.old.Find("spec", tuningConfigs.field).Blank() {
 		return true // the payload has only what another operator generates from it
 	}
 
-	wanted, complete := p.previous().documents(machineConfigs)
+	wanted, complete := p.stateBefore().documents(machineConfigs)
 	return !complete || !slices.Equal(userManifests(wanted), userManifests(deployed))
 }
 
-// deployedConfig reads the manifests in the token Secret of the workload.
+// deployedConfig returns the manifests of the deployed payload, from its token Secret.
 func (p *pool) deployedConfig() (docs []document, readable bool) {
-	w := p.observed.Workload
+	w := p.basePool.Workload
 	if w == nil {
 		return nil, false
 	}
 
-	for _, s := range p.observed.Secrets {
+	for _, s := range p.basePool.Secrets {
 		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
 			continue
 		}
 
 		packed, _ := payload.Field(s.Object, "config")
 		if text, err := payload.Decode(packed); err == nil && text != "" {
-			return split(text), true
+			return splitManifests(text), true
 		}
 	}
 	return nil, false
 }
 
-// userManifests is equal for a payload and the ConfigMaps that it was made from.
+// userManifests returns the sorted, normalized manifests that users supplied, so that a payload can be
+// compared with the ConfigMaps from which it was generated.
 func userManifests(docs []document) []string {
 	var texts []string
 	for _, d := range docs {
@@ -64,7 +66,7 @@ func userManifests(docs []document) []string {
 			continue
 		}
 		delete(d.data, "status") // encoding adds an empty one
-		texts = append(texts, strings.TrimSpace(d.hashed()))
+		texts = append(texts, strings.TrimSpace(d.hashedText()))
 	}
 
 	slices.Sort(texts)
@@ -74,14 +76,14 @@ func userManifests(docs []document) []string {
 // namesNewerConfigMap reports whether the base names a ConfigMap that was created after the
 // pool's last update of its configuration.
 func (p *pool) namesNewerConfigMap() bool {
-	updated, _ := p.observed.Conditions.Get(nodepool.UpdatingConfig)
+	updated, _ := p.basePool.Conditions.Get(nodepool.UpdatingConfig)
 	if updated.Changed.IsZero() {
 		return false
 	}
 
-	for _, list := range references {
-		for _, name := range names(p.old.Get("spec", list.field)) {
-			o := get(p.sides.base, nodepool.ConfigMapKind, p.old.Namespace, name)
+	for _, list := range configLists {
+		for _, name := range referenceNames(p.old.Get("spec", list.field)) {
+			o := getObject(p.sides.base, nodepool.ConfigMapKind, p.old.Namespace, name)
 			if o != nil && o.Find("metadata", "creationTimestamp").Time().After(updated.Changed) {
 				return true
 			}

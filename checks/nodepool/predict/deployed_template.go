@@ -14,7 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// copiedFields maps fields of spec.platform.NAME to those of the machine template that take their values.
+// copiedFields maps, for each platform, the fields of spec.platform.NAME to the fields of the machine
+// template to which the operator copies them.
 var copiedFields = map[string]map[string]string{
 	"agent": {"agentLabelSelector": "agentLabelSelector"},
 	"aws": {
@@ -33,9 +34,10 @@ var copiedFields = map[string]map[string]string{
 	"openstack": {"flavor": "flavor"},
 }
 
-// deployedTemplate is the machine spec of the workload's template. It is absent if the base lacks that.
+// deployedTemplate returns the spec of the machine template that the pool's machines use. It is absent
+// if the base (the existing objects) lacks the template.
 func (p *pool) deployedTemplate() model.Value {
-	w := p.observed.Workload
+	w := p.basePool.Workload
 	if w == nil {
 		return model.Value{}
 	}
@@ -44,22 +46,23 @@ func (p *pool) deployedTemplate() model.Value {
 		if gk.Kind != w.Infra {
 			continue
 		}
-		if o := get(p.sides.base, gk, w.Object.Namespace, w.Template); o != nil {
+		if o := getObject(p.sides.base, gk, w.Object.Namespace, w.Template); o != nil {
 			return o.Find("spec", "template", "spec")
 		}
 	}
 	return model.Value{}
 }
 
-// templateDiffers tells whether a side asks for another machine template than the deployed one, and in which field.
-func (p *pool) templateDiffers(side state, template model.Value) (differs nodepool.Answer, field string) {
+// templateDiffers returns whether the pool, before or after the change, requests another machine
+// template than the deployed one, and in which field.
+func (p *pool) templateDiffers(side poolState, template model.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
-	hc, _ := p.cluster.sides()
-	wanted := platforms[name].template(side.Follow(root), hc)
+	hc, _ := p.cluster.beforeAndAfter()
+	wanted := platforms[name].hashedSettings(side.Follow(root), hc)
 	wanted.drop("spec") // settings of the HostedCluster
 
-	deployed := settings{}
+	deployed := templateSettings{}
 	for from, to := range copiedFields[name] {
 		deployed.add(from, template.Follow(to), false)
 	}
@@ -67,16 +70,17 @@ func (p *pool) templateDiffers(side state, template model.Value) (differs nodepo
 	differs = nodepool.No
 	switch name {
 	case "agent":
-		agentTemplate(deployed, template, hc)
+		normalizeAgent(deployed, template, hc)
 	case "aws":
 		if key := p.differingAWSAnnotation(side, template); key != "" {
 			return nodepool.Yes, "annotation " + key
 		}
 		p.readAWSTemplate(deployed, wanted, template)
 	default:
-		differs = nodepool.Unknown // a removed field would go unseen
+		differs = nodepool.Unknown // copiedFields is incomplete here, so a removed field would be missed
 	}
 
+	// A field with unknown effect may make a difference too.
 	for key := range side.Follow(root).Fields() {
 		if !slices.Contains(platforms[name].fields, key) {
 			differs = nodepool.Unknown
@@ -84,11 +88,11 @@ func (p *pool) templateDiffers(side state, template model.Value) (differs nodepo
 	}
 
 	copied := slices.Collect(maps.Keys(copiedFields[name]))
-	for _, path := range deployed.changed(wanted) {
-		isCopy := slices.ContainsFunc(copied, func(parent string) bool { return below(path, parent) })
+	for _, path := range deployed.differingPaths(wanted) {
+		isCopiedField := slices.ContainsFunc(copied, func(parent string) bool { return isAtOrBelow(path, parent) })
 		// The operator may fill in an omitted field with the deployed value.
-		stated := wanted[path] != "" && !poolspec.OpaqueText(wanted[path])
-		if isCopy && stated {
+		isExplicit := wanted[path] != "" && !poolspec.OpaqueText(wanted[path])
+		if isCopiedField && isExplicit {
 			return nodepool.Yes, root + "." + path
 		}
 		differs = nodepool.Unknown
@@ -96,15 +100,16 @@ func (p *pool) templateDiffers(side state, template model.Value) (differs nodepo
 	return differs, root
 }
 
-// readAWSTemplate completes the deployed settings, and drops those that the operator filled in.
-func (p *pool) readAWSTemplate(deployed, wanted settings, template model.Value) {
-	cluster := p.observed.Workload.Object.Find("spec", "clusterName").Text()
+// readAWSTemplate adds the AWS settings that copiedFields does not cover to deployed, and drops those
+// that the operator filled in by default.
+func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model.Value) {
+	cluster := p.basePool.Workload.Object.Find("spec", "clusterName").Text()
 	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
 		deployed.drop("instanceProfile")
 	}
 
 	// This condition quotes the image that the operator last found for a pool that names none.
-	found, _ := p.observed.Conditions.Get("ValidPlatformImage")
+	found, _ := p.basePool.Conditions.Get("ValidPlatformImage")
 	if wanted["ami"] == "" && strings.Contains(found.Message, strconv.Quote(deployed["ami"])) {
 		deployed.drop("ami")
 		if strings.HasPrefix(found.Message, "Bootstrap Windows") {
@@ -125,51 +130,52 @@ func (p *pool) readAWSTemplate(deployed, wanted settings, template model.Value) 
 	deployed["placement.capacityReservation.marketType"] = market
 }
 
-// differingAWSAnnotation names an annotation that asks for another setting than the template has, or is "".
-func (p *pool) differingAWSAnnotation(side state, template model.Value) string {
-	wantsTokens := appliedAnnotation(p.old, side.Object, httpTokens) == "required"
+// differingAWSAnnotation returns an annotation that requests another setting than the template has, or
+// "".
+func (p *pool) differingAWSAnnotation(side poolState, template model.Value) string {
+	wantsTokens := appliedAnnotation(p.old, side.Object, httpTokensAnnotation) == "required"
 	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
 	if wantsTokens != hasTokens {
-		return httpTokens
+		return httpTokensAnnotation
 	}
 	if p.cluster.old == nil {
 		return ""
 	}
 
-	wantsAddress := appliedAnnotation(p.cluster.old, side.cluster, publicIPs) == "true"
+	wantsAddress := appliedAnnotation(p.cluster.old, side.cluster, publicIPsAnnotation) == "true"
 	if wantsAddress != poolspec.IsTrue(template.Find("publicIP")) {
-		return publicIPs
+		return publicIPsAnnotation
 	}
 	return ""
 }
 
-// withPendingTemplate finds edits of the machine template that wait behind a stop or a pause.
-// No condition reports them.
+// withPendingTemplate adjusts the effects for template edits that the stopped or paused operator has
+// not applied. No condition reports such edits.
 func (p *pool) withPendingTemplate(effects []effect) []effect {
 	template := p.deployedTemplate()
 	if !template.Exists() {
-		return p.withUnreadTemplate(effects)
+		return p.withMissingTemplate(effects)
 	}
 
-	pending, _ := p.templateDiffers(p.previous(), template)
+	pending, _ := p.templateDiffers(p.stateBefore(), template)
 	if pending == nodepool.No {
-		return effects // the base has the deployed template, so the comparison with it holds
+		return effects // the base has the deployed template, so comparing with the base is correct
 	}
 	if pending == nodepool.Unknown && !p.platformMayBeEdited() {
 		return effects
 	}
 
-	differs, field := p.templateDiffers(p.desired(), template)
+	differs, field := p.templateDiffers(p.stateAfter(), template)
 	if differs == nodepool.No {
 		return withTemplateRestored(effects)
 	}
 
-	doubt(effects, editsTemplate)
+	downgradeToUnknown(effects, editsTemplate)
 	reason := field + " differs from the deployed machine template"
 	if differs == nodepool.Unknown {
 		reason = "whether " + reason + " is unknown"
 	}
-	return append(effects, effect{rolls: differs, template: true, field: field, reason: reason})
+	return append(effects, effect{rolls: differs, onlyTemplate: true, field: field, reason: reason})
 }
 
 func (p *pool) knowsDeployedTemplate() bool {
@@ -179,66 +185,69 @@ func (p *pool) knowsDeployedTemplate() bool {
 	return p.hasAgentTemplateOf(p.old) || p.hasAgentTemplateOf(p.object)
 }
 
-func editsTemplate(e effect) bool { return e.template }
+func editsTemplate(e effect) bool { return e.onlyTemplate }
 
+// withTemplateRestored cancels the template rollouts, for a change that returns to the deployed
+// template.
 func withTemplateRestored(effects []effect) []effect {
 	for i, e := range effects {
-		if e.template && e.rolls == nodepool.Yes {
+		if e.onlyTemplate && e.rolls == nodepool.Yes {
 			effects[i] = effect{rolls: nodepool.No, reason: e.reason + ", which returns to the deployed one"}
 		}
 	}
 	return effects
 }
 
-// withUnreadTemplate goes by the template's name and by traces of edits. A dump need not have templates,
-// so there the edit that held the pool is assumed to have changed nothing else: see withAssumptions.
-func (p *pool) withUnreadTemplate(effects []effect) []effect {
+// withMissingTemplate is withPendingTemplate for a base that lacks the template, and relies on the
+// template's name and on traces of edits. Dumps often lack templates, so there it assumes that the edit
+// which stopped the pool changed nothing else.
+func (p *pool) withMissingTemplate(effects []effect) []effect {
 	reason := ""
 	switch {
 	case p.hasAgentTemplateOf(p.old), !p.platformMayBeEdited():
 		return effects
 	case p.hasAgentTemplateOf(p.object):
 		return withTemplateRestored(effects)
-	case p.editedWhileHeld():
+	case p.editedWhileStopped():
 		reason = "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
-	case p.readFromCluster() && p.observed.Workload != nil:
-		w := p.observed.Workload
+	case p.baseIsFromCluster() && p.basePool.Workload != nil:
+		w := p.basePool.Workload
 		reason = "whether an edit of the machine template is pending is unknown: " + w.Infra + " " + w.Template + " could not be read; gitops/rbac/check.yaml grants that"
-	case p.readFromCluster() && !p.observed.Has.Workload:
+	case p.baseIsFromCluster() && !p.basePool.Has.Workload:
 		reason = "whether an edit of the machine template is pending is unknown: the pool's MachineDeployment or MachineSet could not be read"
 	}
 
-	if reason != "" || p.templateRefused() {
-		doubt(effects, editsTemplate)
+	if reason != "" || p.stoppedByTemplate() {
+		downgradeToUnknown(effects, editsTemplate)
 	}
 	if reason == "" || mayRoll(effects) {
 		return effects
 	}
-	return append(effects, effect{rolls: nodepool.Unknown, template: true, reason: reason})
+	return append(effects, effect{rolls: nodepool.Unknown, onlyTemplate: true, reason: reason})
 }
 
-func (p *pool) templateRefused() bool {
-	step := p.baseStop()
+func (p *pool) stoppedByTemplate() bool {
+	step := p.failingStepInBase()
 	return step == reconcile.Platform || step == reconcile.Workload
 }
 
-// platformMayBeEdited is false if managedFields show that the pool's platform and its HostedCluster
-// were last written before it was held, as after a pause with `kubectl patch`.
+// platformMayBeEdited is false if managedFields show that the platform settings of the pool and its
+// HostedCluster were last written before the operator stopped, as after a pause with `kubectl patch`.
 func (p *pool) platformMayBeEdited() bool {
-	if p.templateRefused() || p.editedWhileHeld() {
+	if p.stoppedByTemplate() || p.editedWhileStopped() {
 		return true
 	}
-	if p.cluster.old != nil && p.writtenWhileHeld(p.cluster.old, "spec", "platform") {
+	if p.cluster.old != nil && p.writtenWhileStopped(p.cluster.old, "spec", "platform") {
 		return true
 	}
 
 	for key := range templateAnnotations {
-		if p.writtenWhileHeld(p.old, "metadata", "annotations", key) {
+		if p.writtenWhileStopped(p.old, "metadata", "annotations", key) {
 			return true
 		}
-		if p.cluster.old != nil && p.writtenWhileHeld(p.cluster.old, "metadata", "annotations", key) {
+		if p.cluster.old != nil && p.writtenWhileStopped(p.cluster.old, "metadata", "annotations", key) {
 			return true
 		}
 	}
-	return conditions.Edited(p.old, "spec", "platform").IsZero() || p.writtenWhileHeld(p.old, "spec", "platform")
+	return conditions.Edited(p.old, "spec", "platform").IsZero() || p.writtenWhileStopped(p.old, "spec", "platform")
 }

@@ -71,7 +71,7 @@ metadata:
 
 func TestTakingBackReleaseReadsDeployedPayload(t *testing.T) {
 	base, manifests := refusedRelease(t)
-	motd := get(snapshot(t, "base", []byte(base)), nodepool.ConfigMapKind, "clusters", "motd").Find("data", "config").Text()
+	motd := getObject(snapshot(t, "base", []byte(base)), nodepool.ConfigMapKind, "clusters", "motd").Find("data", "config").Text()
 	const core = "kind: MachineConfig\nmetadata: {name: 99-worker-ssh}\n---\n"
 
 	for deployed, want := range map[string]nodepool.Answer{
@@ -125,7 +125,7 @@ func TestUncomparableTemplateGoesByItsAnnotationsToo(t *testing.T) {
 	const managers = `
   managedFields:
   - {manager: flux, time: '2026-12-29T06:55:56Z', fieldsV1: {'f:spec': {'f:platform': {}}}}
-  - {manager: kubectl, time: '2026-12-29T07:00:04Z', fieldsV1: {'f:metadata': {'f:annotations': {'f:` + httpTokens + `': {}}}}}`
+  - {manager: kubectl, time: '2026-12-29T07:00:04Z', fieldsV1: {'f:metadata': {'f:annotations': {'f:` + httpTokensAnnotation + `': {}}}}}`
 
 	base, manifests := refusedRelease(t)
 	base = strings.Replace(base, "  generation: 9", "  generation: 9"+managers, 1)

@@ -1,6 +1,8 @@
-// Package predict judges changes of HyperShift NodePool and HostedCluster
-// manifests: whether nodes roll, how and why, what the API refuses, and how far a
-// pool is behind its HostedCluster.
+// Package predict evaluates changes of HyperShift NodePool and HostedCluster manifests: whether
+// nodes roll, how and why, what the API refuses, and how far a pool is behind its HostedCluster.
+//
+// An effect is what one edit does to a pool's nodes. A stop is a mistake that fails the operator's
+// reconcile. Package nodepool defines the other terms, such as payload and workload.
 //
 // The operator validates in these steps, and stops at the first mistake:
 //
@@ -36,14 +38,14 @@ import (
 
 // Input is what the rules look at. It must not be copied after its first use.
 type Input struct {
-	// New holds the manifests to judge.
+	// New has the manifests to evaluate.
 	New *model.Snapshot
-	// Base holds what is persisted; nil when nothing is.
+	// Base has the existing objects. It is nil if there are none.
 	Base *model.Snapshot
-	// SameFiles is true when both sides are the same files, so that what only Base has
-	// is removed.
+	// SameFiles is true if Base is an earlier version of the same files, so that an object missing from
+	// New is removed.
 	SameFiles bool
-	// Whole is true when what Base lacks does not exist.
+	// Whole is true if an object that Base lacks is known not to exist.
 	Whole bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field
 	// and reason.
@@ -67,22 +69,22 @@ type Change struct {
 	How string `json:"how"`
 	// Machines is how many the pool has or asks for; nil when that is not known.
 	Machines *int `json:"machines,omitempty"`
-	// ScaledDown is how many machines a lower size removes. That is no rollout.
+	// ScaledDown is how many machines a smaller size removes. That does not count as a rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
-	// Inputs are the other objects that the verdict rests on, on either side.
+	// Inputs are the other objects on which the verdict depends, before or after the change.
 	Inputs []model.Reference `json:"-"`
 	// Reasons says what makes nodes roll, and what does not although it changes.
 	Reasons []string `json:"reasons"`
-	// Cause is the first of the reasons that decides, empty when nothing rolls.
+	// Cause is the first reason that determines Rolls. It is empty if nothing rolls.
 	Cause string `json:"-"`
 	// Field is the edited field behind Cause, empty where no single field is.
 	Field string `json:"-"`
-	// Allowed is the reason that somebody gave for it where rollouts need one.
+	// Allowed is the reason given in an approval of the rollout.
 	Allowed string `json:"allowed,omitempty"`
 	// Upgrade identifies the controller changes that may roll the pool: see rollout.Rollout.
 	Upgrade string `json:"-"`
-	// Forecast plays the change through the operator's passes; nil where the base
-	// does not show the pool as it runs.
+	// Forecast lists the reconciles that would apply the change. It is nil if Base lacks the pool's
+	// status.
 	Forecast *nodepool.Forecast `json:"forecast,omitempty"`
 }
 
@@ -99,11 +101,11 @@ func Rules() []model.Rule[*Input] {
 func Evaluate(in *Input) ([]Change, model.Result) {
 	changes := []Change{}
 	result := model.Run(Rules(), in)
-	for _, p := range in.read() {
+	for _, p := range in.linkedPools() {
 		changes = append(changes, p.change())
-		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
-		if p.object != p.old { // a pool of the base alone is not for the user to correct here
-			result.Findings = append(result.Findings, ambiguous(p.object)...)
+		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
+		if p.object != p.old { // Only pools in the manifests are for the user to correct.
+			result.Findings = append(result.Findings, ambiguousScalarFindings(p.object)...)
 		}
 	}
 
@@ -114,7 +116,7 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	slices.SortFunc(changes, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
-	result.NotEvaluated = append(result.NotEvaluated, in.pruning()...)
+	result.NotEvaluated = append(result.NotEvaluated, in.pruningNotes()...)
 	result.Sort()
 	return changes, result
 }
@@ -123,10 +125,10 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 // not keep others.
 func Reads(gk model.GroupKind) bool { return nodepool.Relevant(gk) }
 
-// eachPool makes a rule body from one about a single pool.
+// eachPool turns a check of one pool into a check of the whole input.
 func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
 	return func(in *Input, out *model.Sink) {
-		for _, p := range in.read() {
+		for _, p := range in.linkedPools() {
 			check(p, out)
 		}
 	}

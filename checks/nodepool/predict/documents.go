@@ -19,22 +19,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// configList is a list of ConfigMaps in a NodePool's spec.
+// configList describes spec.config or spec.tuningConfig, a NodePool's lists of ConfigMaps.
 type configList struct {
-	// key is the entry of each ConfigMap that the operator reads.
+	// field is the name in the spec, and key the entry of each ConfigMap that the operator reads.
 	field, key string
-	// kinds are those that it accepts there.
+	// kinds are the accepted kinds of manifests, and step is the step of the reconcile that reads them.
 	kinds []string
 	step  reconcile.Step
 }
 
-// strict is true where the operator reads one manifest from each ConfigMap, and refuses unknown fields.
-func (l configList) strict() bool { return l.step == reconcile.Tuning }
+// isStrict is true where the operator reads one manifest from each ConfigMap, and refuses unknown fields.
+func (l configList) isStrict() bool { return l.step == reconcile.Tuning }
 
-// manifests are those that the operator reads in the entry of one ConfigMap.
+// manifests returns the manifests that the operator reads from one ConfigMap entry.
 func (l configList) manifests(text string) []document {
-	docs := split(text)
-	if !l.strict() {
+	docs := splitManifests(text)
+	if !l.isStrict() {
 		return docs
 	}
 
@@ -49,32 +49,32 @@ func (l configList) manifests(text string) []document {
 var (
 	machineConfigs = configList{"config", "config", strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"), reconcile.Config}
 	tuningConfigs  = configList{"tuningConfig", "tuning", []string{"Tuned", "PerformanceProfile"}, reconcile.Tuning}
-	references     = []configList{machineConfigs, tuningConfigs}
+	configLists    = []configList{machineConfigs, tuningConfigs}
 )
 
-// state is a pool before or after the change.
-type state struct {
+// poolState is a NodePool before or after the change, with the objects that it references.
+type poolState struct {
 	*model.Object
 	version string
-	// places are searched for ConfigMaps, in order.
-	places []*model.Snapshot
+	// snapshots are searched for ConfigMaps, in order.
+	snapshots []*model.Snapshot
 	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
 	cluster     *model.Object
 	clusterArch string
 }
 
-func (p *pool) desired() state {
-	return state{p.object, p.version.Value, []*model.Snapshot{p.sides.fresh, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
+func (p *pool) stateAfter() poolState {
+	return poolState{p.object, p.newVersion.Value, []*model.Snapshot{p.sides.head, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
 }
 
-func (p *pool) previous() state {
-	return state{p.old, p.before.Value, []*model.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
+func (p *pool) stateBefore() poolState {
+	return poolState{p.old, p.oldVersion.Value, []*model.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
 }
 
-// content returns the entry of a ConfigMap; ok is false when the ConfigMap is not at hand.
-func (s state) content(list configList, name string) (text string, ok bool) {
-	for _, place := range s.places {
-		if o := get(place, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
+// content returns the entry of a ConfigMap, or false if the input lacks it.
+func (s poolState) content(list configList, name string) (text string, ok bool) {
+	for _, place := range s.snapshots {
+		if o := getObject(place, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
 			return o.Find("data", list.key).Text(), o.Find("data").Exists()
 		}
 	}
@@ -82,7 +82,7 @@ func (s state) content(list configList, name string) (text string, ok bool) {
 }
 
 // documents returns the manifests in a list of ConfigMaps, and whether all could be read.
-func (s state) documents(list configList) (docs []document, complete bool) {
+func (s poolState) documents(list configList) (docs []document, complete bool) {
 	complete = true
 	for _, ref := range s.Find("spec", list.field).Items() {
 		text, ok := s.content(list, ref.Find("name").Text())
@@ -106,8 +106,8 @@ type document struct {
 	ref model.Value
 }
 
-// split cuts a text into manifests with the reader that the operator uses.
-func split(text string) []document {
+// splitManifests splits text with the YAML reader that the operator uses.
+func splitManifests(text string) []document {
 	var out []document
 	reader := yaml.NewYAMLReader(bufio.NewReader(strings.NewReader(text)))
 	for {
@@ -139,9 +139,10 @@ func (d document) section(path ...string) map[string]any {
 	return section
 }
 
-// hashed is equal for two manifests when the operator's hash is. It re-encodes some kinds
-// and overwrites their selectors; the others are hashed as text, comments included.
-func (d document) hashed() string {
+// hashedText returns text that is equal for two manifests exactly when the operator hashes them alike.
+// The operator re-encodes some kinds and overwrites their selectors, and hashes the others as written,
+// comments included. It modifies d.data.
+func (d document) hashedText() string {
 	switch d.kind() {
 	case "MachineConfig":
 		delete(d.section("metadata", "labels"), "machineconfiguration.openshift.io/role")
@@ -162,11 +163,11 @@ func (d document) hashed() string {
 		emptyMap := isMap && len(fields) == 0
 		return v == nil || emptyMap
 	})
-	return canonical(d.data)
+	return canonicalJSON(d.data)
 }
 
-// canonical encodes data that was decoded from JSON, which cannot fail, with sorted keys.
-func canonical(data any) string {
+// canonicalJSON encodes data that was decoded from JSON, which cannot fail, with sorted keys.
+func canonicalJSON(data any) string {
 	text, _ := json.Marshal(data)
 	return string(text)
 }

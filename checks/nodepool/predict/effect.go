@@ -14,56 +14,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// effect is what one change does to the nodes of a pool.
+// effect is what one edit does to the nodes of a pool.
 type effect struct {
 	rolls nodepool.Answer
-	// template is true when only the machine template changes: in-place pools
-	// use it for nodes made later.
-	template bool
-	// release, management and resume tell the release of the pool, content of the
-	// operator's side and the end of a pause from what else is asked for.
-	release, management, resume bool
-	// size is true for an edit of the number of nodes.
-	size bool
-	// field is the edited one, where it may make nodes roll. Reports group pools by it.
+	// onlyTemplate is true if only the machine template changes, which in-place pools use only for new
+	// nodes.
+	onlyTemplate bool
+	editsRelease bool
+	resumesPool  bool
+	// isManagementSide is true for content that the operator adds, such as the HAProxy image.
+	isManagementSide bool
+	editsSize        bool
+	// field is the edited field, if it may make nodes roll. Reports group pools by it.
 	field string
-	// reason is part of baseline fingerprints when nodes roll or may: keep that wording.
+	// reason is part of stored fingerprints if nodes roll or may roll, so that wording must not change.
 	reason string
 }
 
-// changesPayload reports whether the edit is known to give the pool another payload than the base asks for.
+// changesPayload reports whether the edit is known to change the pool's ignition payload.
 func (e effect) changesPayload() bool {
-	if e.template || e.resume {
+	if e.onlyTemplate || e.resumesPool {
 		return false
 	}
 	return e.rolls == nodepool.Yes
 }
 
-const unknownEffect = " changes, with unknown effect on nodes"
+const unknownEffectSuffix = " changes, with unknown effect on nodes"
 
-// The ways in which nodes get something new.
+// The ways in which a change reaches the nodes.
 const (
-	replace      = "Replace"
-	onDelete     = "OnDelete"
-	inPlace      = "InPlace"
-	newNodesOnly = "TemplateNewNodesOnly"
-	none         = "none"
+	howReplace      = "Replace"
+	howOnDelete     = "OnDelete"
+	howInPlace      = "InPlace"
+	howNewNodesOnly = "TemplateNewNodesOnly"
+	howNone         = "none"
 )
 
-// change sums the effects up: one that rolls decides, then one that is unknown.
+// change combines the effects into the pool's verdict. Yes takes precedence over Unknown, and Unknown
+// over No.
 func (p *pool) change() Change {
-	out := Change{Namespace: p.object.Namespace, Name: p.object.Name, Machines: p.machines(), Change: p.kindOfChange(), Rolls: nodepool.No, How: none, Reasons: []string{}}
-	template := true
+	out := Change{Namespace: p.object.Namespace, Name: p.object.Name, Machines: p.machineCount(), Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone, Reasons: []string{}}
+	onlyTemplate := true
 	effects := p.effects()
-	unsized := p.losesSize()
+	scalesToZero := p.losesSize()
 	for _, e := range effects {
-		if unsized && e.size {
-			continue // the deletion says it
+		if scalesToZero && e.editsSize {
+			continue // reported as a deletion below
 		}
 
 		out.Reasons = append(out.Reasons, e.reason)
 		if e.rolls != nodepool.No {
-			template = template && e.template
+			onlyTemplate = onlyTemplate && e.onlyTemplate
 		}
 
 		firstUnknown := e.rolls == nodepool.Unknown && out.Rolls == nodepool.No
@@ -77,26 +78,26 @@ func (p *pool) change() Change {
 	}
 
 	if out.Rolls != nodepool.No {
-		out.How = p.how(template)
+		out.How = p.rolloutMethod(onlyTemplate)
 		if p.paused() {
 			out.Reasons = append(out.Reasons, "the pool is paused: the rollout starts when the pause ends")
 		}
-		if b, ok := p.held(); ok && !p.removesStops() {
+		if b, ok := p.blockingCondition(); ok && !p.removesAllMistakes() {
 			out.Reasons = append(out.Reasons, b.String()+": the rollout waits until this is resolved")
 		}
 	}
 
 	out.Forecast = p.forecast(effects)
 	out.Inputs = p.inputs()
-	if unsized {
-		p.deleteUnsized(&out)
+	if scalesToZero {
+		p.markScaledToZero(&out)
 	}
 	return out
 }
 
-// machines is how many the pool asks for, or those that it has where an autoscaler
-// decides; nil when neither is known.
-func (p *pool) machines() *int {
+// machineCount returns the pool's requested size or, with an autoscaler, its current size. It returns
+// nil if neither is known.
+func (p *pool) machineCount() *int {
 	n, known := poolspec.SizeOf(p.object).Replicas.Int()
 	if !known && p.old != nil {
 		n, known = p.old.Get("status", "replicas").Int()
@@ -105,63 +106,63 @@ func (p *pool) machines() *int {
 	switch {
 	case known:
 		return &n
-	case p.observed != nil && p.observed.Workload != nil:
-		return p.observed.Workload.Counters.Desired
+	case p.basePool != nil && p.basePool.Workload != nil:
+		return p.basePool.Workload.Counters.Desired
 	}
 	return nil
 }
 
-// forecast plays the change through the operator's passes, where the base shows the
-// pool as it runs and every effect is known.
+// forecast simulates the operator's reconciles. It returns nil unless the base (the existing state) has
+// the pool's status and every effect is known.
 func (p *pool) forecast(effects []effect) *nodepool.Forecast {
 	var edit nodepool.Edit
 	for _, e := range effects {
 		switch {
 		case e.rolls == nodepool.Unknown:
 			return nil
-		case e.management:
+		case e.isManagementSide:
 			edit.Management = true
 		case e.rolls == nodepool.No:
-		case e.release:
-			edit.Version = p.version.Value
-		case e.template:
+		case e.editsRelease:
+			edit.Version = p.newVersion.Value
+		case e.onlyTemplate:
 			edit.Template = true
-		case e.resume:
+		case e.resumesPool:
 			edit.Resume = true
 		default:
 			edit.Config = true
 		}
 	}
 
-	if edit == (nodepool.Edit{}) || p.observed == nil {
+	if edit == (nodepool.Edit{}) || p.basePool == nil {
 		return nil
 	}
-	return p.running().Forecast(edit)
+	return p.explainedBase().Forecast(edit)
 }
 
-// running is the pool as the base shows it, explained.
-func (p *pool) running() *nodepool.Pool {
-	if p.observed.State == "" {
-		p.observed.Explain()
+// explainedBase returns the pool as the base shows it, and explains it on first use.
+func (p *pool) explainedBase() *nodepool.Pool {
+	if p.basePool.State == "" {
+		p.basePool.Explain()
 	}
-	return p.observed
+	return p.basePool
 }
 
-// pauseEffect is what a change of the pause does: where one ends, now or at a time that
-// the change sets, what waited behind it goes on.
+// pauseEffect returns the effect of an edit of spec.pausedUntil. If the pause ends, now or earlier than
+// before, pending changes roll out.
 func (p *pool) pauseEffect() effect {
-	now := nodepool.Pool{Object: p.object, Params: p.parameters}
+	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
 	ends := "the pause ends"
-	if at := now.Resumes(); !at.IsZero() {
+	if at := changed.Resumes(); !at.IsZero() {
 		ends += " at " + at.UTC().Format(time.RFC3339)
 	}
-	if p.observed != nil && pauseEndsSooner(p.observed, &now) {
-		if p.running().WillWrite() == nodepool.Yes {
-			return effect{rolls: nodepool.Yes, resume: true, reason: ends + ", and the pending change reaches the nodes"}
+	if p.basePool != nil && pauseEndsSooner(p.basePool, &changed) {
+		if p.explainedBase().WillWrite() == nodepool.Yes {
+			return effect{rolls: nodepool.Yes, resumesPool: true, reason: ends + ", and the pending change reaches the nodes"}
 		}
 
 		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
-			if c, _ := p.observed.Conditions.Get(name); c.True() {
+			if c, _ := p.basePool.Conditions.Get(name); c.True() {
 				return effect{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}
 			}
 		}
@@ -173,13 +174,13 @@ func (p *pool) pauseEffect() effect {
 	return effect{rolls: nodepool.No, reason: "spec.pausedUntil changes, which does not roll nodes"}
 }
 
-// held finds the condition at which the operator's passes end as the base shows it. A
-// release that was refused is judged anew.
-func (p *pool) held() (nodepool.Block, bool) {
-	if p.observed == nil {
+// blockingCondition returns the condition that stops the operator in the base. It ignores a refused
+// release, which is evaluated again for the change.
+func (p *pool) blockingCondition() (nodepool.Block, bool) {
+	if p.basePool == nil {
 		return nodepool.Block{}, false
 	}
-	b, ok := p.observed.Blocked()
+	b, ok := p.basePool.Blocked()
 	holds := ok && b.Holds()
 	return b, holds && b.Type != "ValidReleaseImage"
 }
@@ -188,47 +189,48 @@ func (p *pool) kindOfChange() string {
 	switch {
 	case p.old == nil:
 		return "create"
-	case same(p.old.Get("spec"), p.object.Get("spec")) && !annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage):
+	case equalValues(p.old.Get("spec"), p.object.Get("spec")) && !annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage):
 		return "unchanged"
 	}
 	return "update"
 }
 
-func (p *pool) how(template bool) string {
+func (p *pool) rolloutMethod(onlyTemplate bool) string {
 	strategy := poolspec.OwnStrategy(p.object)
 	switch {
-	case strategy.InPlace() && template:
-		return newNodesOnly
+	case strategy.InPlace() && onlyTemplate:
+		return howNewNodesOnly
 	case strategy.InPlace():
-		return inPlace
+		return howInPlace
 	case strategy.OnDelete():
-		return onDelete
+		return howOnDelete
 	}
-	return replace
+	return howReplace
 }
 
 func (p *pool) paused() bool {
-	now := nodepool.Pool{Object: p.object, Params: p.parameters}
-	return now.Paused()
+	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
+	return changed.Paused()
 }
 
-// effects lists what changes, the pool's own fields first.
+// effects returns what each edit does to the nodes. If the change is refused, or the pool is new, that
+// is the only effect.
 func (p *pool) effects() []effect {
 	refusal := p.releases().Refusal()
 	switch {
-	case len(p.refused()) > 0:
-		return p.rejectedEffects(p.refusedText())
+	case len(p.changedImmutableFields()) > 0:
+		return p.rejectedEffects(p.immutableChangeText())
 	case p.rejection != "":
 		return p.rejectedEffects(p.rejection)
-	case refusal != "" && p.clusterCatchesUp():
+	case refusal != "" && p.clusterUpgradeAllowsRelease():
 		return []effect{{rolls: nodepool.Unknown, reason: refusal + ": the pool gets it if the HostedCluster completes its upgrade"}}
 	case refusal != "":
 		return []effect{{rolls: nodepool.No, reason: refusal + ": the operator stops reconciling the pool"}}
 	case len(p.configErrors) > 0:
 		return []effect{{rolls: nodepool.No, reason: p.configErrors[0].Message + ": the operator stops reconciling the pool"}}
-	case p.unmanaged():
+	case p.isUserProvisioned():
 		return []effect{{rolls: nodepool.No, reason: "the operator manages no machines on this platform"}}
-	case p.old == nil && p.oldKnown:
+	case p.old == nil && p.existenceKnown:
 		return []effect{{rolls: nodepool.No, reason: "the pool is new: nodes are created, none are replaced"}}
 	case p.old == nil:
 		return []effect{{rolls: nodepool.Unknown, reason: "whether the pool exists is unknown: the base has no NodePool of its HostedCluster"}}
@@ -240,11 +242,11 @@ func (p *pool) effects() []effect {
 	}
 
 	out = append(out, annotationEffects(p.old, p.object)...)
-	return p.againstDeployed(append(out, p.clusterEffects()...))
+	return p.adjustForDeployedState(append(out, p.clusterEffects()...))
 }
 
-// rejectedEffects are those of a pool whose own change is not applied: changes to its
-// HostedCluster and ConfigMaps still reach it.
+// rejectedEffects returns the effects for a pool whose own change the API server rejects. Changes to
+// its HostedCluster and ConfigMaps still reach it.
 func (p *pool) rejectedEffects(why string) []effect {
 	out := []effect{{rolls: nodepool.No, reason: "the API server rejects the change: " + why}}
 	if p.old == nil {
@@ -253,47 +255,46 @@ func (p *pool) rejectedEffects(why string) []effect {
 
 	stored := *p
 	stored.object = p.old
-	stored.version = p.before
+	stored.newVersion = p.oldVersion
 	stored.rejection = ""
 	stored.cluster = p.storedCluster
 	stored.configErrors = stored.newConfigErrors()
 	return append(out, lists.Filter(stored.effects(), func(e effect) bool { return e.rolls != nodepool.No })...)
 }
 
-// unmanaged reports whether the user provisions the machines.
-func (p *pool) unmanaged() bool { return !reconcile.ManagesMachines(p.object) }
+func (p *pool) isUserProvisioned() bool { return !reconcile.ManagesMachines(p.object) }
 
 // releaseEffects compares the version with the one that the nodes were given.
 func (p *pool) releaseEffects() []effect {
 	const field = "spec.release.image"
 
-	before, held := p.deployedVersion()
-	known := before.Known && p.version.Known
-	edited := image(p.old) != image(p.object)
+	before, otherIsPending := p.deployedVersion()
+	known := before.Known && p.newVersion.Known
+	edited := releaseImage(p.old) != releaseImage(p.object)
 
 	switch {
-	case !edited && !p.repairs():
+	case !edited && !p.mayRepairPool():
 		return nil
-	case known && before.Value != p.version.Value:
-		return []effect{{rolls: nodepool.Yes, release: true, field: field, reason: fmt.Sprintf("spec.release.image: version %s becomes %s", before.Value, p.version.Value)}}
+	case known && before.Value != p.newVersion.Value:
+		return []effect{{rolls: nodepool.Yes, editsRelease: true, field: field, reason: fmt.Sprintf("spec.release.image: version %s becomes %s", before.Value, p.newVersion.Value)}}
 	case !edited:
 		return nil
 	case !known:
 		return []effect{{rolls: nodepool.Unknown, field: field, reason: "spec.release.image changes, and whether that is another version is unknown"}}
-	case held:
-		return []effect{{rolls: nodepool.No, release: true, reason: "spec.release.image returns to version " + before.Value + ", which is still deployed"}}
+	case otherIsPending:
+		return []effect{{rolls: nodepool.No, editsRelease: true, reason: "spec.release.image returns to version " + before.Value + ", which is still deployed"}}
 	case p.mayChangeHAProxy():
 		return []effect{{rolls: nodepool.Unknown, field: field, reason: "spec.release.image becomes another image of version " + before.Value + ", which rolls nodes if its HAProxy image differs"}}
 	}
-	return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.version.Value}}
+	return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.newVersion.Value}}
 }
 
 // mayChangeHAProxy reports whether another image of the same version can roll the pool.
 // The same tag or digest in another repository is a mirror, with the same content.
 func (p *pool) mayChangeHAProxy() bool {
-	was := image(p.old)
-	is := image(p.object)
-	if was[strings.LastIndexByte(was, ':')+1:] == is[strings.LastIndexByte(is, ':')+1:] {
+	oldImage := releaseImage(p.old)
+	newImage := releaseImage(p.object)
+	if oldImage[strings.LastIndexByte(oldImage, ':')+1:] == newImage[strings.LastIndexByte(newImage, ':')+1:] {
 		return false
 	}
 	if g := p.operator().Value; g == nodepool.GenerationB || g == nodepool.GenerationC {
@@ -304,49 +305,47 @@ func (p *pool) mayChangeHAProxy() bool {
 	return source == "release" || source == ""
 }
 
-// silent are the fields that never roll nodes; the others have a function of
-// their own.
-var silent = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
+var fieldsThatNeverRoll = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
 
-// appliedOnce are the silent fields that a Node gets when it joins, and never again.
-var appliedOnce = []string{"nodeLabels", "taints"}
+// fieldsAppliedOnJoin reach a Node only when it joins.
+var fieldsAppliedOnJoin = []string{"nodeLabels", "taints"}
 
 // payloadFields reach the nodes through their payload.
 var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
 
-var judged = slices.Concat(payloadFields, []string{"platform", "clusterName", "arch"})
+var fieldsEvaluatedElsewhere = slices.Concat(payloadFields, []string{"platform", "clusterName", "arch"})
 
-// otherEffects are fields without effect, and fields that nothing is known of.
+// otherEffects covers the spec fields that never roll nodes, and unrecognized ones.
 func (p *pool) otherEffects() []effect {
 	before := p.old.Get("spec")
 	now := p.object.Get("spec")
 	var out []effect
-	for _, name := range keys(before, now) {
+	for _, name := range sortedKeyUnion(before, now) {
 		switch {
-		case slices.Contains(judged, name) || same(before.Get(name), now.Get(name)):
+		case slices.Contains(fieldsEvaluatedElsewhere, name) || equalValues(before.Get(name), now.Get(name)):
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())
-		case slices.Contains(appliedOnce, name):
+		case slices.Contains(fieldsAppliedOnJoin, name):
 			out = append(out, effect{rolls: nodepool.No, reason: "spec." + name + " changes, which does not roll nodes: only new Nodes get it"})
-		case slices.Contains(silent, name):
-			out = append(out, effect{rolls: nodepool.No, size: slices.Contains(sizeFields, name), reason: "spec." + name + " changes, which does not roll nodes"})
+		case slices.Contains(fieldsThatNeverRoll, name):
+			out = append(out, effect{rolls: nodepool.No, editsSize: slices.Contains(sizeFields, name), reason: "spec." + name + " changes, which does not roll nodes"})
 		default:
-			out = append(out, effect{rolls: nodepool.Unknown, field: "spec." + name, reason: "spec." + name + unknownEffect})
+			out = append(out, effect{rolls: nodepool.Unknown, field: "spec." + name, reason: "spec." + name + unknownEffectSuffix})
 		}
 	}
 	return out
 }
 
-// managementEffects are images of the operator's side, which roll nodes under
-// generation A only.
+// managementEffects covers images that the operator adds to the payload. Only operator generation A
+// rolls nodes for them.
 func (p *pool) managementEffects() []effect {
 	var what []string
 	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
 		what = append(what, "annotation "+nodepool.AnnotationProxyImage+" changes")
 	}
 
-	before, now := p.cluster.sides()
-	if sharedIngress(before) != sharedIngress(now) {
+	before, now := p.cluster.beforeAndAfter()
+	if usesSharedIngress(before) != usesSharedIngress(now) {
 		what = append(what, "HostedCluster "+p.cluster.object.Name+" joins or leaves the shared ingress, which changes the HAProxy image")
 	}
 
@@ -361,22 +360,22 @@ func (p *pool) managementEffect(what string) effect {
 	op := p.operator()
 	switch op.Value {
 	case nodepool.GenerationA:
-		return effect{rolls: nodepool.Yes, management: true, reason: what + ": this operator rolls nodes on any payload change"}
+		return effect{rolls: nodepool.Yes, isManagementSide: true, reason: what + ": this operator rolls nodes on any payload change"}
 	case nodepool.GenerationB, nodepool.GenerationC:
-		return effect{rolls: nodepool.No, management: true, reason: what + ": this operator defers that until the next rollout"}
+		return effect{rolls: nodepool.No, isManagementSide: true, reason: what + ": this operator defers that until the next rollout"}
 	case nodepool.GenerationBC:
 		return effect{rolls: nodepool.Unknown, reason: what + ": the pool's rollout baseline may be left over from an earlier operator, so whether this one defers that is unknown"}
 	}
 	return effect{rolls: nodepool.Unknown, reason: what + ": whether the operator rolls nodes on that or defers it is unknown"}
 }
 
-// clusterEffects are those of the HostedCluster. What proxy and image
-// configuration do is the same in every operator generation.
+// clusterEffects returns the effects of the HostedCluster's changes, which are the same in every
+// operator generation.
 func (p *pool) clusterEffects() []effect {
 	out := slices.Concat(p.cluster.effects, p.clusterPauseEffects())
 	first := nodepool.Version("4.23.0")
-	for _, e := range p.cluster.from423 {
-		v := nodepool.Version(p.version.Value)
+	for _, e := range p.cluster.effectsSince423 {
+		v := nodepool.Version(p.newVersion.Value)
 		switch {
 		case v.IsZero():
 			e.rolls = nodepool.Unknown

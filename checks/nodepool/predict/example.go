@@ -48,8 +48,8 @@ data:
 `
 )
 
-// example compares new with base manifests; with replacements of text in the new
-// ones, in pairs. Without base nothing exists yet.
+// example returns a rule's example that compares manifests with base. replace has pairs of old and new
+// text, which are applied to manifests. An empty base means that nothing exists yet.
 func example(manifests, base string, replace ...string) model.Example {
 	files := "-- new.yaml --\n" + strings.NewReplacer(replace...).Replace(manifests)
 	if base == "" {

@@ -14,10 +14,10 @@ var hostedMinorSkipped = model.Rule[*Input]{Meta: model.Meta{
 	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
 	Fails:  hostedExample("4.20.3"), Passes: hostedExample("4.19.5"),
 }, Check: func(in *Input, out *model.Sink) {
-	for _, s := range in.releaseSteps() {
-		accepted := s.known() && s.refusal() == ""
-		if accepted && s.minors() > 1 {
-			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minors(), s.from)))
+	for _, s := range in.releaseChanges() {
+		accepted := s.versionsKnown() && s.refusal() == ""
+		if accepted && s.minorDistance() > 1 {
+			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minorDistance(), s.from)))
 		}
 	}
 }}

@@ -14,8 +14,8 @@ var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
 	Source: "HyperShift operator, condition ValidReleaseImage of HostedClusters",
 	Fails:  hostedExample("4.17.9"), Passes: hostedExample("4.18.9"),
 }, Check: func(in *Input, out *model.Sink) {
-	for _, s := range in.releaseSteps() {
-		if !s.known() {
+	for _, s := range in.releaseChanges() {
+		if !s.versionsKnown() {
 			out.Skip(model.NotEvaluated{
 				ID: "release-version", Object: s.object.Ref(),
 				Because: "a release image of HostedCluster " + s.object.Name + " does not show its version, so a downgrade may be missed",

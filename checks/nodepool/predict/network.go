@@ -10,14 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// The functions here take a HostedCluster and tell how its nodes reach the API server,
-// which is part of their payload.
+// This file reads from a HostedCluster how its nodes reach the API server, which is part of
+// their ignition payload.
 
 // accessFields say on each platform whether the API server is public, private or both.
 var accessFields = [][]string{{"platform", "aws", "endpointAccess"}, {"platform", "azure", "topology"}, {"platform", "gcp", "endpointAccess"}}
 
-// noProxy is the variable part of the list that the operator builds for a cluster with a proxy.
-func noProxy(hc model.Value) []string {
+// noProxyEntries is the variable part of the list that the operator builds for a cluster with a proxy.
+func noProxyEntries(hc model.Value) []string {
 	proxy := hc.Follow("spec.configuration.proxy")
 	if proxy.Find("httpProxy").Text()+proxy.Find("httpsProxy").Text() == "" {
 		return nil
@@ -32,8 +32,8 @@ func noProxy(hc model.Value) []string {
 	return lists.Set(out)
 }
 
-// sharedIngress reports whether nodes run the HAProxy image of managed Azure's shared ingress.
-func sharedIngress(hc model.Value) bool {
+// usesSharedIngress reports whether nodes run the HAProxy image of managed Azure's shared ingress.
+func usesSharedIngress(hc model.Value) bool {
 	azure := hc.Follow("spec.platform.azure")
 	return azure.Follow("azureAuthenticationConfig.azureAuthenticationConfigType").Text() == "ManagedIdentities" && azure.Find("topology").Text() != "Private"
 }
@@ -56,7 +56,7 @@ func HAProxySource(pool, hostedCluster *model.Object) string {
 		return "release"
 	case hosted.ProxiesAPI(hostedCluster.Value):
 		return "none"
-	case sharedIngress(hostedCluster.Value):
+	case usesSharedIngress(hostedCluster.Value):
 		return "operator"
 	}
 	return "release"

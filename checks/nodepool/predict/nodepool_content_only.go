@@ -18,8 +18,9 @@ var contentOnly = model.Rule[*Input]{Meta: model.Meta{
 	Passes: example(samplePool, samplePool+sampleCluster),
 }, Check: eachPool(checkContentOnly)}
 
-// shared are what a HostedCluster refers to by name, and the key that counts.
-var shared = []struct {
+// objectsHashedByName are the objects that a HostedCluster references, each with the key that has its
+// content.
+var objectsHashedByName = []struct {
 	field string
 	kind  model.GroupKind
 	key   string
@@ -28,8 +29,7 @@ var shared = []struct {
 	{"additionalTrustBundle", nodepool.ConfigMapKind, "ca-bundle.crt"},
 }
 
-// checkContentOnly compares contents and never shows them: one of the two is
-// secret.
+// checkContentOnly never shows the contents, because the pull secret is secret.
 func checkContentOnly(p *pool, out *model.Sink) {
 	hc := p.cluster.object
 	if p.old == nil || hc == nil {
@@ -37,9 +37,9 @@ func checkContentOnly(p *pool, out *model.Sink) {
 	}
 
 	var changed []string
-	for _, ref := range shared {
+	for _, ref := range objectsHashedByName {
 		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) {
-			continue // that is an effect
+			continue // bundleEffects reports it as a rollout
 		}
 
 		name := hc.Get("spec", ref.field, "name").Text()
@@ -48,7 +48,7 @@ func checkContentOnly(p *pool, out *model.Sink) {
 		}
 
 		now, before := p.sides.object(ref.kind, hc.Namespace, name)
-		if differ(now, before, ref.key) {
+		if dataDiffers(now, before, ref.key) {
 			changed = append(changed, ref.kind.Kind+" "+name)
 		}
 	}
@@ -59,25 +59,24 @@ func checkContentOnly(p *pool, out *model.Sink) {
 	}
 }
 
-// bundleEffects are new certificates under an old name, which roll nodes only where
-// the operator counts contents.
+// bundleEffects returns the effects of new certificates in a ConfigMap of unchanged name. They roll
+// nodes only if the operator hashes contents.
 func (p *pool) bundleEffects() []effect {
 	if !nodepool.ContentCounts(p.old) {
 		return nil
 	}
 
 	var out []effect
-	for _, name := range bundles(p.cluster.object) {
+	for _, name := range trustBundleNames(p.cluster.object) {
 		now, before := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-		if differ(now, before, "ca-bundle.crt") {
+		if dataDiffers(now, before, "ca-bundle.crt") {
 			out = append(out, effect{rolls: nodepool.Yes, reason: "the content of ConfigMap " + name + " changes, and the operator hashes it"})
 		}
 	}
 	return out
 }
 
-// bundles are the ConfigMaps with certificates that a HostedCluster refers to.
-func bundles(hc *model.Object) []string {
+func trustBundleNames(hc *model.Object) []string {
 	var out []string
 	for _, path := range [][]string{{"additionalTrustBundle", "name"}, {"configuration", "proxy", "trustedCA", "name"}} {
 		if hc != nil {
@@ -87,22 +86,23 @@ func bundles(hc *model.Object) []string {
 	return out
 }
 
-// differ compares a key of two objects. Where one is missing or lacks the key, as
-// metadata of secrets does, nothing is known to differ.
-func differ(a, b *model.Object, key string) bool {
+// dataDiffers reports whether both objects have a value for key, and the values differ. A Secret that
+// was saved without its data never differs.
+func dataDiffers(a, b *model.Object, key string) bool {
 	if a == nil || b == nil {
 		return false
 	}
 
-	x := content(a, key)
-	y := content(b, key)
+	x := dataValue(a, key)
+	y := dataValue(b, key)
 	if x == "" || y == "" {
 		return false
 	}
 	return x != y
 }
 
-func content(o *model.Object, key string) string {
+// dataValue returns the value of key without white space. A value in stringData is encoded as base64.
+func dataValue(o *model.Object, key string) string {
 	if v := o.Get("stringData", key); v.Exists() {
 		return base64.StdEncoding.EncodeToString([]byte(v.Text()))
 	}

@@ -19,19 +19,18 @@ var immutable = model.Rule[*Input]{Meta: model.Meta{
 }, Check: eachPool(checkImmutable)}
 
 func checkImmutable(p *pool, out *model.Sink) {
-	changed := p.refused()
+	changed := p.changedImmutableFields()
 	if len(changed) == 0 {
 		return
 	}
-	f := p.finding(changed[0], "the API server rejects the change: %s", p.refusedText())
+	f := p.finding(changed[0], "the API server rejects the change: %s", p.immutableChangeText())
 	f.Fix = &model.Fix{Description: "create a NodePool with the new values and remove this one"}
 	out.Report(f)
 }
 
-// fixed are the fields that never change after creation, with their defaults.
-var fixed = []struct {
-	path []string
-	def  string
+var immutableFields = []struct {
+	path         []string
+	defaultValue string
 }{
 	{[]string{"clusterName"}, ""},
 	{[]string{"platform", "type"}, ""},
@@ -39,31 +38,31 @@ var fixed = []struct {
 	{[]string{"management", "upgradeType"}, ""},
 }
 
-// refused lists the immutable fields that change, as they will be.
-func (p *pool) refused() []model.Value {
+// changedImmutableFields returns the new values of the immutable fields that change.
+func (p *pool) changedImmutableFields() []model.Value {
 	if p.old == nil {
 		return nil
 	}
 
 	var out []model.Value
-	for _, f := range fixed {
+	for _, f := range immutableFields {
 		before := p.old.Get("spec").Get(f.path...)
 		now := p.object.Get("spec").Get(f.path...)
 		if poolspec.OpaqueText(before.Text()) || poolspec.OpaqueText(now.Text()) {
 			continue
 		}
-		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) {
+		if cmp.Or(before.Text(), f.defaultValue) != cmp.Or(now.Text(), f.defaultValue) {
 			out = append(out, now)
 		}
 	}
 	return out
 }
 
-func (p *pool) refusedText() string {
+func (p *pool) immutableChangeText() string {
 	var out []string
-	for _, now := range p.refused() {
+	for _, now := range p.changedImmutableFields() {
 		before := p.old.Get(strings.Split(now.Path(), ".")...)
-		out = append(out, differs(now.Path(), before, now))
+		out = append(out, describeChange(now.Path(), before, now))
 	}
 	return strings.Join(out, ", ") + " (immutable)"
 }

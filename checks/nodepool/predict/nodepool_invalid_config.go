@@ -26,24 +26,25 @@ var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
 	}
 })}
 
-// newConfigErrors leaves out the errors that the base has too.
+// newConfigErrors returns the stops (mistakes that fail the operator's reconcile) that the change
+// introduces.
 func (p *pool) newConfigErrors() []reconcile.Stop {
 	if p.old == nil {
-		return p.desired().stops()
+		return p.stateAfter().stops()
 	}
 
-	stops := state.stops
-	if same(p.old.Get("spec"), p.object.Get("spec")) && len(p.configEffects()) == 0 {
-		stops = state.fieldStops // saves parsing the ConfigMaps of every untouched pool
+	findStops := poolState.stops
+	if equalValues(p.old.Get("spec"), p.object.Get("spec")) && len(p.configEffects()) == 0 {
+		findStops = poolState.fieldStops // saves parsing the ConfigMaps of every untouched pool
 	}
 
-	found := stops(p.desired())
+	found := findStops(p.stateAfter())
 	found = slices.DeleteFunc(found, p.keepsStoredDefault)
 	if len(found) == 0 {
 		return nil
 	}
 
-	for _, known := range stops(p.previous()) {
+	for _, known := range findStops(p.stateBefore()) {
 		found = slices.DeleteFunc(found, func(s reconcile.Stop) bool { return s.Message == known.Message })
 	}
 	return found
@@ -61,13 +62,14 @@ func (p *pool) keepsStoredDefault(stop reconcile.Stop) bool {
 		omitted = "strategy"
 	}
 	if !ownership.Stored(p.old) {
-		return omitted == "strategy" // a manifest that only adds limits is the usual edit
+		return omitted == "strategy" // without a stored object, assume that the default strategy stays
 	}
 	return !ownership.Removes(p.old, p.object, "spec", "management", "replace", omitted)
 }
 
-// stops lists what the API server accepts and the operator does not, in the operator's order.
-func (s state) stops() []reconcile.Stop {
+// stops returns the mistakes that the API server accepts and the operator does not, in the operator's
+// order.
+func (s poolState) stops() []reconcile.Stop {
 	configs, _ := s.documents(machineConfigs)
 	stops := slices.Concat(s.fieldStops(), machineConfigs.validate(configs), s.streamStops(configs))
 
@@ -80,12 +82,13 @@ func (s state) stops() []reconcile.Stop {
 	return stops
 }
 
-func (s state) fieldStops() []reconcile.Stop {
-	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Places: s.places})
+// fieldStops returns the mistakes that show without parsing ConfigMaps.
+func (s poolState) fieldStops() []reconcile.Stop {
+	stops := reconcile.Stops(reconcile.Input{Pool: s.Object, Cluster: s.cluster, Places: s.snapshots})
 	return append(stops, s.architectureStops()...)
 }
 
-func (s state) streamStops(configs []document) []reconcile.Stop {
+func (s poolState) streamStops(configs []document) []reconcile.Stop {
 	stream := s.Get("spec", "osImageStream", "name")
 	release := nodepool.Version(s.version)
 
@@ -100,7 +103,8 @@ func (s state) streamStops(configs []document) []reconcile.Stop {
 	return nil
 }
 
-// tuningStops finds more of a kind than the Node Tuning Operator takes for one pool.
+// tuningStops reports more KubeletConfigs or PerformanceProfiles than the Node Tuning Operator accepts
+// for one pool.
 func tuningStops(configs, tunings []document) []reconcile.Stop {
 	kubelets := lists.Filter(configs, func(d document) bool { return d.kind() == "KubeletConfig" })
 	profiles := lists.Filter(tunings, func(d document) bool { return d.kind() == "PerformanceProfile" })
@@ -116,8 +120,9 @@ func tuningStops(configs, tunings []document) []reconcile.Stop {
 	return nil
 }
 
-// architectures are those that the operator compares with the release, by platform. It only notes others.
-var architectures = map[string][]string{
+// validatedArchitectures are, by platform, those that the operator checks against the release. Others
+// do not stop it.
+var validatedArchitectures = map[string][]string{
 	"AWS":       {"amd64", "arm64"},
 	"Agent":     {"amd64", "arm64", "ppc64le"},
 	"Azure":     {"amd64", "arm64"},
@@ -128,10 +133,10 @@ var architectures = map[string][]string{
 	"PowerVS":   {"ppc64le"},
 }
 
-func (s state) architectureStops() []reconcile.Stop {
+func (s poolState) architectureStops() []reconcile.Stop {
 	at := s.Get("spec", "arch")
 	arch := cmp.Or(at.Text(), "amd64")
-	if !slices.Contains(architectures[s.Find("spec", "platform", "type").Text()], arch) {
+	if !slices.Contains(validatedArchitectures[s.Find("spec", "platform", "type").Text()], arch) {
 		return nil
 	}
 
@@ -145,15 +150,16 @@ func (s state) architectureStops() []reconcile.Stop {
 // tagArchitectures are the suffixes of the tags of single-architecture releases.
 var tagArchitectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x"}
 
-// architecture is that of the release of one side of the cluster, "" if it is not known.
+// architecture returns the architecture of the release of side, which is the HostedCluster before or
+// after the change. It returns "" if that is unknown.
 func (c *cluster) architecture(side *model.Object) string {
 	if side == nil {
 		return ""
 	}
 
-	release := image(side)
+	release := releaseImage(side)
 	byTag := tagArchitectures[release[strings.LastIndexByte(release, '-')+1:]]
-	if c.old == nil || image(c.old) != release {
+	if c.old == nil || releaseImage(c.old) != release {
 		return byTag
 	}
 	return cmp.Or(strings.ToLower(c.old.Find("status", "payloadArch").Text()), byTag)

@@ -21,10 +21,10 @@ var pausedEdit = model.Rule[*Input]{Meta: model.Meta{
 }, Check: eachPool(checkPausedEdit)}
 
 func checkPausedEdit(p *pool, out *model.Sink) {
-	if p.observed == nil || !p.paused() {
+	if p.basePool == nil || !p.paused() {
 		return
 	}
-	if p.operator().DualHash() || nodepool.JanitorWorks(p.observed) == nodepool.No {
+	if p.operator().DualHash() || nodepool.JanitorWorks(p.basePool) == nodepool.No {
 		return
 	}
 

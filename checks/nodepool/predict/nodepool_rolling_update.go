@@ -11,11 +11,11 @@ var rollingUpdate = model.Rule[*Input]{Meta: model.Meta{
 	Why:    "With maxSurge 0 and maxUnavailable 0 a rolling update can neither add a node nor remove one, so it never progresses.",
 	Fix:    "Set maxSurge or maxUnavailable above 0.",
 	Source: "HyperShift NodePool API",
-	Fails:  example(samplePool, "", "upgradeType: Replace", rollingNothing+"0"),
-	Passes: example(samplePool, "", "upgradeType: Replace", rollingNothing+"1"),
+	Fails:  example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy+"0"),
+	Passes: example(samplePool, "", "upgradeType: Replace", zeroSurgeStrategy+"1"),
 }, Check: eachPool(checkRollingUpdate)}
 
-// checkRollingUpdate knows the defaults: maxSurge 1 and maxUnavailable 0.
+// checkRollingUpdate assumes the defaults maxSurge 1 and maxUnavailable 0.
 func checkRollingUpdate(p *pool, out *model.Sink) {
 	strategy := poolspec.OwnStrategy(p.object)
 	removesNone := strategy.MaxUnavailable.Text == "" || strategy.MaxUnavailable.IsZero()
@@ -27,8 +27,8 @@ func checkRollingUpdate(p *pool, out *model.Sink) {
 	out.Report(f)
 }
 
-// rollingNothing lacks the number of maxUnavailable.
-const rollingNothing = `upgradeType: Replace
+// zeroSurgeStrategy is example text to which the value of maxUnavailable is appended.
+const zeroSurgeStrategy = `upgradeType: Replace
     replace:
       strategy: RollingUpdate
       rollingUpdate:

@@ -142,7 +142,7 @@ func setFile(archive *txtar.Archive, name, text string) {
 }
 
 func TestChangeJSON(t *testing.T) {
-	data, err := json.Marshal(Change{Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: replace, Reasons: []string{"x"}})
+	data, err := json.Marshal(Change{Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: howReplace, Reasons: []string{"x"}})
 	require.NoError(t, err)
 	require.Equal(t, `{"namespace":"clusters","name":"workers","change":"update","rolls":"yes","how":"Replace","reasons":["x"]}`, string(data))
 }
@@ -165,9 +165,9 @@ func TestLevels(t *testing.T) {
 		{"5.0.1", "4.23.0", 0, true},
 		{"5.1.0", "4.23.9", -1, true},
 	} {
-		d := between(nodepool.Version(x.pool), nodepool.Version(x.cluster))
-		require.Equal(t, x.behind, d.behind, "%s in %s", x.pool, x.cluster)
-		require.Equal(t, x.above, d.above, "%s in %s", x.pool, x.cluster)
+		d := skewBetween(nodepool.Version(x.pool), nodepool.Version(x.cluster))
+		require.Equal(t, x.behind, d.minorsBehind, "%s in %s", x.pool, x.cluster)
+		require.Equal(t, x.above, d.poolIsNewer, "%s in %s", x.pool, x.cluster)
 	}
 }
 

@@ -15,70 +15,70 @@ import (
 type platform struct {
 	// fields are those whose effect is known.
 	fields []string
-	// ignored are those of them that are not hashed.
+	// ignored are the fields among them that the template's hash leaves out.
 	ignored []string
-	// ignoredSince is the first release of the operator that does not hash them, "" if none did.
+	// ignoredSince is the first operator release that ignores them, or "" if all do.
 	ignoredSince string
 	// image lists the fields that override the boot image of the release.
 	image []string
-	// normalize drops what the operator ignores, fills in what it assumes, and adds what it
-	// reads from the HostedCluster. CRD defaults are there already.
-	normalize func(s settings, block, hc model.Value)
+	// normalize drops the settings that the operator ignores, fills in its defaults, and adds what it
+	// reads from the HostedCluster hc. block is spec.platform.NAME, with CRD defaults already applied.
+	normalize func(s templateSettings, block, hc model.Value)
 }
 
 // platforms follow hypershift-operator/controllers/nodepool at revision 3ee9615567.
 var platforms = map[string]platform{
-	"agent": {fields: []string{"agentLabelSelector"}, normalize: agentTemplate},
+	"agent": {fields: []string{"agentLabelSelector"}, normalize: normalizeAgent},
 	"aws": {
 		fields: strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
-		image:  []string{"ami"}, normalize: awsTemplate,
+		image:  []string{"ami"}, normalize: normalizeAWS,
 		ignored: []string{"resourceTags"}, ignoredSince: "0.1.64",
 	},
 	"azure": {
 		fields: strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
-		image:  []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: azureTemplate,
+		image:  []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: normalizeAzure,
 	},
 	"gcp": {
 		fields: strings.Fields("bootDisk image machineType networkTags onHostMaintenance provisioningModel resourceLabels serviceAccount subnet zone"),
-		image:  []string{"image"}, normalize: gcpTemplate,
+		image:  []string{"image"}, normalize: normalizeGCP,
 		ignored: []string{"resourceLabels"},
 	},
 	"kubevirt": {
 		fields: strings.Fields("additionalNetworks attachDefaultNetwork compute hostDevices networkInterfaceMultiqueue nodeSelector rootVolume"),
-		image:  []string{"rootVolume.diskImage.containerDiskImage"}, normalize: kubevirtTemplate,
+		image:  []string{"rootVolume.diskImage.containerDiskImage"}, normalize: normalizeKubeVirt,
 	},
 	"openstack": {
 		fields: strings.Fields("additionalPorts availabilityZone flavor imageName"),
-		image:  []string{"imageName"}, normalize: openStackTemplate,
+		image:  []string{"imageName"}, normalize: normalizeOpenStack,
 	},
 	"powervs": {
 		fields: strings.Fields("image imageDeletePolicy memoryGiB processorType processors storageType systemType"),
-		image:  []string{"image"}, normalize: powerVSTemplate,
+		image:  []string{"image"}, normalize: normalizePowerVS,
 		ignored: []string{"storageType", "imageDeletePolicy"}, // they configure the image import
 	},
 }
 
-func agentTemplate(s settings, block, _ model.Value) {
+func normalizeAgent(s templateSettings, block, _ model.Value) {
 	if block.Find("agentLabelSelector").Exists() {
 		s["agentLabelSelector"] = "" // an empty selector hashes differently from none
 	}
 }
 
-func awsTemplate(s settings, block, hc model.Value) {
-	s.only("imageType", "Windows")
+func normalizeAWS(s templateSettings, block, hc model.Value) {
+	s.dropUnless("imageType", "Windows")
 	if s["ami"] != "" {
 		s.drop("imageType")
 	} else {
-		s.fromCluster(hc, "spec.platform.aws.region")
+		s.addClusterFields(hc, "spec.platform.aws.region")
 	}
 
 	if s["instanceProfile"] == hc.Find("spec", "infraID").Text()+"-worker-profile" {
 		s.drop("instanceProfile")
 	}
 
-	s.fallback("rootVolume.size", "16")
+	s.setDefault("rootVolume.size", "16")
 	if block.Find("rootVolume").Exists() {
-		s.fallback("rootVolume.type", "gp3")
+		s.setDefault("rootVolume.type", "gp3")
 	}
 
 	market := cmp.Or(s["placement.marketType"], s["placement.capacityReservation.marketType"])
@@ -91,25 +91,25 @@ func awsTemplate(s settings, block, hc model.Value) {
 	s["placement.capacityReservation.marketType"] = market
 }
 
-func azureTemplate(s settings, _, hc model.Value) {
+func normalizeAzure(s templateSettings, _, hc model.Value) {
 	const generation = "image.azureMarketplace.imageGeneration"
-	s.only(generation, "Gen1")
+	s.dropUnless(generation, "Gen1")
 	if s["image.azureMarketplace.sku"] != "" {
 		s.drop(generation) // it only selects among the images of the release
 	}
-	s.only("osDisk.persistence", "Ephemeral")
-	s.fromCluster(hc, "spec.platform.azure.containerRegistry.credentials.managedIdentity.resourceID")
+	s.dropUnless("osDisk.persistence", "Ephemeral")
+	s.addClusterFields(hc, "spec.platform.azure.containerRegistry.credentials.managedIdentity.resourceID")
 }
 
-func gcpTemplate(s settings, block, hc model.Value) {
-	s.fallback("subnet", hc.Follow("spec.platform.gcp.networkConfig.privateServiceConnectSubnet.name").Text())
-	s.fallback("bootDisk.diskSizeGB", "64")
-	s.fallback("bootDisk.diskType", "pd-balanced")
+func normalizeGCP(s templateSettings, block, hc model.Value) {
+	s.setDefault("subnet", hc.Follow("spec.platform.gcp.networkConfig.privateServiceConnectSubnet.name").Text())
+	s.setDefault("bootDisk.diskSizeGB", "64")
+	s.setDefault("bootDisk.diskType", "pd-balanced")
 	if provisioning := s["provisioningModel"]; provisioning == "Spot" || provisioning == "Preemptible" {
-		s.fallback("onHostMaintenance", "TERMINATE")
+		s.setDefault("onHostMaintenance", "TERMINATE")
 	}
 
-	s.fallback("onHostMaintenance", "MIGRATE")
+	s.setDefault("onHostMaintenance", "MIGRATE")
 	if account := block.Find("serviceAccount"); account.Exists() && account.Find("scopes").Blank() {
 		for i, scope := range strings.Fields("devstorage.read_only logging.write monitoring.write servicecontrol service.management.readonly trace.append") {
 			s[fmt.Sprintf("serviceAccount.scopes[%d]", i)] = "https://www.googleapis.com/auth/" + scope
@@ -117,7 +117,7 @@ func gcpTemplate(s settings, block, hc model.Value) {
 	}
 }
 
-func kubevirtTemplate(s settings, _, hc model.Value) {
+func normalizeKubeVirt(s templateSettings, _, hc model.Value) {
 	// The hash sees the canonical text: 8192Mi is 8Gi, but the same size in bytes is not.
 	for _, path := range []string{"compute.memory", "rootVolume.persistent.size"} {
 		if hugeExponent.MatchString(s[path]) {
@@ -129,17 +129,17 @@ func kubevirtTemplate(s settings, _, hc model.Value) {
 	}
 
 	s.drop("rootVolume.type")
-	s.only("rootVolume.cacheStrategy.type", "PVC")
+	s.dropUnless("rootVolume.cacheStrategy.type", "PVC")
 	if s["rootVolume.diskImage.containerDiskImage"] != "" {
 		s.drop("rootVolume.cacheStrategy")
 	}
-	s.fromCluster(hc, "spec.platform.kubevirt.credentials.infraNamespace")
+	s.addClusterFields(hc, "spec.platform.kubevirt.credentials.infraNamespace")
 }
 
 // hugeExponent matches quantities that would take minutes to parse.
 var hugeExponent = regexp.MustCompile(`[eE][-+]?\d{3}`)
 
-func openStackTemplate(s settings, block, hc model.Value) {
+func normalizeOpenStack(s templateSettings, block, hc model.Value) {
 	ports := block.Find("additionalPorts").Items()
 	if len(ports) == 0 || !hc.Follow("spec.platform.openstack.subnets").Blank() {
 		s.drop("additionalPorts")
@@ -157,9 +157,9 @@ func openStackTemplate(s settings, block, hc model.Value) {
 	}
 }
 
-func powerVSTemplate(s settings, block, hc model.Value) {
+func normalizePowerVS(s templateSettings, block, hc model.Value) {
 	if _, integer := block.Find("processors").Int(); integer {
 		s["processors"] += " as a number" // 1 and "1" hash differently
 	}
-	s.fromCluster(hc, "spec.platform.powervs.serviceInstanceID", "spec.platform.powervs.subnet")
+	s.addClusterFields(hc, "spec.platform.powervs.serviceInstanceID", "spec.platform.powervs.subnet")
 }

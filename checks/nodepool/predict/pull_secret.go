@@ -9,15 +9,16 @@ import (
 
 func pullSecretName(hc *model.Object) string { return hc.Find("spec", "pullSecret", "name").Text() }
 
-// suppliesPullSecret reports whether the manifests have the pull secret that a pool, which may
-// be nil, waits for. A live base has no Secrets, so only the operator's message shows that wait.
+// suppliesPullSecret reports whether the manifests have the pull secret for which the observed pool
+// (which may be nil) waits. Secrets are not read from a cluster, so only the operator's message shows
+// that wait.
 func suppliesPullSecret(manifests *model.Snapshot, observed *nodepool.Pool) bool {
 	if observed == nil || observed.HostedCluster == nil {
 		return false
 	}
 
 	name := pullSecretName(observed.HostedCluster)
-	if get(manifests, nodepool.SecretKind, observed.Namespace, name) == nil {
+	if getObject(manifests, nodepool.SecretKind, observed.Namespace, name) == nil {
 		return false
 	}
 
@@ -25,19 +26,20 @@ func suppliesPullSecret(manifests *model.Snapshot, observed *nodepool.Pool) bool
 	return strings.Contains(block.Message, "pull secret")
 }
 
-// notePullSecret lists a newly named pull secret that only the cluster could show.
+// notePullSecret adds a not-evaluated note if the change names a new pull secret whose existence cannot
+// be checked.
 func (p *pool) notePullSecret() {
-	if !p.readFromCluster() || p.cluster.old == nil {
+	if !p.baseIsFromCluster() || p.cluster.old == nil {
 		return
 	}
 
 	hc := p.cluster.object
 	name := pullSecretName(hc)
-	if name == pullSecretName(p.cluster.old) || get(p.sides.fresh, nodepool.SecretKind, hc.Namespace, name) != nil {
+	if name == pullSecretName(p.cluster.old) || getObject(p.sides.head, nodepool.SecretKind, hc.Namespace, name) != nil {
 		return
 	}
 
-	p.missing = append(p.missing, model.NotEvaluated{
+	p.notEvaluated = append(p.notEvaluated, model.NotEvaluated{
 		ID:      "new-pull-secret",
 		Object:  p.object.Ref(),
 		Because: "Secrets are not read from a cluster; if Secret " + name + " does not exist or lacks .dockerconfigjson, the operator stops reconciling the pool",

@@ -8,63 +8,64 @@ import (
 
 const supportedSkew = "HyperShift versioning support: kubelets may be three minors behind"
 
-// reportRelease is the check of a rule about the release. These rules share one judgement:
-// each pool has at most one finding of them.
+// reportRelease returns the check of one of the rules about a pool's release. They share
+// releaseFinding, so a pool gets at most one finding from them.
 func reportRelease(id string) func(*Input, *model.Sink) {
 	return eachPool(func(p *pool, out *model.Sink) {
-		if f, ok := p.judgeRelease(); ok && f.Rule == id {
+		if f, ok := p.releaseFinding(); ok && f.Rule == id {
 			out.Report(f)
 		}
 	})
 }
 
-// judgeRelease finds what is wrong with the release of the pool. A refusal
-// includes the rest.
-func (p *pool) judgeRelease() (model.Finding, bool) {
-	d, known := p.distance()
+// releaseFinding returns the most serious problem with the pool's release.
+func (p *pool) releaseFinding() (model.Finding, bool) {
+	skew, known := p.skew()
 	refusal := p.releases().Refusal()
-	repairs := refusal != "" && p.clusterCatchesUp()
+	clusterCatchesUp := refusal != "" && p.clusterUpgradeAllowsRelease()
 	switch {
-	case repairs && image(p.old) == image(p.object):
+	case clusterCatchesUp && releaseImage(p.old) == releaseImage(p.object):
 		return model.Finding{}, false
 	case refusal != "":
-		return p.aboutRelease(releaseRefused, model.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.wayOut()), true
+		return p.newReleaseFinding(releaseRefused, model.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.clusterUpgradeClause()), true
 	case !known:
 		return model.Finding{}, false
-	case d.above:
-		return p.aboutRelease(aboveCluster, model.Error, "the NodePool's release %s is newer than its HostedCluster's %s: the operator reports SupportedVersionSkew False but continues", d.pool, d.where()), true
-	case d.behind > version.MaxSkew:
-		return p.aboutRelease(tooFarBehind, model.Error, "the NodePool's release %s is %d minors behind its HostedCluster's %s (the limit is %d): the operator reports SupportedVersionSkew False but continues", d.pool, d.behind, d.where(), version.MaxSkew), true
-	case d.behind == version.MaxSkew:
-		return p.aboutRelease(littleHeadroom, model.Warning, "the NodePool's release %s is %d minors behind its HostedCluster's %s: the next minor upgrade of the HostedCluster leaves it unsupported", d.pool, d.behind, d.where()), true
-	case d.behind == version.MaxSkew-1:
-		return p.aboutRelease(littleHeadroom, model.Info, "the NodePool's release %s is %d minors behind its HostedCluster's %s: one more minor upgrade of the HostedCluster is supported", d.pool, d.behind, d.where()), true
+	case skew.poolIsNewer:
+		return p.newReleaseFinding(aboveCluster, model.Error, "the NodePool's release %s is newer than its HostedCluster's %s: the operator reports SupportedVersionSkew False but continues", skew.pool, skew.clusterVersionText()), true
+	case skew.minorsBehind > version.MaxSkew:
+		return p.newReleaseFinding(tooFarBehind, model.Error, "the NodePool's release %s is %d minors behind its HostedCluster's %s (the limit is %d): the operator reports SupportedVersionSkew False but continues", skew.pool, skew.minorsBehind, skew.clusterVersionText(), version.MaxSkew), true
+	case skew.minorsBehind == version.MaxSkew:
+		return p.newReleaseFinding(littleHeadroom, model.Warning, "the NodePool's release %s is %d minors behind its HostedCluster's %s: the next minor upgrade of the HostedCluster leaves it unsupported", skew.pool, skew.minorsBehind, skew.clusterVersionText()), true
+	case skew.minorsBehind == version.MaxSkew-1:
+		return p.newReleaseFinding(littleHeadroom, model.Info, "the NodePool's release %s is %d minors behind its HostedCluster's %s: one more minor upgrade of the HostedCluster is supported", skew.pool, skew.minorsBehind, skew.clusterVersionText()), true
 	}
 	return model.Finding{}, false
 }
 
-// releases are what the operator compares.
+// releases returns the versions that the operator compares to validate the pool's release.
 func (p *pool) releases() nodepool.Releases {
 	return nodepool.Releases{
-		Wanted: nodepool.Version(p.version.Value), Completed: p.completed, Cluster: p.cluster.version,
-		Oldest: p.oldest, Newest: p.newest, HostedCluster: p.cluster.validating(),
+		Wanted: nodepool.Version(p.newVersion.Value), Completed: p.completedVersion, Cluster: p.cluster.version,
+		Oldest: p.oldestSupported, Newest: p.newestSupported, HostedCluster: p.cluster.objectForValidation(),
 	}
 }
 
-// wayOut: a HostedCluster that this change upgrades ends the refusal itself.
-func (p *pool) wayOut() string {
-	if next := p.cluster.next; !next.IsZero() && nodepool.Minor(next) >= nodepool.Minor(nodepool.Version(p.version.Value)) {
+// clusterUpgradeClause returns the end of the refusal's message if this change also upgrades the
+// HostedCluster far enough.
+func (p *pool) clusterUpgradeClause() string {
+	if next := p.cluster.nextVersion; !next.IsZero() && nodepool.Minor(next) >= nodepool.Minor(nodepool.Version(p.newVersion.Value)) {
 		return ", or until the HostedCluster has completed its upgrade to " + next.String()
 	}
 	return ""
 }
 
-// aboutRelease is a finding about the release image of the pool, with the
-// versions that it rests on and only manifests tell.
-func (p *pool) aboutRelease(rule string, severity model.Severity, format string, args ...any) model.Finding {
+// newReleaseFinding returns a finding about the pool's release image. It marks the finding as assumed
+// if it depends on a version that was read from a spec for lack of a status.
+func (p *pool) newReleaseFinding(rule string, severity model.Severity, format string, args ...any) model.Finding {
 	f := p.finding(p.object.Get("spec", "release", "image"), format, args...)
 	f.Rule = rule
 	f.Severity = severity
+	// Validate against each version alone, to see which of them causes a refusal.
 	byCompleted := p.releases()
 	byCluster := p.releases()
 	byCompleted.Cluster = version.Version{}
@@ -75,19 +76,20 @@ func (p *pool) aboutRelease(rule string, severity model.Severity, format string,
 	}
 
 	refusedByCompleted := refused && byCompleted.Refusal() != ""
-	restsOnCluster := !refused || byCluster.Refusal() != ""
+	dependsOnCluster := !refused || byCluster.Refusal() != ""
 	switch {
-	case p.completedAssumed && refusedByCompleted:
+	case p.completedVersionAssumed && refusedByCompleted:
 		f.Assumed = true
 		f.Message += " (the version that the NodePool runs is assumed from its release image in the base)"
-	case p.cluster.assumed && restsOnCluster:
+	case p.cluster.versionAssumed && dependsOnCluster:
 		f.Assumed = true
 		f.Message += " (the version of the HostedCluster is assumed from its release image)"
 	}
 	return f
 }
 
-// releaseExample wants a release for a pool below a HostedCluster at 4.18.10.
+// releaseExample returns an example in which a pool requests release, and its HostedCluster is at
+// 4.18.10.
 func releaseExample(release, base string) model.Example {
 	return example(samplePool, base, "4.18.5", release)
 }

@@ -6,11 +6,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Removed is the change of a pool that only the base has, and how its nodes go.
-// Whether somebody prunes it cannot be seen in manifests.
+// Removed is the Change of a pool that only the base has. Manifests do not show whether it is pruned.
 const (
-	Removed = "removed"
-	deleted = "Deleted"
+	Removed    = "removed"
+	howDeleted = "Deleted"
 )
 
 // removed finds the objects of a kind that the input no longer has.
@@ -26,18 +25,17 @@ func (in *Input) removed(gk model.GroupKind) []*model.Object {
 
 func removedPool(o *model.Object) Change {
 	return Change{
-		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: deleted,
+		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
 		Reasons: []string{model.Pruned("it", "its machines").Because},
 	}
 }
 
-// goes is the effect on the pools of a HostedCluster that is removed.
-func goes(cluster string) effect {
+func clusterRemovedEffect(cluster string) effect {
 	return effect{rolls: nodepool.Unknown, reason: model.Pruned("HostedCluster "+cluster, "the machines of its pools").Because}
 }
 
-// pruning lists what is removed as open questions.
-func (in *Input) pruning() []model.NotEvaluated {
+// pruningNotes returns a not-evaluated note for each removed object, since it may or may not be pruned.
+func (in *Input) pruningNotes() []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, kind := range []struct {
 		model.GroupKind

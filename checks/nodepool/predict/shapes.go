@@ -9,12 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// shape is the type of a field in the manifests that the operator decodes. The zero shape takes any value.
+// shape is a minimal schema for a field in the manifests that the operator decodes. The zero shape
+// accepts any value.
 type shape struct {
 	name string
-	// fields are all that a mapping can have; each is the shape of all items or values.
-	fields shapes
-	each   *shape
+	// fields are the known keys of a mapping. element is the shape of every item of a list or value of
+	// a map.
+	fields  shapes
+	element *shape
 }
 
 type shapes map[string]shape
@@ -26,13 +28,13 @@ var (
 	aMapping  = shape{name: "a mapping"}
 	aList     = shape{name: "a list"}
 
-	labelsShape   = shape{name: aMapping.name, each: &aString}
+	labelsShape   = shape{name: aMapping.name, element: &aString}
 	selectorShape = mappingOf(shapes{"matchLabels": labelsShape, "matchExpressions": listOf(aMapping)})
 	metadataShape = mappingOf(shapes{"name": aString, "namespace": aString, "labels": labelsShape, "annotations": labelsShape})
 	mirrorsShape  = listOf(mappingOf(shapes{"source": aString, "mirrors": listOf(aString), "mirrorSourcePolicy": aString}))
 )
 
-func listOf(item shape) shape { return shape{name: aList.name, each: &item} }
+func listOf(item shape) shape { return shape{name: aList.name, element: &item} }
 
 func mappingOf(fields shapes) shape { return shape{name: aMapping.name, fields: fields} }
 
@@ -103,19 +105,20 @@ var manifestTypes = map[string]manifestType{
 	})},
 }
 
-// mismatch names the first field that does not fit, or is "". Unknown fields count only if strict.
+// mismatch describes the first field of value that does not fit the shape, or returns "". Unknown
+// fields count only if strict is true.
 func (s shape) mismatch(path string, value any, strict bool) string {
-	is := typeName(value)
-	if is == "" || s.name == "" {
+	actual := typeName(value)
+	if actual == "" || s.name == "" {
 		return ""
 	}
-	if is != s.name {
-		return path + " must be " + s.name + ", not " + is
+	if actual != s.name {
+		return path + " must be " + s.name + ", not " + actual
 	}
 
-	if items, isList := value.([]any); isList && s.each != nil {
+	if items, isList := value.([]any); isList && s.element != nil {
 		for i, item := range items {
-			if problem := s.each.mismatch(fmt.Sprintf("%s[%d]", path, i), item, strict); problem != "" {
+			if problem := s.element.mismatch(fmt.Sprintf("%s[%d]", path, i), item, strict); problem != "" {
 				return problem
 			}
 		}
@@ -136,8 +139,8 @@ func (s shape) mismatch(path string, value any, strict bool) string {
 
 func (s shape) field(key string) (field shape, known bool) {
 	switch {
-	case s.each != nil:
-		return *s.each, true
+	case s.element != nil:
+		return *s.element, true
 	case s.fields == nil, poolspec.OpaqueText(key):
 		return shape{}, true
 	}

@@ -16,7 +16,7 @@ func (p *pool) losesSize() bool {
 	if p.old == nil || p.rejection != "" {
 		return false
 	}
-	if len(p.refused()) > 0 || p.unmanaged() {
+	if len(p.changedImmutableFields()) > 0 || p.isUserProvisioned() {
 		return false
 	}
 
@@ -33,8 +33,8 @@ func (p *pool) oldSize() *int {
 	return cmp.Or(poolspec.SizeOf(p.old).Replicas.Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
 }
 
-// deleteUnsized makes a deletion of a dropped size.
-func (p *pool) deleteUnsized(c *Change) {
+// markScaledToZero reports the loss of the pool's size as a deletion of its machines.
+func (p *pool) markScaledToZero(c *Change) {
 	c.Rolls = nodepool.Yes
 	c.How = "Deleted"
 	c.Machines = p.oldSize()
@@ -53,7 +53,8 @@ func hasSize(o *model.Object) bool {
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })
 }
 
-// removesSize is false if the size in a cluster may never have been in the manifest.
+// removesSize reports whether applying the manifest removes the size. It does not if another manager
+// may own the field.
 func (p *pool) removesSize() bool {
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.old, p.object, "spec", field) })
 }

@@ -10,36 +10,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-func sshName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
+func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
 
-// sshEffects compare the SSH key of a HostedCluster, and never show it.
+// sshEffects returns the effect of a change of the HostedCluster's SSH key on its pools. It never shows
+// the key.
 func (r *reader) sshEffects(c *cluster) []effect {
-	before := sshName(c.old)
-	now := sshName(c.object)
-	fresh, kept := r.sides.object(nodepool.SecretKind, c.old.Namespace, now)
-	secret := cmp.Or(fresh, kept)
-	wanted := sshKeyIn(secret)
+	oldName := sshSecretName(c.old)
+	newName := sshSecretName(c.object)
+	inManifests, inBase := r.sides.object(nodepool.SecretKind, c.old.Namespace, newName)
+	secret := cmp.Or(inManifests, inBase)
+	newKey := sshKeyIn(secret)
 
-	old := sshKeyIn(get(r.Base, nodepool.SecretKind, c.old.Namespace, before))
-	if old == "" && hosted.ShowsSSHKey(secret) {
-		old = r.deployedSSHKey(c.old)
+	oldKey := sshKeyIn(getObject(r.Base, nodepool.SecretKind, c.old.Namespace, oldName))
+	if oldKey == "" && hosted.ShowsSSHKey(secret) {
+		oldKey = r.deployedSSHKey(c.old)
 	}
 
 	cluster := "HostedCluster " + c.object.Name
-	if before != now {
-		if old != "" && old == wanted {
+	if oldName != newName {
+		if oldKey != "" && oldKey == newKey {
 			return []effect{{rolls: nodepool.No, reason: cluster + ": spec.sshKey names another Secret with the same key"}}
 		}
-		return []effect{c.edited(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
+		return []effect{c.fieldEffect(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
 	}
 
 	switch {
-	case wanted == "", wanted == old:
+	case newKey == "", newKey == oldKey:
 		return nil
-	case old == "":
-		return []effect{{rolls: nodepool.Unknown, reason: cluster + ": the content of Secret " + now + " is not in the base, so whether the SSH key changes is unknown"}}
+	case oldKey == "":
+		return []effect{{rolls: nodepool.Unknown, reason: cluster + ": the content of Secret " + newName + " is not in the base, so whether the SSH key changes is unknown"}}
 	}
-	return []effect{{rolls: nodepool.Yes, reason: cluster + ": the SSH key in Secret " + now + " changes"}}
+	return []effect{{rolls: nodepool.Yes, reason: cluster + ": the SSH key in Secret " + newName + " changes"}}
 }
 
 // sshKeyIn is the key of a Secret in base64, or "". The Secret may be nil.
@@ -47,17 +48,17 @@ func sshKeyIn(secret *model.Object) string {
 	if secret == nil {
 		return ""
 	}
-	return content(secret, hosted.SSHKeyEntry)
+	return dataValue(secret, hosted.SSHKeyEntry)
 }
 
 // deployedSSHKey is the control plane's copy of the public key in base64, or "".
 func (r *reader) deployedSSHKey(hc *model.Object) string {
-	o := get(r.Base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
+	o := getObject(r.Base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
 	if o == nil {
 		return ""
 	}
 
-	docs := split(o.Find("data", "config").Text())
+	docs := splitManifests(o.Find("data", "config").Text())
 	if len(docs) != 1 {
 		return ""
 	}
@@ -65,7 +66,7 @@ func (r *reader) deployedSSHKey(hc *model.Object) string {
 	var passwd struct {
 		Users []struct{ SSHAuthorizedKeys []string }
 	}
-	text := canonical(docs[0].section("spec", "config", "passwd"))
+	text := canonicalJSON(docs[0].section("spec", "config", "passwd"))
 	if json.Unmarshal([]byte(text), &passwd) != nil || len(passwd.Users) != 1 {
 		return ""
 	}

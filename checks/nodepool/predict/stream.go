@@ -23,19 +23,19 @@ func (p *pool) streamEffects() []effect {
 		return nil
 	}
 
-	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: differs("spec.osImageStream.name", before, now)}
+	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: describeChange("spec.osImageStream.name", before, now)}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
 	runsAnother := running != "" && running != now.Text()
-	namesAnotherFirst := before.Text() == "" && runsAnother
+	switchesFromDefault := before.Text() == "" && runsAnother
 
-	switch def := p.defaultStream(); {
-	case def == "" && usesDefault:
+	switch defaultStream := p.defaultStream(); {
+	case defaultStream == "" && usesDefault:
 		out.rolls = nodepool.Unknown
 		out.reason += ", and whether that is the default of the release is unknown"
-	case cmp.Or(before.Text(), def) != cmp.Or(now.Text(), def):
-	case namesAnotherFirst && p.bootsReleaseImage():
-		out.template = true
+	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream):
+	case switchesFromDefault && p.bootsReleaseImage():
+		out.onlyTemplate = true
 		out.reason += ", which changes the boot image: the nodes run " + running
 	default:
 		out.rolls = nodepool.No
@@ -46,8 +46,8 @@ func (p *pool) streamEffects() []effect {
 
 // defaultStream is "" when the version or the container runtime is unknown.
 func (p *pool) defaultStream() string {
-	v := nodepool.Version(p.version.Value)
-	docs, complete := p.desired().documents(machineConfigs)
+	v := nodepool.Version(p.newVersion.Value)
+	docs, complete := p.stateAfter().documents(machineConfigs)
 	switch {
 	case v.IsZero():
 		return ""

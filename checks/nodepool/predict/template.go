@@ -15,20 +15,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// settings are the scalars below a field, by path.
-type settings map[string]string
+// templateSettings has the scalar values below a field by path, such as "rootVolume.size". It is used
+// to predict whether the hash of a machine template changes.
+type templateSettings map[string]string
 
 // flatten reads a field as the operator's Go types do: "" and 0 equal absent, except as
 // entries of a list or of a map of labels.
-func flatten(v model.Value) settings {
-	s := settings{}
+func flatten(v model.Value) templateSettings {
+	s := templateSettings{}
 	s.add("", v, false)
 	return s
 }
 
-func (s settings) add(path string, v model.Value, keepZero bool) {
+func (s templateSettings) add(path string, v model.Value, keepZero bool) {
+	isLabelMap := strings.HasSuffix(path, "nodeSelector") || strings.HasSuffix(path, "matchLabels")
 	for key, field := range v.Fields() {
-		s.add(tree.Join(path, key), field, strings.HasSuffix(path, "nodeSelector") || strings.HasSuffix(path, "matchLabels"))
+		s.add(tree.Join(path, key), field, isLabelMap)
 	}
 
 	for i, item := range v.Items() {
@@ -43,34 +45,33 @@ func (s settings) add(path string, v model.Value, keepZero bool) {
 	}
 }
 
-func (s settings) drop(paths ...string) {
+func (s templateSettings) drop(paths ...string) {
 	for _, path := range paths {
-		maps.DeleteFunc(s, func(key, _ string) bool { return below(key, path) })
+		maps.DeleteFunc(s, func(key, _ string) bool { return isAtOrBelow(key, path) })
 	}
 }
 
-// only drops a setting unless it has the one value that makes a difference.
-func (s settings) only(path, value string) {
+// dropUnless drops a setting unless it has the only value that affects the hash.
+func (s templateSettings) dropUnless(path, value string) {
 	if s[path] != value {
 		delete(s, path)
 	}
 }
 
-func (s settings) fallback(path, value string) {
+func (s templateSettings) setDefault(path, value string) {
 	if s[path] == "" {
 		s[path] = value
 	}
 }
 
-// fromCluster adds fields of the HostedCluster under their full paths.
-func (s settings) fromCluster(hc model.Value, paths ...string) {
+// addClusterFields adds fields of the HostedCluster under their full paths.
+func (s templateSettings) addClusterFields(hc model.Value, paths ...string) {
 	for _, path := range paths {
 		s.add(path, hc.Follow(path), false)
 	}
 }
 
-// changed lists the paths in which two sets of settings differ.
-func (s settings) changed(other settings) []string {
+func (s templateSettings) differingPaths(other templateSettings) []string {
 	return lists.Filter(lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(s)), maps.Keys(other))), func(key string) bool {
 		a, inA := s[key]
 		b, inB := other[key]
@@ -78,10 +79,11 @@ func (s settings) changed(other settings) []string {
 	})
 }
 
-// verdict is Unknown when the settings differ only where a value is not filled in yet.
-func (s settings) verdict(other settings) nodepool.Answer {
+// differFrom returns whether the settings differ. It returns Unknown if they differ only in values that
+// are encrypted or placeholders.
+func (s templateSettings) differFrom(other templateSettings) nodepool.Answer {
 	out := nodepool.No
-	for _, key := range s.changed(other) {
+	for _, key := range s.differingPaths(other) {
 		if !poolspec.OpaqueText(s[key]) && !poolspec.OpaqueText(other[key]) {
 			return nodepool.Yes
 		}
@@ -90,7 +92,7 @@ func (s settings) verdict(other settings) nodepool.Answer {
 	return out
 }
 
-func below(path, parent string) bool {
+func isAtOrBelow(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)
 	if !ok || rest == "" {
 		return ok
@@ -98,8 +100,9 @@ func below(path, parent string) bool {
 	return rest[0] == '.' || rest[0] == '['
 }
 
-// template is what decides the hash of the machine template.
-func (pl platform) template(block, hc model.Value) settings {
+// hashedSettings returns the settings that determine the hash of the machine template. block is
+// spec.platform.NAME, and hc is the HostedCluster.
+func (pl platform) hashedSettings(block, hc model.Value) templateSettings {
 	s := flatten(block)
 	for key := range block.Fields() {
 		if !slices.Contains(pl.fields, key) {
@@ -116,21 +119,21 @@ func (pl platform) template(block, hc model.Value) settings {
 
 func (p *pool) platformType() string { return p.object.Find("spec", "platform", "type").Text() }
 
-// platformEffects compares the machine templates of both sides.
+// platformEffects returns what the edits of spec.platform do to the pool's nodes.
 func (p *pool) platformEffects() []effect {
 	before := p.old.Get("spec", "platform")
 	now := p.object.Get("spec", "platform")
 	platformUnknown := p.platformType() == "" || model.HoldsPlaceholder(p.platformType())
 
 	var out []effect
-	for _, name := range keys(before, now) {
+	for _, name := range sortedKeyUnion(before, now) {
 		a := before.Get(name)
 		b := now.Get(name)
 		switch {
 		case name == "type":
 		case platformUnknown || strings.EqualFold(name, p.platformType()):
 			out = append(out, p.templateEffects(name, a, b)...)
-		case !same(a, b):
+		case !equalValues(a, b):
 			out = append(out, effect{rolls: nodepool.No, reason: "spec.platform." + name + " changes, but the pool's platform is " + p.platformType()})
 		}
 	}
@@ -140,46 +143,48 @@ func (p *pool) platformEffects() []effect {
 func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	pl := platforms[name]
 	root := "spec.platform." + name
-	oldCluster, newCluster := p.cluster.sides()
-	was := pl.template(before, oldCluster)
-	is := pl.template(now, newCluster)
+	oldCluster, newCluster := p.cluster.beforeAndAfter()
+	oldSettings := pl.hashedSettings(before, oldCluster)
+	newSettings := pl.hashedSettings(now, newCluster)
 	var out []effect
-	if !maps.Equal(was, is) {
-		between := pl.template(before, newCluster)
-		if changed := between.changed(is); len(changed) > 0 {
+	if !maps.Equal(oldSettings, newSettings) {
+		// Apply the HostedCluster's edits alone, to attribute each difference to the cluster or to the
+		// pool.
+		afterClusterEdits := pl.hashedSettings(before, newCluster)
+		if changed := afterClusterEdits.differingPaths(newSettings); len(changed) > 0 {
 			paths := lists.Map(changed, func(path string) string { return root + "." + path })
 			field, cause := templateCause(root, before, now, paths)
-			out = append(out, effect{rolls: between.verdict(is), template: true, field: field, reason: cause})
+			out = append(out, effect{rolls: afterClusterEdits.differFrom(newSettings), onlyTemplate: true, field: field, reason: cause})
 		}
 
-		if changed := was.changed(between); len(changed) > 0 {
+		if changed := oldSettings.differingPaths(afterClusterEdits); len(changed) > 0 {
 			field, cause := templateCause("spec", oldCluster.Get("spec"), newCluster.Get("spec"), changed)
-			out = append(out, effect{rolls: was.verdict(between), template: true, field: field, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
+			out = append(out, effect{rolls: oldSettings.differFrom(afterClusterEdits), onlyTemplate: true, field: field, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
 		}
 	}
 
-	for _, key := range keys(before, now) {
+	for _, key := range sortedKeyUnion(before, now) {
 		switch {
-		case same(before.Get(key), now.Get(key)):
+		case equalValues(before.Get(key), now.Get(key)):
 		case !slices.Contains(pl.fields, key):
-			out = append(out, effect{rolls: nodepool.Unknown, template: true, field: root + "." + key, reason: root + "." + key + unknownEffect})
-		case slices.Contains(pl.ignored, key) && p.olderOperator(pl.ignoredSince) != "":
-			reason := root + "." + key + " changes, which " + p.olderOperator(pl.ignoredSince) + " may hash into the machine template"
-			out = append(out, effect{rolls: nodepool.Unknown, template: true, field: root + "." + key, reason: reason})
-		case maps.Equal(was, is):
+			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: root + "." + key + unknownEffectSuffix})
+		case slices.Contains(pl.ignored, key) && p.olderOperatorText(pl.ignoredSince) != "":
+			reason := root + "." + key + " changes, which " + p.olderOperatorText(pl.ignoredSince) + " may hash into the machine template"
+			out = append(out, effect{rolls: nodepool.Unknown, onlyTemplate: true, field: root + "." + key, reason: reason})
+		case maps.Equal(oldSettings, newSettings):
 			out = append(out, effect{rolls: nodepool.No, reason: root + "." + key + " changes, but the hash of the machine template does not"})
 		}
 	}
 	return out
 }
 
-// olderOperator names the operator if the input shows one before a release, and is "" otherwise.
-func (p *pool) olderOperator(release string) string {
+// olderOperatorText returns "an operator before vRELEASE" if the input shows such an operator, or else "".
+func (p *pool) olderOperatorText(release string) string {
 	if release == "" {
 		return ""
 	}
 
-	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.fresh}, func(s *model.Snapshot) bool { return s != nil })
+	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.head}, func(s *model.Snapshot) bool { return s != nil })
 	running := install.ReleaseOf("hypershift", shown...).Version
 	if running.IsZero() || !version.Older(running, version.Read(release), version.CoreOnly) {
 		return ""
@@ -190,12 +195,12 @@ func (p *pool) olderOperator(release string) string {
 // templateCause names the edited fields behind the changed settings, and returns the first of them.
 func templateCause(root string, before, now model.Value, changed []string) (field, cause string) {
 	const consequence = ", and with it the machine template"
-	behind := lists.Filter(edits(root, before, now), func(e edit) bool {
-		return slices.ContainsFunc(changed, func(path string) bool { return below(path, e.path) })
+	responsible := lists.Filter(fieldEdits(root, before, now), func(e fieldEdit) bool {
+		return slices.ContainsFunc(changed, func(path string) bool { return isAtOrBelow(path, e.path) })
 	})
-	if len(behind) == 0 {
+	if len(responsible) == 0 {
 		return root, root + " changes" + consequence
 	}
-	causes := lists.Map(behind, func(e edit) string { return differs(e.path, e.before, e.now) })
-	return behind[0].path, strings.Join(causes, ", ") + consequence
+	causes := lists.Map(responsible, func(e fieldEdit) string { return describeChange(e.path, e.before, e.now) })
+	return responsible[0].path, strings.Join(causes, ", ") + consequence
 }

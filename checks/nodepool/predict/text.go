@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// texts are the fields that the rules read as strings.
-var texts = [][]string{
+// stringFields are the fields of a NodePool's spec that the rules read as strings.
+var stringFields = [][]string{
 	{"clusterName"},
 	{"release", "image"},
 	{"arch"},
@@ -17,11 +17,11 @@ var texts = [][]string{
 	{"management", "replace", "strategy"},
 }
 
-// ambiguous reports what is read as text and YAML reads as something else, for
-// example `pausedUntil: true`. A null is as good as no value.
-func ambiguous(o *model.Object) []model.Finding {
-	list := lists.Map(texts, func(path []string) model.Value { return o.Get("spec").Get(path...) })
-	for _, ref := range references {
+// ambiguousScalarFindings reports string fields that YAML reads as another type, such as `pausedUntil:
+// true`. Null counts as absent.
+func ambiguousScalarFindings(o *model.Object) []model.Finding {
+	list := lists.Map(stringFields, func(path []string) model.Value { return o.Get("spec").Get(path...) })
+	for _, ref := range configLists {
 		for _, item := range o.Get("spec", ref.field).Items() {
 			list = append(list, item.Get("name"))
 		}

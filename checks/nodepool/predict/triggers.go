@@ -10,11 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Triggers lists, in words, the fields and objects whose change can roll a NodePool, and returns
-// the objects among them. It reads the tables by which Evaluate decides. The HostedCluster may be nil.
+// Triggers describes the fields and objects whose change can roll a NodePool, and returns references to
+// those objects. It uses the same tables as Evaluate. hostedCluster may be nil.
 func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
 	t := triggers{pool: &pool{object: nodePool, cluster: &cluster{object: hostedCluster}}}
-	if t.unmanaged() {
+	if t.isUserProvisioned() {
 		return []string{"nothing: the operator manages no machines on this platform"}, nil
 	}
 
@@ -33,16 +33,17 @@ type triggers struct {
 	objects []model.Reference
 }
 
-// addObject adds an object, with what of it counts. An empty name is no reference.
-func (t *triggers) addObject(before string, gk model.GroupKind, name, after string) {
+// addObject adds a referenced object, with text that says which part of it counts. It ignores an empty
+// name.
+func (t *triggers) addObject(textBefore string, gk model.GroupKind, name, textAfter string) {
 	if name != "" {
-		t.changes = append(t.changes, before+" "+gk.Kind+" "+name+after)
+		t.changes = append(t.changes, textBefore+" "+gk.Kind+" "+name+textAfter)
 		t.objects = append(t.objects, model.Reference{GroupKind: gk, Namespace: t.object.Namespace, Name: name})
 	}
 }
 
-// replacesMachines is false for a pool whose machine template is only for nodes made later.
-func (t *triggers) replacesMachines() bool { return t.how(true) != newNodesOnly }
+// replacesMachines is false for an in-place pool, whose machine template applies only to new nodes.
+func (t *triggers) replacesMachines() bool { return t.rolloutMethod(true) != howNewNodesOnly }
 
 func (t *triggers) addPoolFields() {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
@@ -59,7 +60,7 @@ func (t *triggers) addPoolFields() {
 	}
 }
 
-// annotations are those of a kind that enter the pool's machine template.
+// annotations describes the annotations on objects of the kind that affect the pool's machine template.
 func (t *triggers) annotations(gk model.GroupKind) []string {
 	if !t.replacesMachines() {
 		return nil
@@ -69,7 +70,7 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 	for _, key := range slices.Sorted(maps.Keys(templateAnnotations)) {
 		a := templateAnnotations[key]
 		read := a.kind == "" || a.kind == gk.Kind
-		if !read || key == enableSpot {
+		if !read || key == enableSpotAnnotation {
 			continue
 		}
 		if a.platform == t.platformType() {
@@ -80,37 +81,37 @@ func (t *triggers) annotations(gk model.GroupKind) []string {
 }
 
 func (t *triggers) addConfigMaps() {
-	for _, name := range names(t.object.Get("spec", machineConfigs.field)) {
+	for _, name := range referenceNames(t.object.Get("spec", machineConfigs.field)) {
 		t.addObject("the content of", nodepool.ConfigMapKind, name, "")
 	}
 	if !t.cluster.tunesNodes() {
 		return
 	}
-	for _, name := range names(t.object.Get("spec", tuningConfigs.field)) {
+	for _, name := range referenceNames(t.object.Get("spec", tuningConfigs.field)) {
 		t.addObject("kernel arguments and PerformanceProfiles in", nodepool.ConfigMapKind, name, "")
 	}
 }
 
 func (t *triggers) addClusterFields() {
 	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], t.platformType()) })
-	paths := slices.Concat([][]string{{"sshKey"}}, access, rolling, [][]string{apiPort, apiAddress, {"fips"}})
+	paths := slices.Concat([][]string{{"sshKey"}}, access, fieldsThatRollAllPools, [][]string{apiPortPath, apiAddressPath, {"fips"}})
 	fields := lists.Map(paths, func(path []string) string { return "spec." + strings.Join(path, ".") })
-	fields = append(fields, "spec."+strings.Join(tlsProfile, ".")+" (from release 4.23)")
+	fields = append(fields, "spec."+strings.Join(tlsProfilePath, ".")+" (from release 4.23)")
 	fields = append(fields, t.annotations(nodepool.HostedClusterKind)...)
 	t.changes = append(t.changes, "HostedCluster "+clusterName(t.object)+": "+strings.Join(fields, ", "))
 }
 
 func (t *triggers) addClusterObjects(hc *model.Object) {
-	t.addObject("the SSH key in", nodepool.SecretKind, sshName(hc), "")
+	t.addObject("the SSH key in", nodepool.SecretKind, sshSecretName(hc), "")
 	contentCounts := nodepool.ContentCounts(t.object)
-	for _, ref := range shared {
+	for _, ref := range objectsHashedByName {
 		if ref.kind != nodepool.ConfigMapKind || !contentCounts {
 			t.addObject("the name of", ref.kind, hc.Get("spec", ref.field, "name").Text(), ", not its content")
 		}
 	}
 
 	if contentCounts {
-		for _, name := range lists.Distinct(bundles(hc)) {
+		for _, name := range lists.Distinct(trustBundleNames(hc)) {
 			t.addObject("the content of", nodepool.ConfigMapKind, name, "")
 		}
 	}

@@ -43,7 +43,7 @@ stringData: {id_rsa.pub: first}
 func triggersOf(t *testing.T, text string) (string, []model.Reference) {
 	t.Helper()
 	s := snapshot(t, "in.yaml", []byte(text))
-	changes, objects := Triggers(get(s, nodepool.NodePoolKind, "clusters", "workers"), get(s, nodepool.HostedClusterKind, "clusters", "demo"))
+	changes, objects := Triggers(getObject(s, nodepool.NodePoolKind, "clusters", "workers"), getObject(s, nodepool.HostedClusterKind, "clusters", "demo"))
 	return strings.Join(changes, "\n"), objects
 }
 
@@ -72,7 +72,7 @@ func TestTriggersAreWhatRolls(t *testing.T) {
 			edited := strings.Replace(base, edit[0], edit[1], 1)
 			changes, _ := Evaluate(&Input{New: snapshot(t, "new.yaml", []byte(edited)), Base: snapshot(t, "base.yaml", []byte(base))})
 			require.Len(t, changes, 1)
-			rolls := changes[0].Rolls == nodepool.Yes && changes[0].How != newNodesOnly
+			rolls := changes[0].Rolls == nodepool.Yes && changes[0].How != howNewNodesOnly
 			assert.Equal(t, rolls, strings.Contains(listed, word), "%s: %v", word, changes[0].Reasons)
 		}
 	}

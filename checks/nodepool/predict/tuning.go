@@ -11,37 +11,37 @@ import (
 // tuning is the part of spec.tuningConfig that the Node Tuning Operator turns into a
 // MachineConfig. TuneD applies the rest to running nodes.
 type tuning struct {
-	// boot holds kernel arguments and PerformanceProfiles.
-	boot []string
+	// bootSettings has kernel arguments and PerformanceProfiles.
+	bootSettings []string
 	// selection holds what decides which kernel arguments apply: includes, variables and
 	// recommendations.
 	selection []string
-	// external is true when a profile that is not at hand may bring kernel arguments.
-	external bool
+	// usesUnknownProfile is true if a profile that the input lacks may add kernel arguments.
+	usesUnknownProfile bool
 }
 
 // plainProfiles ship with the operator and set no kernel arguments.
 var plainProfiles = []string{"openshift", "openshift-node", "openshift-control-plane"}
 
-// tuningVerdict compares the tuning of both sides.
+// tuningVerdict returns whether the change of spec.tuningConfig rolls the nodes.
 func (p *pool) tuningVerdict() nodepool.Answer {
-	before := readTuning(p.previous())
-	now := readTuning(p.desired())
-	external := before.external || now.external
+	before := readTuning(p.stateBefore())
+	now := readTuning(p.stateAfter())
+	external := before.usesUnknownProfile || now.usesUnknownProfile
 	switch {
-	case !slices.Equal(before.boot, now.boot):
+	case !slices.Equal(before.bootSettings, now.bootSettings):
 		return nodepool.Yes
 	case slices.Equal(before.selection, now.selection):
 		return nodepool.No
-	case len(now.boot) > 0 || external:
+	case len(now.bootSettings) > 0 || external:
 		return nodepool.Unknown
 	}
 	return nodepool.No
 }
 
-func readTuning(s state) tuning {
+func readTuning(s poolState) tuning {
 	docs, complete := s.documents(tuningConfigs)
-	t := tuning{external: !complete}
+	t := tuning{usesUnknownProfile: !complete}
 	defined := slices.Clone(plainProfiles)
 	used := []string(nil)
 	for _, d := range docs {
@@ -49,29 +49,29 @@ func readTuning(s state) tuning {
 		switch d.kind() {
 		case "PerformanceProfile":
 			delete(spec, "machineConfigPoolSelector")
-			t.boot = append(t.boot, d.text("metadata", "name")+canonical(spec))
-			t.selection = append(t.selection, canonical(d.section("metadata", "annotations")))
+			t.bootSettings = append(t.bootSettings, d.text("metadata", "name")+canonicalJSON(spec))
+			t.selection = append(t.selection, canonicalJSON(d.section("metadata", "annotations")))
 		case "Tuned":
-			for _, profile := range entries(spec["profile"]) {
+			for _, profile := range listEntries(spec["profile"]) {
 				defined = append(defined, profile.text("name"))
 				used = append(used, t.readProfile(profile.text("name"), profile.text("data"))...)
 			}
-			for _, r := range entries(spec["recommend"]) {
+			for _, r := range listEntries(spec["recommend"]) {
 				used = append(used, r.text("profile"))
-				t.selection = append(t.selection, canonical(r.data))
+				t.selection = append(t.selection, canonicalJSON(r.data))
 			}
 		default:
 			t.selection = append(t.selection, d.raw)
 		}
 	}
 
-	t.external = t.external || slices.ContainsFunc(used, func(name string) bool { return !slices.Contains(defined, strings.TrimSpace(name)) })
-	slices.Sort(t.boot)
+	t.usesUnknownProfile = t.usesUnknownProfile || slices.ContainsFunc(used, func(name string) bool { return !slices.Contains(defined, strings.TrimSpace(name)) })
+	slices.Sort(t.bootSettings)
 	slices.Sort(t.selection)
 	return t
 }
 
-func entries(list any) []document {
+func listEntries(list any) []document {
 	items, _ := list.([]any)
 	return lists.Map(items, func(item any) document {
 		data, _ := item.(map[string]any)
@@ -79,7 +79,8 @@ func entries(list any) []document {
 	})
 }
 
-// readProfile goes through the INI text of a TuneD profile and returns its includes.
+// readProfile adds the boot settings in the INI text of a TuneD profile to t, and returns the profiles
+// that it includes.
 func (t *tuning) readProfile(name, text string) (includes []string) {
 	sections := map[string][]string{}
 	current := ""
@@ -99,11 +100,11 @@ func (t *tuning) readProfile(name, text string) (includes []string) {
 
 	for section, lines := range sections {
 		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
-			t.boot = append(t.boot, strings.Join(lines, "\n"))
-			t.selection = append(t.selection, name+canonical(lines))
+			t.bootSettings = append(t.bootSettings, strings.Join(lines, "\n"))
+			t.selection = append(t.selection, name+canonicalJSON(lines))
 		}
 	}
 
-	t.selection = append(t.selection, name+canonical(includes)+canonical(sections["variables"]))
+	t.selection = append(t.selection, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
 	return includes
 }

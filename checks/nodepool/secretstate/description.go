@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// Description explains a secret state to somebody who has read its name in a report.
+// Description explains a NodePool's secret state to a user who has seen its name in a report.
 type Description struct {
 	State nodepool.State `json:"state"`
 	// Situation says when a pool is in the state.

@@ -11,7 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Judgement is the answer about one Secret. It has none of its data.
+// Judgement says whether one Secret of a NodePool can be deleted, and why. It has none of the Secret's
+// data.
 type Judgement struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -20,9 +21,10 @@ type Judgement struct {
 	Role     nodepool.SecretRole `json:"kind,omitempty"`
 	Hash     string              `json:"hash,omitempty"`
 
-	// ReferencedBy lists, as "Kind/name", what names either Secret of the payload.
+	// ReferencedBy lists, as "Kind/name", the objects that reference the token or user-data Secret of
+	// the same payload.
 	ReferencedBy []string `json:"referencedBy"`
-	// Complete is true if the input proves that nothing else does.
+	// Complete is true if the input proves that there are no other references.
 	Complete bool `json:"referencesComplete"`
 
 	// Fate, At and Why say what the operator does with it, and when.
@@ -30,10 +32,11 @@ type Judgement struct {
 	At   string        `json:"at,omitempty"`
 	Why  []string      `json:"because,omitempty"`
 
-	// Deletable is yes only if every possible state retires it, and nothing references it.
+	// Deletable is Yes only if the operator retires the Secret in every possible state, and nothing
+	// references it.
 	Deletable nodepool.Answer `json:"deletable"`
 	Reason    string          `json:"reason"`
-	// Next says what settles an unknown answer. It may be empty.
+	// Next says how to resolve an Unknown answer. It may be empty.
 	Next string `json:"next,omitempty"`
 }
 
@@ -42,7 +45,7 @@ var machineKind = model.GroupKind{Group: nodepool.MachineSetKind.Group, Kind: "M
 // referringKinds are those whose objects can name a bootstrap Secret.
 var referringKinds = []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind}
 
-// NotOfPool is the answer about a Secret that is no NodePool's token or user data.
+// NotOfPool returns the Judgement of a Secret that is not a NodePool's token or user data.
 func NotOfPool(namespace, name string) Judgement {
 	return Judgement{
 		Namespace: namespace, Name: name, ReferencedBy: []string{}, Deletable: nodepool.Unknown,
@@ -50,7 +53,7 @@ func NotOfPool(namespace, name string) Judgement {
 	}
 }
 
-// Unjudged is the answer about a Secret that belongs to no NodePool of the input.
+// Unjudged returns the Judgement of a Secret that belongs to no NodePool in the input.
 func Unjudged(secret *model.Object) Judgement {
 	j := NotOfPool(secret.Namespace, secret.Name)
 
@@ -62,7 +65,8 @@ func Unjudged(secret *model.Object) Judgement {
 	return j
 }
 
-// Judge answers for a Secret in the control plane's namespace of an explained pool. The input need not have it.
+// Judge evaluates a Secret in the control plane namespace of an explained pool. The Secret need not be
+// in the input.
 func Judge(p *nodepool.Pool, name string) Judgement {
 	role, hash := PayloadOf(p.Name, name)
 	if hash == "" {
@@ -84,11 +88,12 @@ func Judge(p *nodepool.Pool, name string) Judgement {
 		j.At = Expiry(p, name)
 	}
 
-	j.Deletable, j.Reason, j.Next = decide(p, j)
+	j.Deletable, j.Reason, j.Next = decideDeletable(p, j)
 	return j
 }
 
-// PayloadOf reads the name of a pool's token or user data. The hash is empty for any other name.
+// PayloadOf returns the role and payload hash in the name of a pool's Secret. The hash is empty for any
+// other name.
 func PayloadOf(pool, name string) (role nodepool.SecretRole, hash string) {
 	const hashLength = 8
 
@@ -101,12 +106,12 @@ func PayloadOf(pool, name string) (role nodepool.SecretRole, hash string) {
 	return "", ""
 }
 
-// decide says no for whatever is a proof of use, and yes only after every doubt is ruled out.
-func decide(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, next string) {
+// decideDeletable returns No for any proof of use, and Yes only after every doubt is ruled out.
+func decideDeletable(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, next string) {
 	if len(j.ReferencedBy) > 0 {
 		return nodepool.No, j.ReferencedBy[0] + " references its payload", ""
 	}
-	if reason, next := unsettled(p); reason != "" {
+	if reason, next := whyNeedsAreUncertain(p); reason != "" {
 		return nodepool.Unknown, reason, next
 	}
 
@@ -116,7 +121,7 @@ func decide(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, n
 		return nodepool.No, "the operator still keeps its payload", ""
 	case !observed:
 		return nodepool.Unknown, "the input lacks the Secret, or its annotation " + nodepool.AnnotationNodePool, "add the metadata of the Secrets: " + p.ListSecrets()
-	case !slices.Contains(retired, j.Fate):
+	case !slices.Contains(retiredFates, j.Fate):
 		return nodepool.Unknown, "the input does not show that it is retired in every possible state", Settle(p)
 	case !j.Complete:
 		return nodepool.Unknown, "the input does not prove that nothing references it", listCommands(p)
@@ -130,10 +135,11 @@ func decide(p *nodepool.Pool, j Judgement) (deletable nodepool.Answer, reason, n
 
 const readAgain = "read the pool's objects and Secrets again, at the same time"
 
-var retired = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, nodepool.Deleted, nodepool.Leftover}
+var retiredFates = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, nodepool.Deleted, nodepool.Leftover}
 
-// unsettled says why the pool's objects may not show what it needs next. It is "" for a pool whose operator works.
-func unsettled(p *nodepool.Pool) (reason, next string) {
+// whyNeedsAreUncertain says why the pool may later need a Secret that it does not use now. It returns
+// "" if the operator is working normally.
+func whyNeedsAreUncertain(p *nodepool.Pool) (reason, next string) {
 	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace
 
 	switch {
@@ -165,7 +171,8 @@ func isBlocked(p *nodepool.Pool) bool {
 	return slices.ContainsFunc(r.Faults, func(f health.Fault) bool { return f.Step == health.OperatorPass })
 }
 
-// isNewerThanPool recognizes a payload that the pool's objects cannot know of, if they were saved before the Secrets.
+// isNewerThanPool reports whether the payload's Secrets were created after everything that the pool
+// records. The pool's objects may then have been saved before a rollout to that payload began.
 func isNewerThanPool(p *nodepool.Pool, hash string) bool {
 	var recorded []time.Time
 	for _, c := range p.Conditions {
@@ -178,15 +185,16 @@ func isNewerThanPool(p *nodepool.Pool, hash string) bool {
 	}
 
 	for _, s := range p.Secrets {
-		known := slices.ContainsFunc(recorded, func(t time.Time) bool { return !t.Before(s.Created) })
-		if s.Hash == hash && !known {
+		predatesRecord := slices.ContainsFunc(recorded, func(t time.Time) bool { return !t.Before(s.Created) })
+		if s.Hash == hash && !predatesRecord {
 			return true
 		}
 	}
 	return false
 }
 
-// referrers has every copy of an object that the input repeats, because any of them can be the true one.
+// referrers returns the objects that can reference a Secret. It includes all copies of a repeated
+// object, because any of them may be the current one.
 func referrers(p *nodepool.Pool) []*model.Object {
 	return lists.Filter(p.Snapshot.Every(referringKinds...), func(o *model.Object) bool { return o.Namespace == p.ControlPlaneNamespace })
 }
@@ -195,7 +203,8 @@ func hasDuplicateKeys(p *nodepool.Pool) bool {
 	return slices.ContainsFunc(referrers(p), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
-// references looks at the whole namespace, because a machine of another pool can be given any Secret.
+// references returns the objects that reference a payload's Secrets. It searches the whole namespace,
+// because a machine of another pool can be given any Secret.
 func references(p *nodepool.Pool, hash string) []string {
 	pair := []string{nodepool.SecretName(nodepool.TokenSecret, p.Name, hash), nodepool.SecretName(nodepool.UserDataSecret, p.Name, hash)}
 
@@ -218,7 +227,8 @@ func incompleteKinds(p *nodepool.Pool) []model.GroupKind {
 	return lists.Filter(referringKinds, func(kind model.GroupKind) bool { return !p.Snapshot.Complete(kind, p.ControlPlaneNamespace) })
 }
 
-// listCommands asks the API itself, because the List of kubectl get does not tell whether it has all objects.
+// listCommands suggests raw API requests, because the List of kubectl get does not show whether it is
+// complete.
 func listCommands(p *nodepool.Pool) string {
 	version := "v1beta1"
 	if p.Workload != nil {

@@ -6,7 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// Settle names the input that tells the possible states apart, "" if there is only one.
+// Settle returns advice on the input that would decide between a pool's possible states, or "" if there
+// is only one.
 func Settle(p *nodepool.Pool) string {
 	d := p.Decider
 	switch {

@@ -1,5 +1,9 @@
-// Package secretstate tells what happens to the Secrets of an explained NodePool. The input often
-// fits several states, so it leads with what holds in all of them, and names the states after that.
+// Package secretstate summarizes what happens to the Secrets of an explained NodePool. The input often
+// fits several states, so a summary starts with what is true in all of them.
+//
+// Each ignition payload has a token and a user-data Secret. The operator maintains those of the
+// effective payload. That is usually the current one (which it would generate now) or the deployed one
+// (which new machines boot with).
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package secretstate
@@ -10,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// Outcome is what happens to the Secrets of the payload that a Summary leads with.
+// Outcome is what happens to the Secrets of a Summary's Payload.
 type Outcome int
 
 // The outcomes.
@@ -26,7 +30,7 @@ const (
 	// Requested means that the current payload is the effective one, but the input does not show
 	// whether its Secrets exist yet. Its hash may be unknown too.
 	Requested
-	// Removed means that the pool or its HostedCluster goes, or has gone.
+	// Removed means that the pool or its HostedCluster is being deleted, or is gone.
 	Removed
 )
 
@@ -37,7 +41,7 @@ type Summary struct {
 	Payload string
 	// Expiring and Expired are the payloads whose token is retired.
 	Expiring, Expired []string
-	// States are the possible ones, the ordinary one first.
+	// States are the possible states, the most common first.
 	States []nodepool.State
 	// Alike is true if all of them maintain the same Secrets.
 	Alike bool
@@ -67,7 +71,7 @@ func treatedAlike(p *nodepool.Pool) bool {
 	}
 
 	// Both maintain the current payload, even if no object has its hash yet.
-	return only(p.Candidates, nodepool.NewRollout, nodepool.SupersededRollout)
+	return allAmong(p.Candidates, nodepool.NewRollout, nodepool.SupersededRollout)
 }
 
 func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
@@ -79,18 +83,18 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 		return Removed, ""
 	case p.EffectiveHash != "":
 		return effectiveOutcome(p), p.EffectiveHash
-	case only(p.Candidates, replacing...):
+	case allAmong(p.Candidates, replacingStates...):
 		return Requested, ""
-	case only(fatesOf(p, deployed), nodepool.Kept), rollsToLivePayload(p):
+	case allAmong(fatesOf(p, deployed), nodepool.Kept), rollsToUnexpiringPayload(p):
 		return KeptForNow, deployed
-	case only(p.Candidates, nodepool.Rolling, nodepool.WillRoll):
+	case allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll):
 		return Requested, ""
 	}
 	return Unknown, ""
 }
 
-// replacing are the states in which the current payload can take the place of the deployed one.
-var replacing = []nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}
+// replacingStates are the states in which the current payload can take the place of the deployed one.
+var replacingStates = []nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}
 
 func effectiveOutcome(p *nodepool.Pool) Outcome {
 	fates := fatesOf(p, p.EffectiveHash)
@@ -99,16 +103,17 @@ func effectiveOutcome(p *nodepool.Pool) Outcome {
 		return Missing
 	case p.Has.Secrets && slices.Contains(fates, nodepool.Created):
 		return Created
-	case only(fates, nodepool.Kept):
+	case allAmong(fates, nodepool.Kept):
 		return Kept
 	}
 	return Requested
 }
 
-// rollsToLivePayload recognizes a rollout of generation A. Its janitor does not spare a deployed
-// payload that is superseded, so those Secrets have no certain verdict.
-func rollsToLivePayload(p *nodepool.Pool) bool {
-	if !only(p.Candidates, nodepool.Rolling, nodepool.WillRoll) {
+// rollsToUnexpiringPayload reports whether an operator without a rollout hash is rolling, and both
+// Secrets of the deployed payload exist without an expiry. That operator removes them if the payload is
+// superseded, so they have no certain verdict.
+func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
+	if !allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll) {
 		return false
 	}
 
@@ -130,8 +135,8 @@ func fatesOf(p *nodepool.Pool, payload string) []nodepool.Fate {
 	return fates
 }
 
-// only reports whether there are items, and all of them are among the allowed ones.
-func only[T comparable](items []T, allowed ...T) bool {
+// allAmong reports whether there are items, and all of them are among the allowed ones.
+func allAmong[T comparable](items []T, allowed ...T) bool {
 	for _, item := range items {
 		if !slices.Contains(allowed, item) {
 			return false

@@ -22,7 +22,7 @@ func (s Summary) String() string {
 	return strings.Join(parts, "; ") + " (" + s.stateNames() + ")"
 }
 
-// Mark follows the ordinary state where the input also fits others that treat the Secrets alike.
+// Mark follows the first state in a table if the input also fits others that treat the Secrets alike.
 const Mark = "*"
 
 // Brief is the state for a table.
@@ -38,7 +38,7 @@ func (s Summary) Brief() string {
 
 // Footnote names the states that a marked one may also be.
 func Footnote(states []nodepool.State) string {
-	return string(states[0]) + Mark + " may also be " + either(states[1:]) + ", with the same Secrets"
+	return string(states[0]) + Mark + " may also be " + joinWithOr(states[1:]) + ", with the same Secrets"
 }
 
 // Hazard warns of a state that harms new machines, and is "" if none of the states does.
@@ -83,18 +83,18 @@ func retiredText(payloads []string, singular, plural string) []string {
 	return []string{fmt.Sprintf("%d payloads %s", len(payloads), plural)}
 }
 
-// mostNamed is how many states a summary names.
-const mostNamed = 3
+const maxNamedStates = 3
 
-// stateNames has the summary's only hedge. It calls no state likely: their order is fixed, and wrong after a revert.
+// stateNames lists the possible states. It calls none of them likely, because their order is fixed and
+// would be wrong after a revert.
 func (s Summary) stateNames() string {
-	if n := len(s.States); n > mostNamed {
+	if n := len(s.States); n > maxNamedStates {
 		return fmt.Sprintf("%s or one of %d other states", s.States[0], n-1)
 	}
-	return either(s.States)
+	return joinWithOr(s.States)
 }
 
-func either(states []nodepool.State) string {
+func joinWithOr(states []nodepool.State) string {
 	n := len(states)
 	if n <= 1 {
 		return nodepool.JoinStates(states)

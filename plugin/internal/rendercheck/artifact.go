@@ -17,6 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
+// Flux and Argo CD deliver a repository as an artifact. Archives and JSON Lines inside one are not
+// read.
 var errNotPlain = errors.New("only plain YAML and JSON files of an artifact are read")
 
 func (r Reader) readFile(ctx context.Context, name string) ([]byte, error) {
@@ -26,14 +28,14 @@ func (r Reader) readFile(ctx context.Context, name string) ([]byte, error) {
 	return source.ReadFile(ctx, r.Revision, name)
 }
 
-// documents reads a file, a folder or a glob.
+// documents reads the documents of a file, folder or glob.
 func (r Reader) documents(ctx context.Context, name string) ([]source.Document, error) {
 	if r.Artifact == nil {
 		return source.Documents(ctx, source.Options{Filenames: []string{name}, Recursive: true, Revision: r.Revision, Stdin: r.Stdin})
 	}
 
 	var out []source.Document
-	for _, file := range streamsOf(r.Artifact, filepath.ToSlash(name)) {
+	for _, file := range artifactFilesFor(r.Artifact, filepath.ToSlash(name)) {
 		if isArchive(file) || slices.Contains([]string{".gz", ".jsonl", ".ndjson"}, strings.ToLower(path.Ext(file))) {
 			return nil, fmt.Errorf("%s: %w", file, errNotPlain)
 		}
@@ -50,8 +52,8 @@ func (r Reader) documents(ctx context.Context, name string) ([]source.Document, 
 	return out, nil
 }
 
-// streamsOf lists the files that source.Documents reads for a name, in its order.
-func streamsOf(tree *revision.Tree, name string) []string {
+// artifactFilesFor returns the files that source.Documents would read for name, in the same order.
+func artifactFilesFor(tree *revision.Tree, name string) []string {
 	matches, _ := doublestar.Glob(tree, name, doublestar.WithNoHidden()) // a bad pattern matches nothing
 	if tree.Exists(name) || len(matches) == 0 {
 		matches = []string{name}

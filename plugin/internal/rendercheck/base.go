@@ -14,15 +14,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Base is what the output of a pin is compared with.
+// Base is the rendered output before a change, with which the output after the change (the head) is
+// compared. A pin is a RenderPin file, which names the renders and stores their accepted fingerprint.
 type Base struct {
 	// Side is nil if there is nothing to compare with.
 	Side *render.Side
-	// Unavailable says why the base was not rendered. The digests of its pin, if any, are then the Side.
+	// Unavailable says why the base was not rendered. Side then has the digests that its pin stores, if
+	// any.
 	Unavailable error
 
-	// committed is true if the output was made of the base's files alone.
-	committed bool
+	// fullyCommitted is true if the output needed only the base's own files, and no download.
+	fullyCommitted bool
 	// versionUnreadable is true if the base renders, and only its version is Unavailable.
 	versionUnreadable bool
 }
@@ -36,38 +38,40 @@ func (b Base) Damaged() bool {
 	return b.versionUnreadable || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
 }
 
-// ReadBase reads the base of a pin, for the command and the gate alike. basePin is nil
-// if the change adds the pin; base is then the place that it would have.
+// ReadBase renders the base for a pin. If the change adds the pin, basePin is nil and base is where the
+// pin would be in the base.
 func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) Base {
-	now := &loadedPin{head, pin}
+	headPin := &loadedPin{head, pin}
 	if basePin == nil {
-		return now.firstBase(ctx, base)
+		return headPin.baseForNewPin(ctx, base)
 	}
 
-	out := (&loadedPin{base, basePin}).asBase(ctx)
+	out := (&loadedPin{base, basePin}).renderAsBase(ctx)
 	if out.Unavailable == nil {
 		out.Side = WithNewCases(ctx, out.Side, head, pin, base, basePin)
 	}
 	return out
 }
 
-// WithNewCases adds to the output of a base what it renders under the cases that the head adds.
+// WithNewCases extends the base's output, side, by rendering the cases (sets of inputs) that the head
+// adds with the base's renderer.
 func WithNewCases(ctx context.Context, side *render.Side, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) *render.Side {
 	cases := lists.Filter(pin.Spec.Cases, func(c render.PinCase) bool {
 		_, has := side.Digests.Documents[c.Name]
 		return !has
 	})
 
-	now := &loadedPin{head, pin}
-	added, _ := now.renderIn(ctx, &loadedPin{base, basePin}, cases) // the rules name the cases that stay missing
+	headPin := &loadedPin{head, pin}
+	added, _ := headPin.renderWithBase(ctx, &loadedPin{base, basePin}, cases) // the rules report cases that stay missing
 	if len(added) == 0 {
 		return side
 	}
 	return render.NewSide(side.Version, side.VersionErr, slices.Concat(side.Outputs, added))
 }
 
-// asBase renders a pin of the base. A fault there is no error, since a change that repairs it must be able to pass.
-func (p *loadedPin) asBase(ctx context.Context) Base {
+// renderAsBase renders a pin of the base. A failure is recorded instead of returned, so that a change
+// that repairs it can pass.
+func (p *loadedPin) renderAsBase(ctx context.Context) Base {
 	var downloaded atomic.Bool
 	reader := p.Reader
 	reader.Dependencies = func(ctx context.Context, d helm.Dependency) ([]byte, error) {
@@ -84,7 +88,7 @@ func (p *loadedPin) asBase(ctx context.Context) Base {
 	case side.VersionErr != nil:
 		out = Base{Unavailable: side.VersionErr, versionUnreadable: true}
 	default:
-		return Base{Side: side, committed: !downloaded.Load()}
+		return Base{Side: side, fullyCommitted: !downloaded.Load()}
 	}
 
 	if p.Pinned != nil {
@@ -93,27 +97,28 @@ func (p *loadedPin) asBase(ctx context.Context) Base {
 	return out
 }
 
-// firstBase applies a new pin to the base, whose renderer may have had a version all along.
-func (p *loadedPin) firstBase(ctx context.Context, base PinFile) Base {
+// baseForNewPin applies a new pin to the base, whose renderer may already have had a version.
+func (p *loadedPin) baseForNewPin(ctx context.Context, base PinFile) Base {
 	if !p.Spec.VersionFrom.Value.IsZero() {
-		return Base{} // the version begins with the pin
+		return Base{} // the version is in the pin, so the base has none
 	}
 	version, err := base.Reader.Version(ctx, filepath.Dir(base.Name), base.Name, p.Spec.VersionFrom)
 	if err != nil {
 		return Base{}
 	}
 
-	outputs, err := p.renderIn(ctx, &loadedPin{base, p.Pin}, p.Spec.Cases)
+	outputs, err := p.renderWithBase(ctx, &loadedPin{base, p.Pin}, p.Spec.Cases)
 	if len(outputs) == 0 {
 		return Base{Unavailable: err}
 	}
 	return Base{Side: render.NewSide(version, nil, outputs)}
 }
 
-// renderIn gives cases of this pin to the renderer of the base. It returns the outputs that there are, and the first failure.
-func (p *loadedPin) renderIn(ctx context.Context, base *loadedPin, cases []render.PinCase) (outputs []render.Output, failure error) {
+// renderWithBase renders cases of this pin with the base's renderer. It returns the outputs of those
+// that succeed, and the first failure.
+func (p *loadedPin) renderWithBase(ctx context.Context, base *loadedPin, cases []render.PinCase) (outputs []render.Output, failure error) {
 	reader := base.Reader
-	reader.laterPin = &p.PinFile
+	reader.headPin = &p.PinFile
 
 	pin := *p.Pin
 	if pin.Spec.Chart != nil && base.Spec.Chart != nil {
@@ -137,7 +142,7 @@ func (p *loadedPin) renderIn(ctx context.Context, base *loadedPin, cases []rende
 	return outputs, failure
 }
 
-// baseSide is PinnedSide for a base, which must have all that the pin covers.
+// baseSide is like PinnedSide, but fails if some pinned documents are not committed.
 func (r Reader) baseSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
 	base, err := r.PinnedSide(ctx, name, pin)
 	if err == nil && pin.Spec.Chart == nil {
@@ -146,7 +151,8 @@ func (r Reader) baseSide(ctx context.Context, name string, pin *render.Pin) (*re
 	return base, err
 }
 
-// checkCommitted detects a folder of renders of which git ignores some, such as the Secrets.
+// checkCommitted fails if the base has fewer documents than its pin, as when git ignores rendered
+// Secrets.
 func checkCommitted(base *render.Side, pinned *render.Pinned) error {
 	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
 		return nil

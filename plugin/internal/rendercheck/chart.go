@@ -16,37 +16,43 @@ import (
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// chartCases renders the cases of a pin in dir. It also lists the templates that none of them renders.
+// chartCases renders the Helm chart of a pin in dir once for each case (set of values files). unused
+// lists the templates that no case renders.
 func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (cases []render.Case, unused []string, err error) {
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // ends git
+	defer cancel() // stops the git process
+
 	tree, err := r.chartTree(ctx, dir)
 	if err != nil {
 		return nil, nil, err
 	}
 	chart, err := tree.load(ctx, spec.Chart.Path, r.dependency)
 	if err != nil {
-		return nil, nil, tree.relocate(err)
+		return nil, nil, tree.withDisplayPath(err)
 	}
+
 	for i, c := range spec.Cases {
 		release := helm.Release{KubeVersion: spec.Chart.KubeVersion, APIVersions: spec.Chart.APIVersions, IncludeCRDs: true}
-		if release.Values, err = r.chartValues(ctx, dir, spec.Chart, c.Values); err != nil {
+		release.Values, err = r.chartValues(ctx, dir, spec.Chart, c.Values)
+		if err != nil {
 			return nil, nil, fmt.Errorf("case %s: %w", c.Name, err)
 		}
 		out, err := chart.Render(ctx, release)
 		if err != nil {
-			return nil, nil, fmt.Errorf("case %s: %w", c.Name, tree.relocate(err))
+			return nil, nil, fmt.Errorf("case %s: %w", c.Name, tree.withDisplayPath(err))
 		}
 		renders, err := tree.bothRenders(out)
 		if err != nil {
 			return nil, nil, fmt.Errorf("case %s: in the output of %w", c.Name, err)
 		}
+
 		cases = append(cases, render.Case{Name: c.Name, Renders: renders, SameOrder: true})
 		if i == 0 {
 			unused = slices.Clone(out.Empty)
 		}
 		unused = slices.DeleteFunc(unused, func(name string) bool { return !slices.Contains(out.Empty, name) })
 	}
+
 	for i, name := range unused {
 		unused[i] = tree.displayPath(name)
 	}
@@ -69,21 +75,23 @@ func (r Reader) dependency(ctx context.Context, d helm.Dependency) ([]byte, erro
 
 	archive, err := fetch.New(fetch.Options{}).Chart(ctx, d.Repository, d.Name, d.Version)
 	if err != nil {
-		return nil, helm.ErrNotVendored // the cache's own advice names flags of the gate
+		return nil, helm.ErrNotVendored // the original error suggests flags that only check has
 	}
 	return archive, nil
 }
 
+// readValues reads a values file. For a case that the change adds or removes, the file comes from the
+// side that has the case.
 func (r Reader) readValues(ctx context.Context, dir string, chart *render.PinChart, file string) ([]byte, error) {
 	// The chart's defaults are a part of the renderer, even if a case names them.
 	isInput := filepath.Clean(file) != filepath.Join(chart.Path, "values.yaml")
-	if r.laterPin != nil && isInput {
-		return r.laterPin.readBeside(ctx, file)
+	if r.headPin != nil && isInput {
+		return r.headPin.readBeside(ctx, file)
 	}
 
 	data, err := r.readFile(ctx, filepath.Join(dir, file))
-	if errors.Is(err, fs.ErrNotExist) && r.formerPin != nil {
-		return r.formerPin.readBeside(ctx, file)
+	if errors.Is(err, fs.ErrNotExist) && r.removedPin != nil {
+		return r.removedPin.readBeside(ctx, file)
 	}
 	return data, err
 }
@@ -105,7 +113,8 @@ func (r Reader) chartValues(ctx context.Context, dir string, chart *render.PinCh
 	return merged, nil
 }
 
-// chartTree is what a pin's chart may read: the pin's repository, or the disk if there is none.
+// chartTree is the file system from which a pin's chart is loaded: the pin's repository, or the disk if
+// there is none.
 type chartTree struct {
 	files fs.FS
 	// dir is the pin's folder as the user wrote it, and prefix its path in files.
@@ -116,8 +125,10 @@ func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 	if r.Artifact != nil {
 		return chartTree{files: r.Artifact, dir: dir, prefix: dir}, nil
 	}
+
 	tree := chartTree{dir: dir}
 	top, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel")
+	// Outside a git repository, read from the disk.
 	if err != nil && r.Revision == "" {
 		absolute, err := filepath.Abs(dir)
 		if err != nil {
@@ -128,10 +139,13 @@ func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 		tree.prefix, err = filepath.Rel(root, absolute)
 		return tree, err
 	}
-	if tree.prefix, err = git.Run(ctx, dir, "rev-parse", "--show-prefix"); err != nil {
+
+	tree.prefix, err = git.Run(ctx, dir, "rev-parse", "--show-prefix")
+	if err != nil {
 		return tree, err
 	}
-	// The head includes ignored files, because `helm dependency build` writes some.
+
+	// The working tree includes ignored files, because `helm dependency build` writes some.
 	tree.files = repofs.Directory(top)
 	if r.Revision != "" {
 		tree.files, err = repofs.Commit(ctx, top, r.Revision)
@@ -155,15 +169,16 @@ func (t chartTree) displayPath(name string) string {
 	return filepath.Join(t.dir, relative)
 }
 
-// relocate makes the file of an error relative to the working directory.
-func (t chartTree) relocate(err error) error {
+// withDisplayPath makes the file of an error relative to the working directory.
+func (t chartTree) withDisplayPath(err error) error {
 	if e, ok := helm.AsFault(err); ok && e.File != "" {
 		e.File = t.displayPath(e.File)
 	}
 	return err
 }
 
-// bothRenders returns a release's documents under two sets of random values.
+// bothRenders returns a release's documents under two sets of random values, so that generated secrets
+// can be recognized.
 func (t chartTree) bothRenders(out *helm.Output) ([]render.Render, error) {
 	var first, second render.Render
 	for _, m := range out.Manifests {

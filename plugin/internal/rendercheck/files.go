@@ -14,15 +14,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// maxFileSize bounds one file that is no manifest.
+// maxFileSize bounds the size of a file that is not a manifest.
 const maxFileSize = 16 << 20
 
-// noOutput names what tools put into any folder.
-var noOutput = []string{".git", ".gitignore", ".gitkeep", ".gitattributes", ".DS_Store"}
+var ignoredFileNames = []string{".git", ".gitignore", ".gitkeep", ".gitattributes", ".DS_Store"}
 
-// AddRender adds the documents of a render to a case, and the files that they do not cover.
+// AddRender adds one render (the output of one run of the renderer) to c: its documents, and the other
+// files at name, such as scripts.
 func (r Reader) AddRender(ctx context.Context, c *render.Case, name string, docs render.Render) error {
-	files, searched, err := r.otherFiles(ctx, name, docs)
+	files, searched, err := r.nonManifestFiles(ctx, name, docs)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
@@ -36,23 +36,28 @@ func (r Reader) AddRender(ctx context.Context, c *render.Case, name string, docs
 	return nil
 }
 
-// otherFiles searches a folder, or a single file that is no manifest.
-func (r Reader) otherFiles(ctx context.Context, name string, docs render.Render) (files []render.File, searched bool, err error) {
+// nonManifestFiles returns the files at name that are not manifests. searched is false if name is
+// neither a folder nor such a file.
+func (r Reader) nonManifestFiles(ctx context.Context, name string, docs render.Render) (files []render.File, searched bool, err error) {
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // ends git
+	defer cancel() // stops the git process
+
 	tree, root, err := r.locate(ctx, name)
 	if err != nil {
 		return nil, false, err
 	}
-	// The documents were read, so what cannot be found is a glob or standard input.
-	info, missing := fs.Stat(tree, root)
-	if missing == nil && info.IsDir() {
+
+	// The documents were already read, so a name that does not exist is a glob or standard input.
+	info, statErr := fs.Stat(tree, root)
+	if statErr == nil && info.IsDir() {
 		files, err = filesBelow(tree, root)
 		return files, true, err
 	}
-	// Read as YAML, a script is one string without its comments and line breaks.
+
+	// A script parses as one YAML string that lacks its comments and line breaks, so read it as text.
 	structured := slices.ContainsFunc(docs, func(d render.Document) bool { return !d.Root.IsScalar() })
-	if missing == nil && info.Mode().IsRegular() && !structured && !isManifest(name) && !isArchive(name) {
+	isTextFile := statErr == nil && info.Mode().IsRegular() && !structured && !isManifest(name) && !isArchive(name)
+	if isTextFile {
 		data, err := r.readFile(ctx, name)
 		return []render.File{{Name: "text", Data: data}}, true, err
 	}
@@ -68,13 +73,16 @@ func (r Reader) locate(ctx context.Context, name string) (fs.FS, string, error) 
 		absolute, err := filepath.Abs(name)
 		return os.DirFS(filepath.Dir(absolute)), filepath.Base(absolute), err
 	}
-	// The working tree may have lost the folder that the revision has.
+
+	// The working tree may lack the folder that the revision has, so run git in its nearest existing
+	// parent.
 	dir, rest := filepath.Dir(name), filepath.Base(name)
 	for dir != filepath.Dir(dir) {
 		if _, err := os.Stat(dir); err == nil {
 			break
 		}
-		dir, rest = filepath.Dir(dir), filepath.Join(filepath.Base(dir), rest)
+		rest = filepath.Join(filepath.Base(dir), rest)
+		dir = filepath.Dir(dir)
 	}
 	tree, err := r.chartTree(ctx, dir)
 	return tree.files, filepath.ToSlash(filepath.Join(tree.prefix, rest)), err
@@ -85,9 +93,10 @@ func filesBelow(tree fs.FS, root string) ([]render.File, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var files []render.File
 	err = fs.WalkDir(folder, ".", func(name string, entry fs.DirEntry, err error) error {
-		skipped := slices.Contains(noOutput, path.Base(name))
+		skipped := slices.Contains(ignoredFileNames, path.Base(name))
 		hidden := slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
 		switch {
 		case err != nil:
@@ -122,7 +131,7 @@ func readOtherFile(folder fs.FS, name string, entry fs.DirEntry) render.File {
 	return render.File{Name: name, Data: data}
 }
 
-// isManifest reports the names that source.Documents reads as documents.
+// isManifest reports whether source.Documents reads a file of this name as documents.
 func isManifest(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl", ".ndjson"}, path.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz")))
 }

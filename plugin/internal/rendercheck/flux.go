@@ -13,20 +13,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// sent is a manifest as its controller sends it to the API server.
-type sent struct {
+// sentManifest is a manifest as its GitOps controller sends it to the API server, prepared for
+// comparison with the stored object.
+type sentManifest struct {
 	content any
-	// doubtful are the fields that the manifest leaves to a default, and whose stored value may be none.
-	doubtful []string
-	// defaulted are the structs that are sent empty, and that the API server fills in.
-	defaulted []string
+	// uncertainFields are those that the manifest leaves to a default, and whose stored value may not
+	// be that default.
+	uncertainFields []string
+	// defaultedStructs are sent empty and filled in by the API server.
+	defaultedStructs []string
 }
 
-// asSent follows kustomize-controller, which passes an object of a built-in kind through its Go type.
-// That drops some zero values and adds others, so Flux owns fields that no manifest had.
-func asSent(written, stored *model.Object) (sent, error) {
+// asSent mimics Flux's kustomize-controller, which converts an object of a built-in kind to its Go type
+// and back. That drops some zero values and adds others, so Flux owns fields that no manifest had.
+func asSent(written, stored *model.Object) (sentManifest, error) {
 	content, err := written.Plain()
-	out := sent{content: content}
+	out := sentManifest{content: content}
 	byFlux := slices.ContainsFunc(ownership.Managers(stored), func(m ownership.Manager) bool { return m.Name == "kustomize-controller" })
 	if err != nil || !byFlux {
 		return out, err
@@ -40,7 +42,7 @@ func asSent(written, stored *model.Object) (sent, error) {
 	return out, nil
 }
 
-// throughGoType is false for a custom kind, and for content that the type cannot hold.
+// throughGoType returns false for a custom kind, and for content that does not fit the type.
 func throughGoType(o *model.Object, content any) (map[string]any, bool) {
 	typed, err := scheme.Scheme.New(schema.FromAPIVersionAndKind(o.APIVersion, o.Kind))
 	if err != nil {
@@ -54,14 +56,15 @@ func throughGoType(o *model.Object, content any) (map[string]any, bool) {
 	return object, err == nil
 }
 
-// fillDefaults gives what the Go type has added the value that the API server made of it.
-func (s *sent) fillDefaults(content any, written, stored model.Value) {
+// fillDefaults sets the fields that the Go type added to content to their stored values, so that they
+// do not count as changes.
+func (s *sentManifest) fillDefaults(content any, written, stored model.Value) {
 	switch content := content.(type) {
 	case []any:
-		wrote := written.Items()
-		has := stored.Items()
-		for i := range min(len(content), len(wrote), len(has)) {
-			s.fillDefaults(content[i], wrote[i], has[i])
+		writtenItems := written.Items()
+		storedItems := stored.Items()
+		for i := range min(len(content), len(writtenItems), len(storedItems)) {
+			s.fillDefaults(content[i], writtenItems[i], storedItems[i])
 		}
 	case map[string]any:
 		for key := range content {
@@ -76,27 +79,29 @@ func (s *sent) fillDefaults(content any, written, stored model.Value) {
 	}
 }
 
-func (s *sent) fillField(content map[string]any, key string, written, stored model.Value) {
-	have := stored.Get(key)
+// fillField is fillDefaults for one key of a map.
+func (s *sentManifest) fillField(content map[string]any, key string, written, stored model.Value) {
+	storedField := stored.Get(key)
 	switch {
 	case written.Get(key).Present():
-		s.fillDefaults(content[key], written.Get(key), have)
-	case have.IsMap() && !strings.Contains(have.Path(), "["): // a list may be owned as a whole
-		s.defaulted = append(s.defaulted, have.Path())
-	case have.IsScalar() && content[key] != nil:
-		isDefault := key == "targetPort" && have.Text() == stored.Get("port").Text()
-		if !isDefault && fmt.Sprint(content[key]) != have.Text() {
-			s.doubtful = append(s.doubtful, have.Path())
+		s.fillDefaults(content[key], written.Get(key), storedField)
+	case storedField.IsMap() && !strings.Contains(storedField.Path(), "["): // a list may be owned as a whole
+		s.defaultedStructs = append(s.defaultedStructs, storedField.Path())
+	case storedField.IsScalar() && content[key] != nil:
+		isDefault := key == "targetPort" && storedField.Text() == stored.Get("port").Text()
+		if !isDefault && fmt.Sprint(content[key]) != storedField.Text() {
+			s.uncertainFields = append(s.uncertainFields, storedField.Path())
 		}
-		content[key], _ = have.Plain() // it came from JSON
+		content[key], _ = storedField.Plain() // it came from JSON
 	}
 }
 
-// doubts adds those about the applied manifest that no empty struct explains.
-func (s *sent) doubts(applied ownership.Applied) []string {
-	out := slices.Clone(s.doubtful)
+// allUncertainFields adds the uncertain fields of the last applied manifest, except those inside
+// defaultedStructs.
+func (s *sentManifest) allUncertainFields(applied ownership.Applied) []string {
+	out := slices.Clone(s.uncertainFields)
 	for _, field := range applied.Doubtful {
-		if !slices.ContainsFunc(s.defaulted, func(parent string) bool { return strings.HasPrefix(field, parent+".") }) {
+		if !slices.ContainsFunc(s.defaultedStructs, func(parent string) bool { return strings.HasPrefix(field, parent+".") }) {
 			out = append(out, field)
 		}
 	}

@@ -22,8 +22,7 @@ var deliveryFields = render.Globs{
 	"/metadata/annotations/argocd.argoproj.io~1{tracking-id,installation-id}",
 }
 
-// fewFields is how many fields a note names.
-const fewFields = 3
+const maxNamedFields = 3
 
 var versionKey, _ = render.ParseVersionKey(render.DefaultVersionKey) // a valid constant
 
@@ -32,14 +31,14 @@ func HasVersion(object model.Value) bool {
 	return object.Find("metadata", "annotations", render.DefaultVersionKey).Present()
 }
 
-// Renamed finds the object that another replaces under a name with a new hash, or else nil.
+// Renamed returns the removed object whose name differs from head's only in a hash, or nil.
 func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Object {
 	var found []*rendering.Object
 	for _, base := range removed {
 		if base.Kind != head.Kind || base.Namespace != head.Namespace {
 			continue
 		}
-		if len(render.Objects(nameOf(base), nameOf(head), versionKey)) > 0 {
+		if len(render.Objects(identityOutput(base), identityOutput(head), versionKey)) > 0 {
 			found = append(found, base)
 		}
 	}
@@ -47,14 +46,14 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 		return nil
 	}
 
-	// A cluster that prunes nothing keeps every earlier one.
+	// A cluster that does not prune has all earlier objects, so take the newest.
 	return slices.MaxFunc(found, func(a, b *rendering.Object) int {
 		return a.Find("metadata", "creationTimestamp").Time().Compare(b.Find("metadata", "creationTimestamp").Time())
 	})
 }
 
-// nameOf is an output with no more of an object than pairing needs.
-func nameOf(o *rendering.Object) render.Output {
+// identityOutput returns an output with only the object's kind, name and version, for pairing.
+func identityOutput(o *rendering.Object) render.Output {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.Set(root, []string{"apiVersion"}, manifest.String(o.APIVersion))
 	manifest.Set(root, []string{"kind"}, manifest.String(o.Kind))
@@ -63,61 +62,64 @@ func nameOf(o *rendering.Object) render.Output {
 		manifest.Set(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
 	}
 
-	only := render.Case{Renders: []render.Render{{{Root: model.NewValue(root)}}}}
-	return only.Merge(render.Options{Ignore: render.Globs{"/*"}})
+	singleRender := render.Case{Renders: []render.Render{{{Root: model.NewValue(root)}}}}
+	return singleRender.Merge(render.Options{Ignore: render.Globs{"/*"}})
 }
 
-// Object judges an object that has a version on either side, as render-version diff does.
-// Of a base from a cluster, only what was applied counts.
+// Object checks that an object's render version was raised if its content changed, as render-version
+// diff does. If base comes from a cluster, only the fields that were applied count.
 func Object(head, base *rendering.Object) (model.Result, error) {
-	unknown, doubtful := unknownFields(head, base)
+	unknown, uncertain := unknownFields(head, base)
 	now := head.Object
 	before := base.Object
 	var ignored render.Globs
 
 	againstCluster := ownership.Stored(before) && !ownership.Stored(now)
+	// Against a cluster, compare the new manifest as it would be sent with the last applied manifest.
 	if againstCluster && now.APIVersion == before.APIVersion {
-		next, err := asSent(now, before)
+		sent, err := asSent(now, before)
 		if err != nil {
 			return model.Result{}, err
 		}
-		if now, err = withContent(now, next.content); err != nil {
+		if now, err = withContent(now, sent.content); err != nil {
 			return model.Result{}, err
 		}
 
 		applied := ownership.AppliedTo(before, render.DefaultVersionKey, now.Value)
-		doubtful = append(doubtful, next.doubts(applied)...)
+		uncertain = append(uncertain, sent.allUncertainFields(applied)...)
 		ignored = deliveryFields
 		if before, err = withContent(before, applied.Manifest); err != nil {
 			return model.Result{}, err
 		}
 	}
 
-	pairs, out := Pairs(outputOf(without(before, unknown), ignored), outputOf(without(now, unknown), ignored), versionKey)
+	pairs, out := Pairs(outputOf(blankFields(before, unknown), ignored), outputOf(blankFields(now, unknown), ignored), versionKey)
 	for _, c := range pairs {
 		c.Object = head.Ref()
 		c.Where = head.Origin.At(head.Line(), head.Column())
 		version := head.Get("metadata", "annotations", render.DefaultVersionKey)
-		// The manifests that a controller hands to a hook are in no file of the user.
+		// Point at the version only in a user's file. The manifests that a controller passes to a hook
+		// are in none.
 		if at := head.Origin.At(version.Line(), version.Column()); at.Line > 0 && !ownership.Stored(base.Object) {
 			c.Head.Version.Position = at
 		}
-		out.Merge(judgeObject(c, doubtful))
+		out.Merge(runObjectRules(c, uncertain))
 	}
 	return out, nil
 }
 
-// judgeObject runs the rules, unless the output is the same as far as is known and that settles it.
-func judgeObject(c *render.Comparison, doubtful []string) model.Result {
+// runObjectRules runs the rules on one object. If the content looks unchanged but some fields are
+// uncertain, a missing bump gives a not-evaluated note, and a bump is not called needless.
+func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 	if c.Base == nil || c.Base.Digests.Fingerprint != c.Head.Digests.Fingerprint {
 		return model.Run(render.Rules(), c)
 	}
 
 	passes := c.Verdict() == render.OK
-	inDoubt := len(doubtful) > 0
+	inDoubt := len(uncertain) > 0
 	switch {
 	case passes && inDoubt:
-		return NotCompared(c.Object, "the render version is not raised, and it is not known whether the change edits "+lists.Few(lists.Set(doubtful), fewFields),
+		return NotCompared(c.Object, "the render version is not raised, and it is not known whether the change edits "+lists.Few(lists.Set(uncertain), maxNamedFields),
 			"raise the version if it does; check --base-ref compares manifests without the defaults of a cluster")
 	case passes, inDoubt && c.Verdict() == render.NeedlessBump:
 		return model.Result{}
@@ -125,8 +127,9 @@ func judgeObject(c *render.Comparison, doubtful []string) model.Result {
 	return model.Run(render.Rules(), c)
 }
 
-// unknownFields lists the fields whose real value a side does not have, and those of them that may differ.
-func unknownFields(head, base *rendering.Object) (unknown, doubtful []string) {
+// unknownFields returns the fields whose real value is hidden on either side, such as encrypted ones,
+// and those among them that may have changed.
+func unknownFields(head, base *rendering.Object) (unknown, uncertain []string) {
 	for _, field := range slices.Concat(head.Opaque, base.Opaque) {
 		if field.Guard || field.Assumed {
 			continue
@@ -140,14 +143,13 @@ func unknownFields(head, base *rendering.Object) (unknown, doubtful []string) {
 		}
 		onBothSides := slices.ContainsFunc(head.Opaque, same) && slices.ContainsFunc(base.Opaque, same)
 		if !onBothSides && !field.Random {
-			doubtful = append(doubtful, cmp.Or(field.Field, "the object"))
+			uncertain = append(uncertain, cmp.Or(field.Field, "the object"))
 		}
 	}
-	return unknown, doubtful
+	return unknown, uncertain
 }
 
-// without blanks those of the fields that an object has.
-func without(o *model.Object, paths []string) *model.Object {
+func blankFields(o *model.Object, paths []string) *model.Object {
 	return manifest.Edited(o, func(root *yaml.Node) {
 		for _, field := range paths {
 			if o.Follow(field).Present() {
@@ -157,7 +159,8 @@ func without(o *model.Object, paths []string) *model.Object {
 	})
 }
 
-// withContent gives an object other content. Its version stays, whoever wrote it.
+// withContent returns a copy of o with other content. It keeps the render version, whichever manager
+// wrote it.
 func withContent(o *model.Object, content any) (*model.Object, error) {
 	var root yaml.Node
 	if err := root.Encode(content); err != nil {
@@ -171,11 +174,12 @@ func withContent(o *model.Object, content any) (*model.Object, error) {
 	return &out, nil
 }
 
-// outputOf makes an output of one object. What a manifest may leave out is filled in on both sides.
+// outputOf returns the output of one object, with the namespace filled in because a manifest may omit
+// it.
 func outputOf(o *model.Object, ignored render.Globs) render.Output {
 	whole := manifest.Edited(o, func(root *yaml.Node) {
 		manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(o.Namespace))
 	})
-	only := render.Case{Renders: []render.Render{{{Root: whole.Value}}}}
-	return only.Merge(versionKey.Options(render.Options{Ignore: ignored}))
+	singleRender := render.Case{Renders: []render.Render{{{Root: whole.Value}}}}
+	return singleRender.Merge(versionKey.Options(render.Options{Ignore: ignored}))
 }

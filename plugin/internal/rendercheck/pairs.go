@@ -5,20 +5,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Pairs is render.Objects, and also covers the objects that move to another API version.
-// Their fields cannot be compared, but their render versions can.
-func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Comparison, missed model.Result) {
+// Pairs is like render.Objects, but also covers objects that move to another API version. Their fields
+// cannot be compared, but their render versions can.
+func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Comparison, notCompared model.Result) {
 	pairs = render.Objects(base, head, key)
 
-	earlier := map[model.ObjectRef]render.Content{}
+	unpairedBase := map[model.ObjectRef]render.Content{}
 	for _, doc := range base.Documents {
 		if doc.Object != nil {
-			earlier[inAnyVersion(*doc.Object)] = doc
+			unpairedBase[inAnyVersion(*doc.Object)] = doc
 		}
 	}
 	for _, c := range pairs {
 		if c.Object != nil {
-			delete(earlier, inAnyVersion(*c.Object))
+			delete(unpairedBase, inAnyVersion(*c.Object))
 		}
 	}
 
@@ -26,24 +26,24 @@ func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Com
 		if now.Object == nil {
 			continue
 		}
-		before, found := earlier[inAnyVersion(*now.Object)]
+		before, found := unpairedBase[inAnyVersion(*now.Object)]
 		if !found || before.Object.APIVersion == now.Object.APIVersion {
 			continue
 		}
 
 		c := &render.Comparison{Base: versionAlone(before, key), Head: versionAlone(now, key), Object: now.Object, Where: now.Position}
 		hadVersion := c.Base.VersionErr == nil
-		raised := c.Verdict() == render.NeedlessBump // as any bump is without output
+		raised := c.Verdict() == render.NeedlessBump // without output, every bump has this verdict
 		switch {
 		case c.Verdict() == render.VersionLowered:
 			pairs = append(pairs, c)
 		case hadVersion && !raised:
-			missed.Merge(NotCompared(now.Object,
+			notCompared.Merge(NotCompared(now.Object,
 				"the render version is not raised, and the fields of "+now.Object.APIVersion+" are not compared with those of "+before.Object.APIVersion,
 				"raise the version if the output changes"))
 		}
 	}
-	return pairs, missed
+	return pairs, notCompared
 }
 
 func inAnyVersion(o model.ObjectRef) model.ObjectRef {

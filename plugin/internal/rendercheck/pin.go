@@ -26,7 +26,7 @@ func isAny(err error, targets ...error) bool {
 
 // PinFile is a file with a RenderPin, on one side of a change.
 type PinFile struct {
-	// Path is the same on both sides. Name is what the Reader takes.
+	// Path is the same on both sides of the change. Name is the file's name for Reader.
 	Path, Name string
 	Reader     Reader
 }

@@ -1,4 +1,6 @@
-// Package rendercheck reads and compares renders with their versions, for `render-version` and for the gates.
+// Package rendercheck reads rendered output and its render version from files, git revisions and
+// artifacts, and compares them, for `render-version` and for the gates. Package render defines the
+// terms.
 package rendercheck
 
 import (
@@ -15,14 +17,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Reader reads renders and pins of the working tree, or of a git revision.
+// Reader reads renders (rendered output) and pins (RenderPin files) from the working tree, or from
+// Revision if that is set.
 type Reader struct {
 	Revision string
-	// Artifact, if set, is read instead of either. No path leads out of it.
+	// Artifact, if set, is read instead. No path can lead out of it.
 	Artifact *revision.Tree
 	// Stdin is read for "-". It is nil where a render must be read again later.
 	Stdin io.Reader
-	// extra options of the command line.
+	// Ignore, Secret and OpenEmbedded come from the command line, and add to a pin's own options.
 	Ignore, Secret render.Globs
 	OpenEmbedded   bool
 	// UnusedTemplates, if set, receives the templates of a chart that no case renders.
@@ -30,13 +33,14 @@ type Reader struct {
 	// Dependencies supplies the remote charts that a chart has not vendored. The default is the download cache.
 	Dependencies helm.Resolver
 
-	// formerPin, if set, supplies the values files that a change removes with that pin.
-	formerPin *PinFile
-	// laterPin, if set, has added the cases, and supplies their values files.
-	laterPin *PinFile
+	// removedPin, if set, is a pin that the change removes. Values files that are gone are read beside
+	// it.
+	removedPin *PinFile
+	// headPin, if set, has cases that the base lacks. Their values files are read beside it.
+	headPin *PinFile
 }
 
-// Options adds those of the reader.
+// Options returns o with the reader's options added.
 func (r Reader) Options(o render.Options) render.Options {
 	o.Ignore = append(append(render.Globs{}, o.Ignore...), r.Ignore...)
 	o.SecretPaths = append(append(render.Globs{}, o.SecretPaths...), r.Secret...)
@@ -44,7 +48,7 @@ func (r Reader) Options(o render.Options) render.Options {
 	return o
 }
 
-// Render reads one render: a stream or a folder of streams.
+// Render reads the documents of one render from a file or folder.
 func (r Reader) Render(ctx context.Context, name string) (render.Render, error) {
 	if name == "-" && r.Stdin == nil {
 		return nil, errors.New("a pin cannot read a render from standard input: write it to a file")
@@ -53,20 +57,22 @@ func (r Reader) Render(ctx context.Context, name string) (render.Render, error) 
 	if err != nil {
 		return nil, err
 	}
+
 	// A path that a revision lacks is read as empty.
 	if len(docs) == 0 && r.Revision != "" {
 		if _, err := r.readFile(ctx, name); err != nil {
 			return nil, fmt.Errorf("%s is %w", name, errNotCommitted)
 		}
 	}
+
 	out := make(render.Render, 0, len(docs))
 	for _, d := range docs {
-		one, err := render.NewDocument(d.File, d.Value)
+		document, err := render.NewDocument(d.File, d.Value)
 		if err != nil {
 			return nil, err
 		}
-		one.FirstLine = d.FirstLine
-		out = append(out, one)
+		document.FirstLine = d.FirstLine
+		out = append(out, document)
 	}
 	return out, nil
 }
@@ -80,14 +86,15 @@ func (r Reader) Pin(ctx context.Context, name string) (*render.Pin, error) {
 	return ParsePin(name, data)
 }
 
-// PinnedSide reads the version and renders that a pin names, relative to it. A
-// version that cannot be read is part of the side; a render that cannot is an error.
+// PinnedSide reads the version and the renders that a pin names. An unreadable version is recorded in
+// the side, while an unreadable render is an error.
 func (r Reader) PinnedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
 	dir := filepath.Dir(name)
 	cases, err := r.cases(ctx, dir, pin.Spec)
 	if err != nil {
 		return nil, err
 	}
+
 	outputs := lists.Map(cases, func(c render.Case) render.Output { return c.Merge(r.Options(pin.Options())) })
 	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
 	return render.NewSide(version, err, outputs), nil
@@ -101,30 +108,31 @@ func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]r
 		}
 		return cases, err
 	}
+
 	var cases []render.Case
 	for _, c := range spec.Cases {
-		one := render.Case{Name: c.Name}
+		renderCase := render.Case{Name: c.Name}
 		for _, file := range c.Renders {
 			docs, err := r.Render(ctx, filepath.Join(dir, file))
 			if err != nil {
 				return nil, fmt.Errorf("case %s: %w", c.Name, err)
 			}
-			if err := r.AddRender(ctx, &one, filepath.Join(dir, file), docs); err != nil {
+			if err := r.AddRender(ctx, &renderCase, filepath.Join(dir, file), docs); err != nil {
 				return nil, fmt.Errorf("case %s: %w", c.Name, err)
 			}
 		}
-		cases = append(cases, one)
+		cases = append(cases, renderCase)
 	}
 	return cases, nil
 }
 
 // Version reads the version that a pin declares.
-func (r Reader) Version(ctx context.Context, dir, pin string, from render.VersionFrom) (render.Version, error) {
+func (r Reader) Version(ctx context.Context, dir, pinFile string, from render.VersionFrom) (render.Version, error) {
 	switch {
 	case !from.Value.IsZero():
-		version, err := render.VersionOf(pin, model.NewValue(&from.Value))
+		version, err := render.VersionOf(pinFile, model.NewValue(&from.Value))
 		if err != nil {
-			err = fmt.Errorf("%s:%d:%d: spec.versionFrom.value: %w", pin, from.Value.Line, from.Value.Column, err)
+			err = fmt.Errorf("%s:%d:%d: spec.versionFrom.value: %w", pinFile, from.Value.Line, from.Value.Column, err)
 		}
 		return version, err
 	case from.GoConst != nil:
@@ -143,6 +151,7 @@ func (r Reader) fieldVersion(ctx context.Context, name, field string) (render.Ve
 	if err != nil {
 		return render.Version{}, err
 	}
+
 	data, err := r.readFile(ctx, name)
 	if err != nil {
 		return render.Version{}, err
@@ -151,11 +160,13 @@ func (r Reader) fieldVersion(ctx context.Context, name, field string) (render.Ve
 	if err != nil {
 		return render.Version{}, err
 	}
+
 	fields := lists.Map(docs, func(d render.Document) model.Value { return path.In(d.Root) })
 	found := lists.Filter(fields, model.Value.Present)
 	if len(found) != 1 {
 		return render.Version{}, fmt.Errorf("%s: %d documents have the field %s; exactly one must", name, len(found), field)
 	}
+
 	version, err := render.VersionOf(name, found[0])
 	if err != nil {
 		return render.Version{}, fmt.Errorf("%s:%d:%d: %s: %w", name, version.Line, version.Column, field, err)

@@ -20,10 +20,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Evidence is the id under which a gate lists what it could not compare.
+// Evidence is the ID of the not-evaluated notes about what could not be compared.
 const Evidence = "render-check"
 
-// Result is that of the render check. What it could not read is in NotEvaluated.
+// Result is the result of checking that rendered output changes only with its render version.
 type Result struct {
 	model.Result
 	// Subjects counts the RenderPins and the objects with a render version on either side, changed or not.
@@ -36,7 +36,7 @@ func (r *Result) Add(more Result) {
 	r.Subjects += more.Subjects
 }
 
-// NotCompared says that a missing bump may go unnoticed.
+// NotCompared returns a not-evaluated note that a change without a new version may go unnoticed.
 func NotCompared(object *model.ObjectRef, because, how string) model.Result {
 	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: Evidence, Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
@@ -59,15 +59,17 @@ func HoldsPin(tree *revision.Tree, name string) bool {
 	return slices.ContainsFunc(docs, func(d source.Document) bool { return render.IsPin(d.Value) })
 }
 
-// Checkout is one side of a change.
+// Checkout is the repository on one side of a change, with its pins: the RenderPin files that store the
+// fingerprint of rendered output.
 type Checkout struct {
 	Pins []PinFile
-	// Place gives the file that a pin would have. It is nil if there is no such side.
+	// Place returns the file that a pin at path would be on this side. It is nil if there is no such
+	// side.
 	Place func(path string) PinFile
 }
 
-// Pins judges the pins of a change, as render-version check does. A pin that the change removes,
-// or points at another chart, still counts.
+// Pins checks the pins of a change, as render-version check does. A pin that the change removes, or
+// points at another chart, is still checked.
 func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	var unpaired []*loadedPin
 	damaged := map[string]error{}
@@ -81,34 +83,34 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	}
 
 	var out Result
-	var redirected []*loadedPin
+	var chartChanged []*loadedPin
 	for _, file := range head.Pins {
 		pin, err := file.Reader.Pin(ctx, file.Name)
-		if err != nil && file.isForFunction(ctx) {
+		if err != nil && file.isForKRMFunction(ctx) {
 			out.Merge(NotCompared(nil, file.Name+" pins the items of the KRM function", "run the function in that build, or exclude the file with --ignore"))
 			continue
 		} else if err != nil {
 			return out, err
 		}
 
-		now := &loadedPin{file, pin}
-		before := predecessor(now, unpaired, head.Pins)
-		unpaired = slices.DeleteFunc(unpaired, func(p *loadedPin) bool { return p == before })
-		if before != nil && now.leavesChartOf(before) {
-			redirected = append(redirected, before)
+		headPin := &loadedPin{file, pin}
+		basePin := predecessor(headPin, unpaired, head.Pins)
+		unpaired = slices.DeleteFunc(unpaired, func(p *loadedPin) bool { return p == basePin })
+		if basePin != nil && headPin.namesOtherChartThan(basePin) {
+			chartChanged = append(chartChanged, basePin)
 		}
 
-		var earlier Base
-		if before != nil {
-			earlier = ReadBase(ctx, file, pin, before.PinFile, before.Pin)
+		var baseOutput Base
+		if basePin != nil {
+			baseOutput = ReadBase(ctx, file, pin, basePin.PinFile, basePin.Pin)
 		} else if base.Place != nil {
-			earlier = ReadBase(ctx, file, pin, base.Place(file.Path), nil)
+			baseOutput = ReadBase(ctx, file, pin, base.Place(file.Path), nil)
 		}
-		if fault := damaged[file.Path]; fault != nil && earlier.Side == nil {
-			earlier.Unavailable = fault
+		if fault := damaged[file.Path]; fault != nil && baseOutput.Side == nil {
+			baseOutput.Unavailable = fault
 		}
 
-		result, err := judgePin(ctx, now, earlier)
+		result, err := checkPin(ctx, headPin, baseOutput)
 		if err != nil {
 			return out, fmt.Errorf("%s: %w", file.Name, err)
 		}
@@ -116,8 +118,8 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	}
 
 	out.Subjects = len(head.Pins) + len(unpaired)
-	for _, removed := range slices.Concat(unpaired, redirected) {
-		result, err := judgeRemovedPin(ctx, &loadedPin{head.Place(removed.Path), removed.Pin}, removed)
+	for _, removed := range slices.Concat(unpaired, chartChanged) {
+		result, err := checkRemovedPin(ctx, &loadedPin{head.Place(removed.Path), removed.Pin}, removed)
 		if err != nil {
 			return out, err
 		}
@@ -126,9 +128,10 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	return out, ctx.Err()
 }
 
-// isForFunction reports whether a pin names no renders, or stands among other manifests.
-func (f PinFile) isForFunction(ctx context.Context) bool {
-	text, _ := f.Reader.readFile(ctx, f.Name) // without a text, neither is true
+// isForKRMFunction reports whether a pin is meant for the KRM function: it names no renders, or shares its
+// file with other manifests.
+func (f PinFile) isForKRMFunction(ctx context.Context) bool {
+	text, _ := f.Reader.readFile(ctx, f.Name) // an unreadable file fails both tests below
 	if _, err := render.ParseItemsPin(f.Name, text); err == nil {
 		return true
 	}
@@ -138,15 +141,15 @@ func (f PinFile) isForFunction(ctx context.Context) bool {
 
 // predecessor finds the pin of the base in the same file, or else the only one of that name
 // whose file is gone. It is nil for a new pin.
-func predecessor(now *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
+func predecessor(headPin *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
 	var moved []*loadedPin
-	for _, before := range base {
-		if before.Path == now.Path {
-			return before
+	for _, basePin := range base {
+		if basePin.Path == headPin.Path {
+			return basePin
 		}
-		stays := slices.ContainsFunc(head, func(f PinFile) bool { return f.Path == before.Path })
-		if !stays && before.Metadata.Name == now.Metadata.Name {
-			moved = append(moved, before)
+		stays := slices.ContainsFunc(head, func(f PinFile) bool { return f.Path == basePin.Path })
+		if !stays && basePin.Metadata.Name == headPin.Metadata.Name {
+			moved = append(moved, basePin)
 		}
 	}
 	if len(moved) != 1 {
@@ -155,50 +158,52 @@ func predecessor(now *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
 	return moved[0]
 }
 
-func judgePin(ctx context.Context, now *loadedPin, base Base) (model.Result, error) {
-	head, err := now.Reader.PinnedSide(ctx, now.Name, now.Pin)
+func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result, error) {
+	head, err := headPin.Reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
 
-	// Output that a build writes is missing from any checkout. Output that the base had must not go.
+	// Output that a build generates is missing from every checkout. That is an error only if the base
+	// had the output.
 	notBuilt := isAny(err, fs.ErrNotExist, helm.ErrNotVendored, errNotPlain)
-	if notBuilt && !base.committed {
-		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", now.Name, err), "commit it, or build it before this check"), nil
+	if notBuilt && !base.fullyCommitted {
+		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", headPin.Name, err), "commit it, or build it before this check"), nil
 	}
 	if err != nil {
 		return model.Result{}, err
 	}
 
-	c := AgainstPin(now.Name, now.Pin, head)
+	c := AgainstPin(headPin.Name, headPin.Pin, head)
 	c.Base = base.Side
 	out := model.Run(render.Rules(), c)
 	if base.Side == nil && base.Unavailable != nil {
-		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", now.Name, base.Unavailable),
+		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", headPin.Name, base.Unavailable),
 			"raise the version if the change alters the output"))
 	}
 	return out, nil
 }
 
-// judgeRemovedPin passes a pin that goes with its output, or while the output stays the same.
-func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (model.Result, error) {
+// checkRemovedPin accepts the removal of a pin if its output is removed too, or stays the same. headPin
+// is the removed pin, placed in the head.
+func checkRemovedPin(ctx context.Context, headPin, basePin *loadedPin) (model.Result, error) {
 	const separately = "remove the pin in a change of its own"
 
-	earlier := before.asBase(ctx)
-	base := earlier.Side
-	if base == nil || !now.hasOutput() {
+	baseOutput := basePin.renderAsBase(ctx)
+	base := baseOutput.Side
+	if base == nil || !headPin.hasOutput() {
 		return model.Result{}, nil
 	}
 
-	reader := now.Reader
-	reader.formerPin = &before.PinFile
-	head, err := reader.PinnedSide(ctx, now.Name, now.Pin)
+	reader := headPin.Reader
+	reader.removedPin = &basePin.PinFile
+	head, err := reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
 	if err != nil {
-		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", now.Name, err)
-		if earlier.committed && !now.hasOtherVersion(ctx, base) {
+		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", headPin.Name, err)
+		if baseOutput.fullyCommitted && !headPin.hasOtherVersion(ctx, base) {
 			return model.Result{}, fmt.Errorf("%w: %s", err, separately)
 		}
 		return NotCompared(nil, err.Error(), separately), nil
 	}
 
-	c := &render.Comparison{Head: head, Base: base, Chart: now.Spec.Chart != nil, Where: before.Place()}
+	c := &render.Comparison{Head: head, Base: base, Chart: headPin.Spec.Chart != nil, Where: basePin.Place()}
 	if c.HeadAgainst(base).Digests.Fingerprint == base.Digests.Fingerprint {
 		return model.Result{}, nil
 	}
@@ -210,8 +215,8 @@ func (p *loadedPin) hasOtherVersion(ctx context.Context, base *render.Side) bool
 	return err == nil && version.Text() != base.Version.Text()
 }
 
-// outputs names the chart or the renders of a pin that lies in the given file.
-func (p *loadedPin) outputs(file string) []string {
+// outputPaths returns the paths of the pin's chart or renders, given the path of its file.
+func (p *loadedPin) outputPaths(file string) []string {
 	names := lists.Concat(p.Spec.Cases, func(c render.PinCase) []string { return c.Renders })
 	if p.Spec.Chart != nil {
 		names = append(names, filepath.Join(p.Spec.Chart.Path, "Chart.yaml"))
@@ -219,17 +224,16 @@ func (p *loadedPin) outputs(file string) []string {
 	return lists.Map(names, func(name string) string { return filepath.Join(filepath.Dir(file), name) })
 }
 
-// leavesChartOf reports whether a pin names another chart than its predecessor.
-func (p *loadedPin) leavesChartOf(before *loadedPin) bool {
+func (p *loadedPin) namesOtherChartThan(before *loadedPin) bool {
 	if p.Spec.Chart == nil || before.Spec.Chart == nil {
 		return false
 	}
-	return !slices.Equal(p.outputs(p.Path), before.outputs(before.Path))
+	return !slices.Equal(p.outputPaths(p.Path), before.outputPaths(before.Path))
 }
 
 // hasOutput reports whether the work tree has the chart of a pin, or any of its renders.
 func (p *loadedPin) hasOutput() bool {
-	return slices.ContainsFunc(p.outputs(p.Name), func(name string) bool {
+	return slices.ContainsFunc(p.outputPaths(p.Name), func(name string) bool {
 		matches, _ := doublestar.FilepathGlob(name) // a bad pattern matches nothing
 		return len(matches) > 0
 	})

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Verdict is the answer for one comparison.
+// Verdict says whether a change of rendered output and its render version are consistent.
 type Verdict string
 
 // The verdicts, worst first.
@@ -23,7 +23,7 @@ const (
 	OK                Verdict = "ok"
 )
 
-// verdicts lists them from worst to best.
+// verdicts lists all verdicts, worst first.
 var verdicts = [...]Verdict{
 	VersionUnreadable, UnequalBundles, VersionLowered, MissingBump, StalePin, NeedlessBump, Unpinned, OK,
 }
@@ -38,25 +38,25 @@ func Worst(list ...Verdict) Verdict {
 	return OK
 }
 
-// Comparison is what the rules judge: a head side against what was there before
-// (Base), against a pin, or both.
+// Comparison is the input of the rules. It compares the new version and output (Head) with the earlier
+// ones (Base), with a pin (the stored fingerprint of accepted output), or with both.
 type Comparison struct {
 	Head, Base *Side
 	// Chart is true if the sides are renders of a Helm chart.
 	Chart bool
-	// Pinned is the pin's accepted state; nil when HasPin and not pinned yet.
+	// Pinned is the pin's accepted state. It is nil if the pin file has none yet.
 	Pinned *Pinned
 	HasPin bool
-	// Object is set when one object is judged by itself (GitOps form).
+	// Object is set if a single object is compared by its own version.
 	Object *model.ObjectRef
-	// Where findings point.
+	// Where is the position of findings.
 	Where model.Position
-	// PinCommand is how to accept the head state.
+	// PinCommand is the command that pins the head.
 	PinCommand string
 }
 
-// Verdict goes from the worst to the best: what cannot be read or
-// compared comes first, then the worst of the comparisons with base and pin.
+// Verdict returns the worst outcome. Input that cannot be read or compared takes precedence over the
+// comparisons with base and pin.
 func (c *Comparison) Verdict() Verdict {
 	if c.versionErr() != nil {
 		return VersionUnreadable
@@ -67,14 +67,14 @@ func (c *Comparison) Verdict() Verdict {
 	return Worst(c.againstBase(), c.againstPin())
 }
 
-// againstBase holds that a renderer change is a desired-state change, not drift. Machines tell
-// the two apart by the version in their input hash, so it must move exactly when the output does.
+// againstBase requires the version to change exactly when the output does. Machines tell a desired
+// change from drift by the version in their input hash.
 func (c *Comparison) againstBase() Verdict {
 	if c.Base == nil {
 		return OK
 	}
 
-	output := c.outputSince(c.Base)
+	output := c.outputChangeSince(c.Base)
 	switch c.Head.Version.since(c.Base.Version) {
 	case lowered:
 		return VersionLowered
@@ -90,7 +90,7 @@ func (c *Comparison) againstBase() Verdict {
 	return OK
 }
 
-// againstPin holds that the version and the pinned fingerprint move together.
+// againstPin requires the version and the pinned fingerprint to change together.
 func (c *Comparison) againstPin() Verdict {
 	if !c.HasPin {
 		return OK
@@ -100,7 +100,7 @@ func (c *Comparison) againstPin() Verdict {
 	}
 
 	pin := c.Pinned.Side()
-	output := c.outputSince(pin)
+	output := c.outputChangeSince(pin)
 	switch c.Head.Version.since(pin.Version) {
 	case lowered:
 		return VersionLowered
@@ -108,11 +108,11 @@ func (c *Comparison) againstPin() Verdict {
 		if output == rendererChanged {
 			return MissingBump
 		}
-		if output == inputsWidened {
+		if output == casesAdded {
 			return StalePin
 		}
 	case bumped:
-		if output == rendererChanged || output == inputsWidened {
+		if output == rendererChanged || output == casesAdded {
 			return StalePin
 		}
 		if output == unchangedRendering {
@@ -129,34 +129,34 @@ const (
 	// rendererChanged means that the same inputs give other output.
 	rendererChanged outputChange = iota
 	unchangedRendering
-	// unchangedWhereCompared leaves a bump to the author's judgment: the rest may need one.
+	// unchangedWhereCompared means that the compared part is the same. The rest may justify a bump.
 	unchangedWhereCompared
-	// inputsWidened means that there are new cases, and that the others render as before.
-	inputsWidened
+	// casesAdded means that there are new cases (sets of inputs), and that the others render as before.
+	casesAdded
 )
 
-func (c *Comparison) outputSince(earlier *Side) outputChange {
+func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
 	compared := c.HeadAgainst(earlier)
 	if len(compared.casesAddedSince(earlier)) > 0 {
-		if compared.inCasesOf(earlier).rendersAs(earlier) {
-			return inputsWidened
+		if compared.limitedToCasesOf(earlier).sameOutputAs(earlier) {
+			return casesAdded
 		}
 		return rendererChanged
 	}
 
 	switch {
-	case !compared.rendersAs(earlier):
+	case !compared.sameOutputAs(earlier):
 		return rendererChanged
 	case compared != c.Head:
-		return unchangedWhereCompared
+		return unchangedWhereCompared // HeadAgainst left something out
 	case c.HasPin && !compared.sameFingerprint(earlier):
-		return unchangedWhereCompared // a pin that covers the build version asks for the bump
+		return unchangedWhereCompared // only the chart's version label differs, which the pin covers
 	}
 	return unchangedRendering
 }
 
-// acceptedUnbumped reports whether the pin says, with a reason, that this very output
-// was accepted without a new version.
+// acceptedUnbumped reports whether the pin accepts exactly this output without a new version, and gives
+// a reason.
 func (c *Comparison) acceptedUnbumped() bool {
 	if c.Pinned == nil || c.Pinned.Unbumped == "" {
 		return false
@@ -166,11 +166,11 @@ func (c *Comparison) acceptedUnbumped() bool {
 	if !c.HeadAgainst(pin).sameFingerprint(pin) {
 		return false
 	}
-	return c.Pinned.firstLines || !c.onlyFirstLinesDiffer()
+	return c.Pinned.coversFirstLines || !c.onlyFirstLinesDiffer()
 }
 
-// Skipped returns how many versions were jumped over, 0 for none. Only a changed
-// output counts: a needless bump is told as such.
+// Skipped returns how many version numbers were skipped. It returns 0 if the output is unchanged, which
+// is reported as a needless bump instead.
 func (c *Comparison) Skipped() int64 {
 	earlier := c.Base
 	if earlier == nil && c.Pinned != nil {
@@ -180,7 +180,7 @@ func (c *Comparison) Skipped() int64 {
 		return 0
 	}
 
-	if c.outputSince(earlier) != rendererChanged {
+	if c.outputChangeSince(earlier) != rendererChanged {
 		return 0
 	}
 	if earlier.Version.Semantic != "" || c.Head.Version.Semantic != "" {
@@ -203,20 +203,20 @@ func (c *Comparison) versionErr() error {
 	return nil
 }
 
-// Unequal names the documents that only some bundles of a case have.
+// Unequal names the documents that only some renders of a case have.
 func (c *Comparison) Unequal() []string {
 	var out []string
 	for _, side := range c.sides() {
 		for _, o := range side.Outputs {
 			for _, label := range o.Unequal {
-				out = append(out, inCase(o.Case, label))
+				out = append(out, withCaseName(o.Case, label))
 			}
 		}
 	}
 	return lists.Set(out)
 }
 
-func inCase(name, label string) string {
+func withCaseName(name, label string) string {
 	if name == "" {
 		return label
 	}

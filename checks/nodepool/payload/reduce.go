@@ -8,33 +8,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Short values are not worth a Gist.
+// Short is the length of a value that is not worth reducing with Gist.
 const Short = 128
 
-// Gist makes a text that answers every question of this package as the data of a key
-// do, without the rest: of a user-data secret most is the certificates that machines
-// trust. It concerns secrets that the operator made for a pool; ok is false where the
-// data is wanted as it is. Other keys than those of the operator are never read.
+// Gist returns a shorter replacement for the base64 value of a key in a pool's Secret, to save memory.
+// The replacement keeps all that this package reads: user-data loses its certificates, and keys that
+// are never read become empty. ok is false if the value must be kept as it is.
 func Gist(secret *model.Object, key string) (text string, ok bool) {
 	switch key {
 	case "token", "old_token", "config", "release", "release-version", "reason", "message", "pull-secret-hash", "additional-trust-bundle-hash":
 		return "", false
 	case "value":
 		if strings.HasPrefix(secret.Name, "user-data") {
-			return userDataGist(secret)
+			return reducedUserData(secret)
 		}
 	}
 	return "", true
 }
 
-func userDataGist(secret *model.Object) (text string, ok bool) {
+func reducedUserData(secret *model.Object) (text string, ok bool) {
 	config, state := readIgnition(secret)
 	switch state {
 	case Readable:
 		data, err := json.Marshal(config)
 		return base64.StdEncoding.EncodeToString(data), err == nil
 	case Malformed:
-		return "-", true // no base64 either
+		return "-", true // invalid base64, so it still reads as Malformed
 	}
 	return "", false
 }

@@ -1,0 +1,80 @@
+package nodepool
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// awaitedOperatorStep returns what the operator must still do to start or finish a rollout, as the
+// fault to report if that takes too long. It returns nil if the pool is not waiting for the operator.
+func (p *Pool) awaitedOperatorStep() *health.Fault {
+	if p.Workload != nil && p.WillWrite() == Yes {
+		message := "the operator has not written the change to " + p.WorkloadName()
+		return &health.Fault{Step: health.OperatorPass, Condition: health.Condition{Message: message}}
+	}
+	if !p.awaitsCompletionRecord() {
+		return nil
+	}
+
+	fault := &health.Fault{Step: health.RecordCompletion}
+	fault.Condition.Message = "the operator has not recorded that the rollout of " + p.WorkloadName() + " is complete"
+	if conditions.KubeletsDiffer(p.Workload.Object) {
+		fault.Condition.Message += ": " + kubeletMismatchReason
+		fault.Limit = health.CompletionLimit
+		fault.Remedy = "the machines are up to date, so do not replace them; the operator and the hosted cluster's Cluster API need releases that work together"
+	}
+	return fault
+}
+
+// awaitsCompletionRecord reports whether the workload is complete, while the pool still records the old
+// target.
+func (p *Pool) awaitsCompletionRecord() bool {
+	if p.Workload == nil || p.Rollout.Complete != Yes {
+		return false
+	}
+	return len(describeStaleRecords(p)) > 0
+}
+
+// completionFaults reports a completion that the operator has not recorded. That is normal for one
+// reconcile, so the fault is advisory.
+func completionFaults(p *Pool) []health.Fault {
+	if !p.awaitsCompletionRecord() {
+		return nil
+	}
+
+	message := p.WorkloadName() + " is complete, but " + strings.Join(describeStaleRecords(p), " and ") +
+		"; if this persists after the next reconcile, the operator does not see the completion"
+	if conditions.KubeletsDiffer(p.Workload.Object) {
+		message += ": " + kubeletMismatchReason
+	}
+
+	f := p.findingAt(p.Object, p.Object.Get("metadata", "annotations", AnnotationCompleted), "", message)
+	return []health.Fault{{Step: health.RecordCompletion, Object: p.Object, Advisory: true, Rule: "nodepool/completion-not-recorded", Finding: &f}}
+}
+
+const kubeletMismatchReason = "Cluster API v1.14 compares each kubelet's version with that of OpenShift, and so counts no machine as up to date"
+
+// describeStaleRecords describes where the pool's completed hash and version differ from those of the
+// workload.
+func describeStaleRecords(p *Pool) []string {
+	hashes := p.Evidence.Hashes
+	versions := p.Evidence.Versions
+	var out []string
+	if knownToDiffer(hashes.Completed, hashes.Deployed) {
+		out = append(out, fmt.Sprintf("annotation %s says %q, not %q", AnnotationCompleted, hashes.Completed.Value, hashes.Deployed.Value))
+	}
+	if knownToDiffer(versions.Completed, versions.Deployed) {
+		out = append(out, fmt.Sprintf("status.version says %q, not %q", versions.Completed.Value, versions.Deployed.Value))
+	}
+	return out
+}
+
+func knownToDiffer(completed, deployed Fact) bool {
+	if !deployed.Set() || !completed.Known {
+		return false
+	}
+	return completed.Value != deployed.Value
+}

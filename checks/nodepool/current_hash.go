@@ -1,0 +1,152 @@
+package nodepool
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// currentHashConstraints narrows down the hash of the payload that an operator of generation A (which
+// has no rollout hash) wanted in its last reconcile. No object records that hash.
+//
+// A condition that names a missing token Secret settles it. Otherwise the candidates come from
+// UpdatingConfig and from the token Secrets. If those differ, both are possible: the reconcile may have
+// stopped between writing them, or the operator may use another formula.
+func currentHashConstraints(p *Pool) []constraint {
+	if _, current := p.Current(UpdatingConfig); !current {
+		return nil
+	}
+	if hash := p.hashOfMissingToken(); hash != "" {
+		return currentHashIsOneOf("condition ValidGeneratedPayload, which reports the missing token secret "+SecretName(TokenSecret, p.Name, hash), hash)
+	}
+
+	calculated := p.currentHashFromCondition()
+	tokens := p.currentHashesFromTokens()
+	if len(calculated)+len(tokens) == 0 && p.isIdleWithoutSecrets() {
+		return currentHashIsOneOf("current conditions that report no update: every reconcile writes the current hash to "+p.WorkloadName(), p.Hashes.Deployed.Value)
+	}
+
+	var sources []string
+	if len(calculated) > 0 {
+		sources = append(sources, "condition UpdatingConfig with the release and the HostedCluster's configuration")
+	}
+	if len(tokens) > 0 {
+		sources = append(sources, "token secrets without an expiry annotation")
+		// Without tokens, the deployed payload of an unfinished rollout remains possible.
+	} else if len(calculated) > 0 && p.Hashes.deployedAhead() {
+		calculated = append(calculated, p.Hashes.Deployed.Value)
+	}
+	return currentHashIsOneOf(strings.Join(sources, "; "), append(calculated, tokens...)...)
+}
+
+// isIdleWithoutSecrets reports whether an input without all Secrets, such as that of `hypershift dump
+// cluster`, shows a last reconcile that ran to its end and found nothing to update.
+func (p *Pool) isIdleWithoutSecrets() bool {
+	if p.Has.Secrets || !p.lastReconcileIsCurrent() {
+		return false
+	}
+	if !p.Hashes.deployedIsCompleted() || !conditionsRuleOutUpdate(p) {
+		return false
+	}
+	if c, ok := p.Current(ValidPayload); ok && !c.True() {
+		return false
+	}
+
+	// Some Secrets can still contradict that: the deployed token expires, or another token does not.
+	contradicts := func(s *Secret) bool {
+		expires := s.Marked
+		isDeployed := s.Hash == p.Hashes.Deployed.Value
+		return s.Role == TokenSecret && expires == isDeployed
+	}
+	return !slices.ContainsFunc(p.Secrets, contradicts)
+}
+
+func currentHashIsOneOf(source string, hashes ...string) []constraint {
+	if len(hashes) == 0 {
+		return nil
+	}
+	return []constraint{{
+		source: source, inputs: []string{"H"}, kind: circumstantial,
+		allows: func(w *World) bool { return w.hasRolloutHash() || slices.Contains(hashes, w.currentHash()) },
+	}}
+}
+
+// hashOfMissingToken returns the hash of the token Secret that ValidGeneratedPayload reports as
+// missing, or "". The operator looks for the current payload's token before it creates it, and before
+// it checks for a pause.
+func (p *Pool) hashOfMissingToken() string {
+	c, _ := p.Current(ValidPayload)
+	if !c.False() {
+		return ""
+	}
+
+	_, name, _ := strings.Cut(c.Message, `"`+SecretName(TokenSecret, p.Name, ""))
+	hash, _, quoted := strings.Cut(name, `"`)
+	if !quoted || !hashPattern.MatchString(hash) {
+		return ""
+	}
+	return hash
+}
+
+// currentHashesFromTokens returns the hashes that can be the current one, given all token Secrets.
+func (p *Pool) currentHashesFromTokens() []string {
+	if !p.hasAllTokens() {
+		return nil
+	}
+	// A paused or blocked operator expires no token, so any token can be the one that the condition
+	// found.
+	if p.isPausedOrBlocked() {
+		if _, found := p.Current(ValidPayload); !found {
+			return nil
+		}
+		return lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })
+	}
+
+	unexpiring := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isUnexpiringToken() })
+	// The operator expires the completed token as soon as it wants another payload.
+	if c := p.Hashes.Completed.Value; slices.Contains(unexpiring, c) {
+		return []string{c}
+	}
+
+	// If a reconcile stopped before it wrote the workload, the newest token is not yet the deployed
+	// one.
+	newest, ok := p.newestToken()
+	if d := p.Hashes.Deployed.Value; ok && slices.Contains(unexpiring, d) {
+		return slices.Compact([]string{d, newest.Hash})
+	}
+	return unexpiring
+}
+
+// currentHashFromCondition computes the full hash from the hash without version, which UpdatingConfig
+// reveals. Both start with the machine configuration, and the rest is known from the HostedCluster. The
+// operator may use another formula, so a result counts only if some object has that hash.
+func (p *Pool) currentHashFromCondition() []string {
+	withoutVersion, ok := payload.ParseHash(p.currentHashWithoutVersion())
+	version := p.RequestedVersion()
+	hasInputs := version.Known && p.HostedCluster != nil
+	if !ok || !hasInputs {
+		return nil
+	}
+
+	observedHashes := append(lists.Map(p.Secrets, func(s *Secret) string { return s.Hash }), p.Hashes.Deployed.Value, p.Hashes.Completed.Value)
+	for _, v := range p.Formulas(version.Value) {
+		if h := v.Suffix.Full(v.Suffix.ConfigOfWithoutVersion(withoutVersion)).String(); slices.Contains(observedHashes, h) {
+			return []string{h}
+		}
+	}
+	return nil
+}
+
+// currentHashWithoutVersion returns the hash in the message of UpdatingConfig or, if that condition
+// shows no update, the completed hash without version.
+func (p *Pool) currentHashWithoutVersion() string {
+	switch c, _ := p.Current(UpdatingConfig); {
+	case c.True():
+		return lastWord(c.Message)
+	case c.False() && c.Reason != InPlaceFailed:
+		return p.Hashes.CompletedConfig.Value
+	}
+	return ""
+}

@@ -1,0 +1,214 @@
+package nodepool
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// decisionSteps returns the questions of the operator's state machine, each with its answer and a
+// reason for the report. It merges all possible routes through the state machine: the answer is Unknown
+// where they disagree.
+func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
+	answers := map[Question]Answer{}
+	timesAsked := map[Question]int{}
+	for _, r := range p.Routes {
+		for _, answer := range r.Path {
+			answers[answer.Question] = answers[answer.Question].merge(AnswerOf(answer.Yes))
+			timesAsked[answer.Question]++
+		}
+	}
+
+	out := []Step{}
+	for _, q := range Questions() {
+		answer := answers[q]
+		if answer == "" {
+			continue
+		}
+		because := p.explainAnswer(q, answer, possible)
+		if timesAsked[q] < len(p.Routes) {
+			because = "on this path, " + because
+		}
+		out = append(out, Step{string(q), answer, because})
+	}
+	return out
+}
+
+// explainAnswer returns the reason for an answer as text that quotes the compared values.
+func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorld) string {
+	hashes := p.Hashes
+	versions := p.Versions
+	switch q {
+	case AskOutdated:
+		return p.explainOutdated(answer, possible)
+	case AskDeployedDiffers:
+		if hashes.Deployed.Absent() {
+			return "nothing is deployed (" + hashes.Deployed.Basis + ")"
+		}
+		return describeComparison("deployed", hashes.Deployed, "current", hashes.Current, answer)
+	case AskCompletedDiffers:
+		if hashes.Completed.Absent() {
+			return "nothing has completed (" + hashes.Completed.Basis + ")"
+		}
+		return describeComparison("completed", hashes.Completed, "current", hashes.Current, answer)
+	case AskVersionDiffers:
+		if versions.Deployed.Absent() {
+			return "the workload references no version, which counts as a match"
+		}
+		return describeComparison("deployed version", versions.Deployed, "requested version", versions.Requested, answer)
+	case AskRolloutInProgress:
+		text := describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, "") + "; " +
+			describeComparison("requested version", versions.Requested, "completed version", versions.Completed, "")
+		if p.Operator.Value == GenerationA {
+			text += "; machines are being " + updateVerb(p) + ": " + string(p.Rollout.Active)
+		}
+		return text
+	case AskRequestRecorded:
+		return requestText(p)
+	case AskRequestMatches:
+		return describeComparison("recorded request", p.recordedRequest(), "rollout hash", hashes.Rollout, negate(answer))
+	case AskDeployedAhead:
+		return describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, answer)
+	}
+
+	// The remaining question is AskTargetDeployed.
+	if p.Gates.PlatformTemplate == Yes {
+		return "the machine template is about to be switched"
+	}
+	return describeComparison("deployed", hashes.Deployed, "current", hashes.Current, negate(answer))
+}
+
+func negate(answer Answer) Answer {
+	switch answer {
+	case Yes:
+		return No
+	case No:
+		return Yes
+	}
+	return answer
+}
+
+// describeComparison returns text such as "deployed X differs from current Y". If differs is empty or
+// Unknown, it compares the values itself, provided that both are known.
+func describeComparison(leftName string, left Fact, rightName string, right Fact, differs Answer) string {
+	if differs == "" || differs == Unknown {
+		differs = Unknown
+		if left.Known && right.Known {
+			differs = AnswerOf(left.Value != right.Value)
+		}
+	}
+	verb := map[Answer]string{Yes: "differs from", No: "equals", Unknown: "may differ from"}[differs]
+	return fmt.Sprintf("%s %s %s %s %s", leftName, factText(left), verb, rightName, factText(right))
+}
+
+func factText(f Fact) string {
+	switch {
+	case !f.Known:
+		return "(unknown)"
+	case f.Value == "":
+		return "(none)"
+	}
+	return f.Value
+}
+
+// recordedRequest returns the rollout hash for which the last rollout was started. The workload's
+// annotation takes precedence over the pool's, except for operator generation B.
+func (p *Pool) recordedRequest() Fact {
+	target := p.Hashes.WorkloadTarget
+	inProgress := p.Hashes.InProgress
+	if p.Operator.Value == GenerationB || target.Absent() {
+		return inProgress
+	}
+	return target
+}
+
+func requestText(p *Pool) string {
+	f := p.recordedRequest()
+	if !f.Known {
+		return "whether a request is recorded is unknown: " + f.Basis
+	}
+	if f.Value == "" {
+		return "neither the workload nor the pool records a request"
+	}
+	return "request " + f.Value + " is recorded (" + f.Basis + ")"
+}
+
+// explainOutdated describes the comparisons that make the pool outdated (in need of new Secrets). It
+// prefers those that are true for all possible values of the unknown inputs.
+func (p *Pool) explainOutdated(answer Answer, possible []*possibleWorld) string {
+	certain, uncertain := outdatedCauses(possible)
+	names := certain
+	if len(certain) == 0 {
+		names = uncertain
+	}
+
+	var texts []string
+	for _, n := range names {
+		differs := Unknown
+		if slices.Contains(certain, n) {
+			differs = Yes
+		}
+		texts = append(texts, p.describeCause(n, differs))
+	}
+
+	if answer == No {
+		return p.notOutdatedText()
+	}
+	return strings.Join(texts, "; ")
+}
+
+// outdatedCauses returns the names of the causes that apply in all possible worlds, and of those that
+// apply only in some.
+func outdatedCauses(possible []*possibleWorld) (all, some []string) {
+	counts := map[string]int{}
+	var order []string
+	for _, w := range possible {
+		for _, c := range w.outdatedChecks() {
+			if c.name != "" && !slices.Contains(order, c.name) {
+				order = append(order, c.name)
+			}
+			if c.applies {
+				counts[c.name]++
+			}
+		}
+	}
+
+	for _, name := range order {
+		switch {
+		case counts[name] == len(possible):
+			all = append(all, name)
+		case counts[name] > 0:
+			some = append(some, name)
+		}
+	}
+	return all, some
+}
+
+func (p *Pool) describeCause(name string, differs Answer) string {
+	hashes := p.Hashes
+	versions := p.Versions
+	switch name {
+	case causeHash:
+		return describeComparison("current", hashes.Current, "completed", hashes.Completed, differs)
+	case causeNew:
+		return "no rollout has ever completed"
+	case causeVersion:
+		return describeComparison("requested version", versions.Requested, "completed version", versions.Completed, differs)
+	case causeBaseline:
+		return describeComparison("rollout hash without version", hashes.RolloutWithoutVersion, "baseline", hashes.RolloutBaseline, differs)
+	case causeRequest:
+		return describeComparison("rollout hash", hashes.Rollout, "recorded request", p.recordedRequest(), differs)
+	}
+	return describeComparison("deployed version", versions.Deployed, "requested version", versions.Requested, differs)
+}
+
+func (p *Pool) notOutdatedText() string {
+	if p.Operator.Value == GenerationA {
+		return p.describeCause(causeHash, No)
+	}
+	text := "no new release, configuration or target was requested"
+	if p.Hashes.RolloutBaseline.Absent() {
+		text += "; without a rollout baseline only the release is compared, and configuration changes do not roll"
+	}
+	return text
+}

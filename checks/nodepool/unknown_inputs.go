@@ -1,0 +1,49 @@
+package nodepool
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// unknownInputNotes returns not-evaluated notes for the unknown inputs that could change the pool's
+// state, its gates or what happens to a Secret.
+func unknownInputNotes(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) []model.NotEvaluated {
+	if p.isCertain() {
+		return nil
+	}
+
+	var out []model.NotEvaluated
+	for _, f := range unknowns() {
+		if !variesAcrossWorlds(f, possible) {
+			continue
+		}
+
+		how := f.howToGet()
+		i := slices.IndexFunc(out, func(n model.NotEvaluated) bool { return n.ID == f.id && n.How == how })
+		if i < 0 {
+			out = append(out, model.NotEvaluated{ID: f.id, How: how, Object: p.Object.Ref(), Because: f.description})
+			continue
+		}
+		out[i].Because += ", " + f.description
+	}
+
+	for i := range out {
+		out[i].Because = "the result depends on unknown values: " + out[i].Because
+	}
+	return out
+}
+
+// isCertain reports whether nothing in the explanation is unknown.
+func (p *Pool) isCertain() bool {
+	gates := []Answer{p.Outdated, p.Gates.Version, p.Gates.Config, p.Gates.Revert}
+	if p.State == Undetermined || slices.Contains(gates, Unknown) {
+		return false
+	}
+	return !slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })
+}
+
+func variesAcrossWorlds(f unknownInput, possible []*possibleWorld) bool {
+	first := f.valueIn(&possible[0].World)
+	return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return f.valueIn(&w.World) != first })
+}

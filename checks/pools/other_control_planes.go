@@ -1,0 +1,80 @@
+package pools
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// providerInfo returns what is known about the control plane's provider.
+func (p *Pool) providerInfo() *provider.Kind { return provider.ControlPlane(p.Object.Group(), p.Kind) }
+
+// isManaged reports whether a control plane runs without Machines.
+func (p *Pool) isManaged() bool {
+	if len(p.machines) > 0 || p.Object.GroupKind() == KubeadmPlaneKind {
+		return false
+	}
+	kind := p.providerInfo()
+	if !kind.HasMachines() {
+		return true
+	}
+	return !kind.Described() && p.Rollout.Desired == nil // an unknown provider without replicas
+}
+
+// comparisonTime returns the time at which to compare a control plane's Machine, which matters only for
+// scheduled rollouts and expiring certificates. It registers those deadlines with the timer.
+func (p *Pool) comparisonTime(m *model.Object) time.Time {
+	for _, field := range p.providerInfo().Fields(provider.Scheduled, "") {
+		p.timer.Expect(fieldAt(p.Object, "spec."+field).Time())
+	}
+	days, _ := fieldAt(p.Object, "spec.rollout.before.certificatesExpiryDays").Int()
+	renewal := m.Find("status", "certificatesExpiryDate").Time().AddDate(0, 0, -days)
+	return p.timer.NowFor(fieldAt(p.Object, "spec.rollout.after").Time(), renewal)
+}
+
+// compareNonKubeadmMachine compares a Machine with its control plane by the rules of that provider.
+// complete is false if the input lacks something that the provider compares.
+func (p *Pool) compareNonKubeadmMachine(m *model.Object) (differences []engine.Difference, complete bool) {
+	changes, complete := p.providerInfo().Outdated(objectData(p.Object), provider.Machine{
+		Machine: objectData(m),
+		Config:  objectData(p.resolveRef(m.Get("spec", "bootstrap", "configRef"))),
+		Infra:   objectData(p.resolveRef(m.Get("spec", "infrastructureRef"))),
+	}, p.comparisonTime(m))
+	if p.reportedUpToDate(m) {
+		// Defaults of bootstrap configs vary between provider releases, so trust the running
+		// controller.
+		changes = slices.DeleteFunc(changes, func(c provider.Change) bool { return c.Topic == provider.Bootstrap })
+	}
+
+	replaced := false
+	for _, c := range changes {
+		replaced = replaced || c.Effect == provider.Replace
+		if c.Topic == provider.Bootstrap {
+			differences = append(differences, engine.Difference{Path: c.Path, From: engine.Hidden, To: engine.Hidden})
+			continue
+		}
+		from, _ := c.From.(string)
+		to, _ := c.To.(string)
+		differences = append(differences, engine.Difference{Path: c.Path, From: from, To: to})
+	}
+
+	withoutReplacement := len(changes) > 0 && !replaced
+	if withoutReplacement && !isUpdatingInPlace(m) {
+		p.updatingInPlace++
+		p.rolloutStarted = p.rolloutStarted || isStatusCurrent(p.Object)
+	}
+	return differences, complete
+}
+
+// reportedUpToDate reports whether the controller has seen the current spec and found a
+// Machine up to date.
+func (p *Pool) reportedUpToDate(m *model.Object) bool {
+	if c := conditions.Of(m).Get("UpToDate"); c.Type != "" {
+		return isStatusCurrent(p.Object) && c.True()
+	}
+	return isStatusCurrent(p.Object) && valueOrZero(statusCounter(p.Object, "upToDateReplicas")) == len(p.machines)
+}
