@@ -9,96 +9,95 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Plenty stands for any larger number of addresses, as an IPv6 pool has.
-const Plenty = 1 << 30
+// MaxCount caps a number of addresses, since an IPv6 pool can exceed an int.
+const MaxCount = 1 << 30
 
-// span is a range of addresses with both its ends.
-type span struct{ first, last netip.Addr }
+// addressRange includes both its ends.
+type addressRange struct{ first, last netip.Addr }
 
-// InClusterSize counts the addresses that the spec of an InClusterIPPool can give out.
-// The spec is as JSON decodes it.
+// InClusterSize counts the addresses that an InClusterIPPool can allocate. data is its spec, decoded from JSON.
 func InClusterSize(data any) (size int, known bool) {
 	spec, _ := data.(map[string]any)
-	included, ok := parseSpans(inClusterAddresses(spec))
+	included, ok := parseRanges(inClusterAddresses(spec))
 	if !ok || len(included) == 0 {
 		return 0, false
 	}
-	excluded, ok := parseSpans(texts(spec["excludedAddresses"]))
+	excluded, ok := parseRanges(asStrings(spec["excludedAddresses"]))
 	if !ok {
 		return 0, false
 	}
 
-	if gateway, err := netip.ParseAddr(text(spec["gateway"])); err == nil {
-		excluded = append(excluded, span{gateway, gateway})
+	if gateway, err := netip.ParseAddr(asString(spec["gateway"])); err == nil {
+		excluded = append(excluded, addressRange{gateway, gateway})
 	}
 
-	included = merged(included)
+	included = mergeRanges(included)
 	bits, hasPrefix := spec["prefix"].(int64)
-	if reserved, _ := spec["allocateReservedIPAddresses"].(bool); hasPrefix && !reserved {
+	if allocatesReserved, _ := spec["allocateReservedIPAddresses"].(bool); hasPrefix && !allocatesReserved {
 		subnet := netip.PrefixFrom(included[0].first, int(bits))
 		if !subnet.IsValid() {
 			return 0, false
 		}
-		whole := spanOf(subnet)
-		excluded = append(excluded, span{whole.first, whole.first})
-		if whole.last.Is4() {
-			excluded = append(excluded, span{whole.last, whole.last}) // the broadcast address
+		subnetRange := rangeOf(subnet)
+		excluded = append(excluded, addressRange{subnetRange.first, subnetRange.first})
+		if subnetRange.last.Is4() {
+			excluded = append(excluded, addressRange{subnetRange.last, subnetRange.last}) // the broadcast address
 		}
 	}
 
-	// What is included and not excluded is what the included addresses add to the excluded ones.
-	return limited(new(big.Int).Sub(count(slices.Concat(included, excluded)), count(excluded))), true
+	// The addresses that are included and not excluded are the union minus the excluded ones.
+	return capToMaxCount(new(big.Int).Sub(countAddresses(slices.Concat(included, excluded)), countAddresses(excluded))), true
 }
 
 // inClusterAddresses also reads the fields of v1alpha1.
 func inClusterAddresses(spec map[string]any) []string {
 	switch {
 	case spec["addresses"] != nil:
-		return texts(spec["addresses"])
+		return asStrings(spec["addresses"])
 	case spec["start"] != nil && spec["end"] != nil:
-		return []string{text(spec["start"]) + "-" + text(spec["end"])}
+		return []string{asString(spec["start"]) + "-" + asString(spec["end"])}
 	}
-	return []string{text(spec["subnet"])}
+	return []string{asString(spec["subnet"])}
 }
 
 // Metal3Size counts the addresses of the spec of an IPPool of Metal3.
 func Metal3Size(data any) (size int, known bool) {
 	spec, _ := data.(map[string]any)
 	entries, _ := spec["pools"].([]any)
-	var spans []span
+	var ranges []addressRange
 	for _, item := range entries {
 		entry, _ := item.(map[string]any)
-		s, ok := metal3Span(text(entry["start"]), text(entry["end"]), text(entry["subnet"]))
+		s, ok := metal3Range(asString(entry["start"]), asString(entry["end"]), asString(entry["subnet"]))
 		if !ok {
 			return 0, false
 		}
-		spans = append(spans, s)
+		ranges = append(ranges, s)
 	}
-	return limited(count(spans)), len(spans) > 0
+	return capToMaxCount(countAddresses(ranges)), len(ranges) > 0
 }
 
-func metal3Span(start, end, subnet string) (_ span, known bool) {
+func metal3Range(start, end, subnet string) (_ addressRange, known bool) {
 	if start != "" && end != "" {
-		return parseSpan(start + "-" + end)
+		return parseRange(start + "-" + end)
 	}
 
 	prefix, err := netip.ParsePrefix(subnet)
 	if err != nil {
-		return span{}, false // without an end or a subnet, the range is open
+		return addressRange{}, false // without an end or a subnet, the range is open
 	}
 	if start == "" {
 		start = prefix.Addr().Next().String()
 	}
-	return parseSpan(start + "-" + spanOf(prefix).last.String())
+	return parseRange(start + "-" + rangeOf(prefix).last.String())
 }
 
-// Used is how many addresses the status of an IP pool shows as given out. The pool may be nil.
+// Used returns how many addresses the status of an IP pool shows as allocated. The pool may be nil.
 func Used(pool *model.Object) int {
 	if pool == nil {
 		return 0
 	}
 
-	// Addresses outside of the pool's range leave room in it.
+	// Addresses outside the pool's range do not use it up. Metal3 lists its allocations in indexes.
 	used, _ := pool.Find("status", "ipAddresses", "used").Int()
 	outside, _ := pool.Find("status", "ipAddresses", "outOfRange").Int()
 	for range pool.Find("status", "indexes").Fields() {
@@ -107,10 +106,10 @@ func Used(pool *model.Object) int {
 	return max(0, used-outside)
 }
 
-func parseSpans(all []string) (_ []span, valid bool) {
-	var out []span
+func parseRanges(all []string) (_ []addressRange, valid bool) {
+	var out []addressRange
 	for _, one := range all {
-		s, ok := parseSpan(one)
+		s, ok := parseRange(one)
 		if !ok {
 			return nil, false
 		}
@@ -119,44 +118,43 @@ func parseSpans(all []string) (_ []span, valid bool) {
 	return out, true
 }
 
-// parseSpan reads an address, FIRST-LAST or a CIDR.
-func parseSpan(written string) (_ span, valid bool) {
-	if prefix, err := netip.ParsePrefix(written); err == nil {
-		return spanOf(prefix), true
+// parseRange reads an address, FIRST-LAST or a CIDR.
+func parseRange(value string) (_ addressRange, valid bool) {
+	if prefix, err := netip.ParsePrefix(value); err == nil {
+		return rangeOf(prefix), true
 	}
 
-	from, to, isRange := strings.Cut(written, "-")
+	from, to, isRange := strings.Cut(value, "-")
 	if !isRange {
 		to = from
 	}
 	first, err := netip.ParseAddr(from)
 	if err != nil {
-		return span{}, false
+		return addressRange{}, false
 	}
 	last, err := netip.ParseAddr(to)
 	if err != nil {
-		return span{}, false
+		return addressRange{}, false
 	}
-	return span{first, last}, first.BitLen() == last.BitLen() && !last.Less(first)
+	return addressRange{first, last}, first.BitLen() == last.BitLen() && !last.Less(first)
 }
 
-func spanOf(prefix netip.Prefix) span {
+func rangeOf(prefix netip.Prefix) addressRange {
 	first := prefix.Masked().Addr()
 	bytes := first.AsSlice()
 	for bit := prefix.Bits(); bit < first.BitLen(); bit++ {
 		bytes[bit/8] |= 0x80 >> (bit % 8)
 	}
 	last, _ := netip.AddrFromSlice(bytes)
-	return span{first, last}
+	return addressRange{first, last}
 }
 
-// merged sorts spans, and joins those that overlap.
-func merged(spans []span) []span {
-	spans = slices.Clone(spans)
-	slices.SortFunc(spans, func(a, b span) int { return a.first.Compare(b.first) })
+func mergeRanges(ranges []addressRange) []addressRange {
+	ranges = slices.Clone(ranges)
+	slices.SortFunc(ranges, func(a, b addressRange) int { return a.first.Compare(b.first) })
 
-	var out []span
-	for _, s := range spans {
+	var out []addressRange
+	for _, s := range ranges {
 		n := len(out)
 		switch {
 		case n == 0 || out[n-1].last.Less(s.first):
@@ -168,10 +166,10 @@ func merged(spans []span) []span {
 	return out
 }
 
-// count counts each address once.
-func count(spans []span) *big.Int {
+// countAddresses counts each address once, even if ranges overlap.
+func countAddresses(ranges []addressRange) *big.Int {
 	sum := new(big.Int)
-	for _, s := range merged(spans) {
+	for _, s := range mergeRanges(ranges) {
 		sum.Add(sum, new(big.Int).SetBytes(s.last.AsSlice()))
 		sum.Sub(sum, new(big.Int).SetBytes(s.first.AsSlice()))
 		sum.Add(sum, big.NewInt(1))
@@ -179,23 +177,23 @@ func count(spans []span) *big.Int {
 	return sum
 }
 
-func limited(n *big.Int) int {
-	if n.Cmp(big.NewInt(Plenty)) > 0 {
-		return Plenty
+func capToMaxCount(n *big.Int) int {
+	if n.Cmp(big.NewInt(MaxCount)) > 0 {
+		return MaxCount
 	}
 	return int(n.Int64())
 }
 
-func text(v any) string {
+func asString(v any) string {
 	s, _ := v.(string)
 	return s
 }
 
-func texts(v any) []string {
+func asStrings(v any) []string {
 	items, _ := v.([]any)
 	var out []string
 	for _, item := range items {
-		out = append(out, text(item))
+		out = append(out, asString(item))
 	}
 	return out
 }

@@ -35,7 +35,7 @@ func TestInClusterSize(t *testing.T) {
 		"{addresses: [10.0.0.5, 10.0.0.4-10.0.0.6, 10.0.0.6-10.0.0.7], prefix: 24}":                4,
 		"{addresses: [10.0.0.4-10.0.0.9], prefix: 24, excludedAddresses: [10.0.0.8/29, 10.0.0.4]}": 3,
 		"{addresses: ['fd00::/126'], prefix: 64}":                                                  3,
-		"{addresses: ['fd00::/64'], prefix: 64}":                                                   Plenty,
+		"{addresses: ['fd00::/64'], prefix: 64}":                                                   MaxCount,
 		"{start: 10.0.0.4, end: 10.0.0.5, prefix: 24}":                                             2,
 		"{addresses: ['${RANGE}'], prefix: 24}":                                                    unknown,
 		"{addresses: [10.0.0.9-10.0.0.4], prefix: 24}":                                             unknown,

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Evidence is the id of what is not evaluated if these objects cannot be read.
+// Evidence is the ID of the "not evaluated" note that is reported if these objects cannot be read.
 const Evidence = "capacity"
 
 // The kinds that are counted.
@@ -25,7 +25,7 @@ var (
 	AddressKinds = []model.GroupKind{Metal3PoolKind, PoolKind, GlobalPoolKind}
 )
 
-// Counts reports whether objects of a kind are hosts or IP pools.
+// IsCountedKind reports whether objects of a kind are hosts or IP pools.
 func Counts(gk model.GroupKind) bool {
 	return slices.Contains(HostKinds, gk) || slices.Contains(AddressKinds, gk)
 }

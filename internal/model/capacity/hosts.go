@@ -29,7 +29,7 @@ var (
 	blockingStates      = []string{"unmanaged", "provisioning", "provisioned", "externally provisioned", "powering off before delete", "deleting"}
 )
 
-// ReadHost reads a host as it is after a change. old is the same host in the base, or nil.
+// ReadHost reads a host as it is after a change. old is the same host before the change, or nil.
 func ReadHost(o, old *model.Object) (_ Host, usable bool) {
 	// Applying a manifest keeps what controllers and people wrote into the live object.
 	versions := []*model.Object{o}
@@ -70,7 +70,7 @@ func isBlocked(o *model.Object) bool {
 	return slices.Contains(blockingStates, o.Find("status", "provisioning", "state").Text())
 }
 
-// labelSelector takes the operators of Metal3's hostSelector and those of a LabelSelector.
+// labelSelector parses Metal3's hostSelector or a LabelSelector, whose operators are spelled differently.
 func labelSelector(data any) (_ labels.Selector, valid bool) {
 	fields, _ := data.(map[string]any)
 	var requirements []labels.Requirement

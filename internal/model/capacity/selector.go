@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Selector matches a host if any of its terms does.
+// Selector is a machine template's choice of bare metal hosts. It matches a host if any of its terms does.
 type Selector []labels.Selector
 
 // ReadSelector reads the field with which a machine template selects hosts of a kind, as JSON decodes it.

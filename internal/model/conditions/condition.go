@@ -1,5 +1,8 @@
-// Package conditions reads the status of Kubernetes objects in both API versions of Cluster
-// API. What a type or reason means is data here, taken from Cluster API and HyperShift.
+// Package conditions reads the status of Kubernetes objects in both API versions of Cluster API. Its
+// tables of types and reasons are taken from Cluster API and HyperShift.
+//
+// A condition is open, or abnormal, if it differs from that of a healthy, idle object. A fault is an
+// open condition that reports a failure rather than a wait. A summary, such as Ready, repeats other conditions.
 package conditions
 
 import (
@@ -18,7 +21,7 @@ type Condition struct {
 	ObservedGeneration int
 	// Changed is lastTransitionTime, zero when absent or unreadable.
 	Changed time.Time
-	// Value is the place in the object, for positions.
+	// Value is the entry in the object, from which findings take their position.
 	Value model.Value
 }
 
@@ -28,9 +31,10 @@ func (c Condition) True() bool { return c.Status == "True" }
 // False reports whether the status is False.
 func (c Condition) False() bool { return c.Status == "False" }
 
-// Severity is Error, Warning or Info. Only the older API version has one. A refused activity is an Error.
+// Severity returns Error, Warning, Info or "". Only v1beta1 has one. An activity that the provider
+// refuses to start counts as Error.
 func (c Condition) Severity() string {
-	if c.refused() {
+	if c.isRefusedActivity() {
 		return "Error"
 	}
 	return c.Value.Find("severity").Text()
@@ -39,12 +43,12 @@ func (c Condition) Severity() string {
 // HasTime reports whether the condition has a lastTransitionTime, even an unreadable one.
 func (c Condition) HasTime() bool { return c.Value.Find("lastTransitionTime").Exists() }
 
-// Summary is the message on one line or, without one, the type, status and reason.
+// Summary returns the message on one line or, without a message, the type, status and reason.
 func (c Condition) Summary() string {
 	return cmp.Or(strings.Join(strings.Fields(c.Message), " "), strings.TrimSuffix(c.Type+" is "+c.Status+": "+c.Reason, ": "))
 }
 
-// Quote is a condition on one line, with its type, status and reason.
+// Quote formats a condition on one line, with its type, status and reason.
 func Quote(c Condition) string {
 	if c.Message == "" || c.Type == "" {
 		return c.Summary()
@@ -58,7 +62,7 @@ func Quote(c Condition) string {
 // List is the conditions of one object.
 type List []Condition
 
-// Get finds the first condition that has one of the types. It is zero when there is none.
+// Get returns the condition of the first type that the list has, or a zero Condition.
 func (l List) Get(types ...string) Condition {
 	for _, typ := range types {
 		if i := slices.IndexFunc(l, func(c Condition) bool { return c.Type == typ }); i >= 0 {
@@ -68,13 +72,13 @@ func (l List) Get(types ...string) Condition {
 	return Condition{}
 }
 
-// Read reads one list of conditions.
+// Read parses a list of conditions, and masks credentials in their messages.
 func Read(list model.Value) List {
 	var out List
 	for _, item := range list.Items() {
 		c := Condition{
 			Type: item.Find("type").Text(), Status: item.Find("status").Text(),
-			Reason: item.Find("reason").Text(), Message: Masked(item.Find("message").Text()),
+			Reason: item.Find("reason").Text(), Message: MaskMessage(item.Find("message").Text()),
 			Changed: item.Find("lastTransitionTime").Time(), Value: item,
 		}
 		c.ObservedGeneration, _ = item.Find("observedGeneration").Int()
@@ -92,6 +96,6 @@ func Of(o *model.Object) List {
 	for _, path := range StatusPaths {
 		out = append(out, Read(o.Find(path...).Find("conditions"))...)
 	}
-	// A host keeps its status in its spec if that must survive a move to another cluster.
+	// A bare metal host keeps its status in its spec, so that it survives a move to another cluster.
 	return append(out, Read(o.Find("spec", "status", "conditions"))...)
 }

@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// Failed reports whether the message tells of a failure. Programs reach it through Pool.Health.
+// Failed reports whether the message has a word such as "error". Other programs can call it through
+// Pool.Health.
 //
-// Deprecated: Words prove nothing, as they include the names of objects. Use Fault.
+// Deprecated: Such a word may be part of an object's name. Use Fault.
 func (c Condition) Failed() bool {
 	// Every kubelet reports this until its network plugin runs.
 	return failureWords.MatchString(strings.ReplaceAll(strings.ToLower(c.Message), "network plugin returns error", ""))

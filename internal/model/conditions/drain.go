@@ -20,14 +20,14 @@ const (
 	BudgetRefuses
 	// EvictionFails is any other error, such as that of an admission webhook.
 	EvictionFails
-	// PodsMustComplete are awaited, and not evicted.
+	// PodsMustComplete means that the drain waits for pods to complete, instead of evicting them.
 	PodsMustComplete
 	// PodsTerminate have been evicted, but are still there.
 	PodsTerminate
 )
 
-// drainPhrases are those of a Machine's message, and of the summaries of its owners. The first
-// match wins, so what is least likely to go away by itself comes first.
+// drainPhrases recognize the obstacle in the message of a Machine or its owners. The first match wins,
+// so the most lasting obstacle comes first.
 var drainPhrases = []struct {
 	obstacle DrainObstacle
 	phrase   *regexp.Regexp
@@ -46,27 +46,27 @@ var (
 	budgetStatus = regexp.MustCompile(`The disruption budget ([a-z0-9.-]+) (?:needs (\d+) healthy pods and has (\d+))?`)
 )
 
-// Drain is what a message of Cluster API says about a drain. What it omits is zero.
+// Drain is a parsed message of Cluster API about a drain. Fields that the message omits are zero.
 type Drain struct {
 	Started  time.Time
 	Obstacle DrainObstacle
-	// Namespace and Pod name the first pod that meets the obstacle.
+	// Namespace and Pod name the first pod that has the obstacle.
 	Namespace string
 	Pod       string
 
-	// Budget is the one that refuses, in the pod's namespace.
+	// Budget names the PodDisruptionBudget that refuses the eviction.
 	Budget string
-	// Needed and Healthy are its numbers of pods, if Counted.
-	Needed  int
-	Healthy int
-	Counted bool
+	// Needed and Healthy are the budget's numbers of pods, if HasPodCounts.
+	Needed       int
+	Healthy      int
+	HasPodCounts bool
 }
 
-// ReadDrain reads a message, with or without its line breaks.
-func ReadDrain(message string) Drain {
+// ParseDrainMessage parses a condition's message, with or without its line breaks.
+func ParseDrainMessage(message string) Drain {
 	var d Drain
 	if match := drainStart.FindStringSubmatch(message); match != nil {
-		d.Started, _ = time.Parse(time.RFC3339, match[1]) // an unreadable time dates nothing
+		d.Started, _ = time.Parse(time.RFC3339, match[1]) // an unreadable time stays zero
 	}
 
 	items := strings.Split(message, "* ")
@@ -89,7 +89,7 @@ func (d *Drain) readItem(item string) {
 	if match := budgetStatus.FindStringSubmatch(item); match != nil {
 		d.Budget = match[1]
 		_, err := fmt.Sscan(match[2]+" "+match[3], &d.Needed, &d.Healthy)
-		d.Counted = err == nil
+		d.HasPodCounts = err == nil
 	}
 }
 
@@ -98,13 +98,15 @@ func (d *Drain) readItem(item string) {
 func (d Drain) BudgetCannotCount() bool { return d.Healthy > d.Needed }
 
 // BudgetLacksPods reports whether a budget is short of healthy pods even before an eviction.
-func (d Drain) BudgetLacksPods() bool { return d.Counted && d.Healthy < max(d.Needed, 1) }
+func (d Drain) BudgetLacksPods() bool { return d.HasPodCounts && d.Healthy < max(d.Needed, 1) }
 
 // EvictionRefused reports whether a drain was refused by a PodDisruptionBudget.
-func (c Condition) EvictionRefused() bool { return ReadDrain(c.Message).Obstacle == BudgetRefuses }
+func (c Condition) EvictionRefused() bool {
+	return ParseDrainMessage(c.Message).Obstacle == BudgetRefuses
+}
 
-// OnlyDrains reports whether all the Machines that a summary repeats are being drained.
-func OnlyDrains(c Condition) bool {
+// AllReasonsAreDrains reports whether every Machine that a summary condition quotes is being drained.
+func AllReasonsAreDrains(c Condition) bool {
 	for _, reason := range c.reasons() {
 		if !slices.Contains([]string{"Draining", "DrainingFailed", "DrainingNode"}, reason) {
 			return false

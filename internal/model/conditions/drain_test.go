@@ -26,7 +26,7 @@ func TestReadDrainReadsWhatClusterAPIWrites(t *testing.T) {
 		result upstream.EvictionResult
 		want   Drain
 	}{
-		{fails(refusal + "needs 3 healthy pods and has 2 currently"), Drain{Obstacle: BudgetRefuses, Budget: "db", Needed: 3, Healthy: 2, Counted: true}},
+		{fails(refusal + "needs 3 healthy pods and has 2 currently"), Drain{Obstacle: BudgetRefuses, Budget: "db", Needed: 3, Healthy: 2, HasPodCounts: true}},
 		{fails(refusal + "is still being processed by the server."), Drain{Obstacle: BudgetRefuses, Budget: "db"}},
 		{fails("This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."), Drain{Obstacle: OverlappingBudgets}},
 		{fails("Cannot evict pod from terminating namespace: unable to create eviction"), Drain{Obstacle: EvictionFails}},
@@ -40,7 +40,7 @@ func TestReadDrainReadsWhatClusterAPIWrites(t *testing.T) {
 		want.Pod = "db-0"
 
 		message := test.result.ConditionMessage(metav1.NewTime(started))
-		assert.Equal(t, want, ReadDrain(message), message)
-		assert.Equal(t, want, ReadDrain(strings.ReplaceAll(message, "\n", " ")), message)
+		assert.Equal(t, want, ParseDrainMessage(message), message)
+		assert.Equal(t, want, ParseDrainMessage(strings.ReplaceAll(message, "\n", " ")), message)
 	}
 }

@@ -8,32 +8,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// StopsPass lists the conditions of a NodePool whose False ends the operator's reconcile, in
-// the order in which it evaluates them.
+// ReconcileStoppingTypes lists the NodePool conditions at which HyperShift's operator ends its
+// reconcile if they are False, in the order of evaluation.
 var StopsPass = []string{
 	"UpdateManagementEnabled", "ValidReleaseImage", "IgnitionEndpointAvailable", "ValidArchPlatform",
 	"ValidMachineConfig", "ValidPlatformImage", "ValidTuningConfig", "AWSSecurityGroupAvailable", "ValidMachineTemplate",
 }
 
-// EveryPass lists the conditions that the operator writes for a NodePool of any platform, in that order.
-var EveryPass = []string{
+// AlwaysWrittenTypes lists, in order, the conditions that each complete reconcile of a NodePool writes.
+var AlwaysWrittenTypes = []string{
 	"UpdateManagementEnabled", "ValidReleaseImage", "ValidMachineConfig", "UpdatingConfig", "UpdatingVersion",
 	"ValidGeneratedPayload", "ReachedIgnitionEndpoint", "AllMachinesReady", "AllNodesHealthy", "UpdatingPlatformMachineTemplate",
 }
 
-// Final reports whether the operator never writes a NodePool's condition again, so that its
+// IsNeverRewritten reports whether the operator never updates a NodePool's condition again, so that its
 // generation falls behind. Nodes that are updated in place do not return to the ignition server.
 func Final(c Condition, pool *model.Object) bool {
 	reached := c.Type == "ReachedIgnitionEndpoint" && c.True()
 	return reached && poolspec.OwnStrategy(pool).InPlace()
 }
 
-// EndsPass reports whether the operator's reconcile of a NodePool stops at a condition.
+// EndsPass reports whether this condition ends the operator's reconcile of a NodePool early.
 func (c Condition) EndsPass() bool { return slices.Contains(StopsPass, c.Type) && c.Open() }
 
-// archOnlyNoted is true where the operator finds no entry for the platform and architecture, and
-// goes on. It stops, with the same reason, only if the release lacks the architecture.
-func (c Condition) archOnlyNoted() bool {
+// isArchWarningOnly reports whether the operator does not know the architecture for the platform, but
+// continues. It stops, with the same reason, only if the release lacks the architecture.
+func (c Condition) isArchWarningOnly() bool {
 	if c.Type != "ValidArchPlatform" {
 		return false
 	}
@@ -46,7 +46,7 @@ func (c Condition) AwaitsHostedCluster() bool {
 	return c.Role() == ClusterValidity || lacksCoreConfigs
 }
 
-// NamesMachines reports whether a NodePool's summary is about machines, and not about having none.
+// NamesMachines reports whether a NodePool's summary condition describes existing machines.
 func (c Condition) NamesMachines() bool {
 	if c.Type != "AllMachinesReady" && c.Type != "AllNodesHealthy" {
 		return false
@@ -63,9 +63,9 @@ var hostedClusterSteps = []string{
 	"EtcdAvailable", "KubeAPIServerAvailable", "ExternalDNSReachable", "IgnitionEndpointAvailable",
 }
 
-// notForMachines begin the types of a HostedCluster that fail because nodes are missing, or
-// that no machine depends on.
-var notForMachines = []string{
+// irrelevantTypePrefixes match HostedCluster conditions that no machine depends on, or that fail
+// because nodes are missing.
+var irrelevantTypePrefixes = []string{
 	"ClusterVersion", "DataPlane", "ControlPlaneConnection", "ClusterSize", "CloudResourcesDestroyed", "HostedClusterDestroyed",
 	"HostedClusterRestored", "ValidIDPConfiguration", "ValidKubeVirtInfraNetworkMTU", "AutoNode", "EtcdBackup", "EtcdRecovery",
 }
@@ -73,8 +73,9 @@ var notForMachines = []string{
 // HostedComponents are the Deployments of a hosted control plane that new nodes need.
 var HostedComponents = []string{"capi-provider", "cluster-api", "ignition-server", "machine-approver", "cloud-controller-manager", "kube-apiserver"}
 
-// OfHostedCluster picks the failures that can keep machines from joining, the earliest step first.
-func OfHostedCluster(all List) List {
+// HostedClusterFailures returns the conditions of a HostedCluster that can keep machines from joining,
+// the earliest prerequisite first.
+func HostedClusterFailures(all List) List {
 	var failures List
 	for _, c := range all {
 		if c.affectsMachines() {
@@ -82,7 +83,7 @@ func OfHostedCluster(all List) List {
 		}
 	}
 
-	slices.SortStableFunc(failures, func(a, b Condition) int { return a.placeInHostedCluster() - b.placeInHostedCluster() })
+	slices.SortStableFunc(failures, func(a, b Condition) int { return a.hostedClusterRank() - b.hostedClusterRank() })
 	return failures
 }
 
@@ -92,15 +93,15 @@ func (c Condition) affectsMachines() bool {
 		return false
 	}
 
-	irrelevant := slices.ContainsFunc(notForMachines, func(prefix string) bool { return strings.HasPrefix(c.Type, prefix) })
+	irrelevant := slices.ContainsFunc(irrelevantTypePrefixes, func(prefix string) bool { return strings.HasPrefix(c.Type, prefix) })
 	if irrelevant || c.Activity() {
 		return false
 	}
 	return c.Type != "Degraded" || c.namesHostedComponent()
 }
 
-// placeInHostedCluster puts unlisted types after the known steps, and the summary last.
-func (c Condition) placeInHostedCluster() int {
+// hostedClusterRank sorts unlisted types after the known ones, and Available last.
+func (c Condition) hostedClusterRank() int {
 	if i := slices.Index(hostedClusterSteps, c.Type); i >= 0 {
 		return i
 	}

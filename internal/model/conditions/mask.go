@@ -5,8 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Masking searches a message with many expressions, and one cause is quoted several times.
+// recentlyMasked avoids running many regular expressions on a message that is quoted repeatedly.
 var recentlyMasked memo.Cache[string]
 
-// Masked is a controller's message without credentials.
-func Masked(message string) string { return recentlyMasked.Get(message, mask.Message) }
+// MaskMessage hides the credentials in a controller's message.
+func MaskMessage(message string) string { return recentlyMasked.Get(message, mask.Message) }

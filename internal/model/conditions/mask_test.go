@@ -16,7 +16,7 @@ func TestMaskedEqualsMaskingAnew(t *testing.T) {
 		want := mask.Message(message)
 
 		assert.NotEqual(t, message, want)
-		assert.Equal(t, want, Masked(message))
-		assert.Equal(t, want, Masked(message), "the second time")
+		assert.Equal(t, want, MaskMessage(message))
+		assert.Equal(t, want, MaskMessage(message), "the second time")
 	}
 }

@@ -13,7 +13,7 @@ import (
 // Cluster API and HyperShift put some facts only into messages. This file reads those formats.
 // Each phrase has a space, which the name of an object cannot have.
 
-// Words is the message, unless that is only the "1 of 2 completed" of a v1beta1 summary.
+// Words returns the message, or "" if it is only the "1 of 2 completed" of a v1beta1 summary.
 func (c Condition) Words() string {
 	if !strings.Contains(c.Message, "completed") {
 		return c.Message
@@ -24,7 +24,7 @@ func (c Condition) Words() string {
 	return c.Message
 }
 
-// ScalingBlocked reports whether an owner says that it cannot add or remove a machine.
+// ScalingBlocked reports whether a pool or MachineSet cannot add or remove a machine.
 func (c Condition) ScalingBlocked() bool {
 	switch c.Type {
 	case "ScalingUp", "ScalingDown":
@@ -42,13 +42,13 @@ func (c Condition) PreflightFailed() bool {
 	return c.Reason == "PreflightCheckFailed" || strings.Contains(c.Message, "preflight check failed")
 }
 
-// AwaitsControlPlane reports whether that check only waits for a stable control plane.
+// AwaitsControlPlane reports whether a preflight check waits for a stable control plane.
 func (c Condition) AwaitsControlPlane() bool {
 	return c.failsPreflight("ControlPlaneIsStable")
 }
 
-// VersionsDoNotFit reports whether that check finds a skew between a MachineSet and its control plane.
-func VersionsDoNotFit(c Condition) bool {
+// ReportsVersionSkew reports whether a preflight check finds a skew between a MachineSet and its control plane.
+func ReportsVersionSkew(c Condition) bool {
 	return c.failsPreflight("KubernetesVersionSkew") || c.failsPreflight("KubeadmVersionSkew")
 }
 
@@ -60,7 +60,7 @@ func (c Condition) failsPreflight(check string) bool {
 // AwaitsMembers reports whether a control plane does not scale because it waits for its members.
 func (c Condition) AwaitsMembers() bool { return strings.Contains(c.Message, "\n* waiting for ") }
 
-// LacksBootstrapTemplate reports whether an owner cannot make the bootstrap config of a Machine.
+// LacksBootstrapTemplate reports whether the bootstrap template for a new Machine is missing or cannot be cloned.
 func (c Condition) LacksBootstrapTemplate() bool {
 	return c.Reason == "BootstrapTemplateCloningFailed" || strings.Contains(c.Message, "ConfigTemplate does not exist")
 }
@@ -73,8 +73,8 @@ func (c Condition) PodsLeft() int {
 			continue
 		}
 		n += strings.Count(line, "/")
-		if _, rest, cut := strings.Cut(line, "... ("); cut {
-			count, _, _ := strings.Cut(rest, " ")
+		if _, truncated, cut := strings.Cut(line, "... ("); cut {
+			count, _, _ := strings.Cut(truncated, " ")
 			more, _ := strconv.Atoi(count)
 			n += more
 		}
@@ -82,24 +82,24 @@ func (c Condition) PodsLeft() int {
 	return n
 }
 
-// DeletionOverdue reports whether an owner says that a Machine has been deleting for 15 minutes.
+// DeletionOverdue reports whether the message says that a Machine has been deleting for over 15 minutes.
 func (c Condition) DeletionOverdue() bool {
 	return strings.Contains(c.Message, "in deletion since more than ") || strings.Contains(c.Message, "deletion in progress since more than ")
 }
 
-// Mirrors reports whether a summary of Machines has a line for one of their condition types.
+// Mirrors reports whether the message of a summary condition has a line about the given condition type.
 func (c Condition) Mirrors(typ string) bool { return strings.Contains(c.Message, "* "+typ+":") }
 
 var awaitsNodeReasons = []string{
 	"WaitingForDataSecret", "WaitingForInfrastructure", "WaitingForNodeRef", "NodeProvisioning", "NodeDoesNotExist",
 }
 
-// AwaitsNode reports whether a summary of Machines has one that has not joined yet.
+// AwaitsNode reports whether a summary condition mentions a Machine that has not joined yet.
 func (c Condition) AwaitsNode() bool {
 	return c.hasReason(awaitsNodeReasons...) || strings.Contains(c.Message, "* NodeHealthy: Waiting for ")
 }
 
-// MachinesSummedUp is how many machines a NodePool's summary counts, 0 if it does not say.
+// MachineCountInMessage returns the 5 of a NodePool's "2 of 5 machines are not ready", or 0.
 func MachinesSummedUp(c Condition) int {
 	var failing, all int
 	if _, err := fmt.Sscanf(c.Message, "%d of %d machines are not ", &failing, &all); err != nil {
@@ -115,26 +115,26 @@ func InPlaceProgress(message string) (total, updated int, found bool) {
 	return total, updated, err == nil
 }
 
-// LostNode reports whether a summary of Machines has one whose node is down or gone.
+// LostNode reports whether a summary condition mentions a Machine whose Node is down or gone.
 func (c Condition) LostNode() bool {
 	return c.hasReason("NodeConditionsFailed", "NodeNotFound", "NodeNotHealthy", "NodeDeleted") || strings.Contains(c.Message, "* Node.")
 }
 
-// reasons looks into the "Reason @ Machine/name" of Cluster API and the "A,B" of HyperShift.
+// reasons returns the single reasons in Cluster API's "Reason @ Machine/name" or HyperShift's "A,B".
 func (c Condition) reasons() []string {
-	own, _, _ := strings.Cut(c.Reason, " @ ")
-	return strings.Split(own, ",")
+	joined, _, _ := strings.Cut(c.Reason, " @ ")
+	return strings.Split(joined, ",")
 }
 
 // QuotesMachine reports whether a v1beta1 summary repeats the reason of one Machine.
 func QuotesMachine(c Condition) bool { return strings.Contains(c.Reason, " @ ") }
 
-// NamesInstanceFailure reports whether a summary repeats a reason with which a provider fails an instance.
+// NamesInstanceFailure reports whether one of the reasons is a provider's reason for a failed instance.
 func NamesInstanceFailure(c Condition) bool {
 	return slices.ContainsFunc(c.reasons(), provider.InstanceFailure)
 }
 
-// NamesLostInstance reports whether a reason, or one that it sums up, is that of an instance which was stopped or deleted.
+// NamesLostInstance reports whether a possibly combined reason means a stopped or deleted instance.
 func NamesLostInstance(reason string) bool {
 	return slices.ContainsFunc(Condition{Reason: reason}.reasons(), provider.LostInstance)
 }
@@ -143,7 +143,7 @@ func (c Condition) hasReason(reasons ...string) bool {
 	return slices.ContainsFunc(c.reasons(), func(reason string) bool { return slices.Contains(reasons, reason) })
 }
 
-// OutdatedField is the field of a KubeadmControlPlane for which a Machine's UpToDate is False.
+// OutdatedField returns the field of a KubeadmControlPlane because of which a Machine's UpToDate is False.
 func (c Condition) OutdatedField() string {
 	switch {
 	case strings.Contains(c.Message, "KubeadmConfig is not up-to-date"):
@@ -164,12 +164,12 @@ func (c Condition) KubeletDiffers() bool {
 	return strings.Contains(c.Message, "* Node.status.nodeInfo.kubeletVersion ")
 }
 
-// KubeletsDiffer reports whether an owner says that of any of its Machines.
+// AnyKubeletDiffers reports whether KubeletDiffers is true for any condition of the object.
 func KubeletsDiffer(owner *model.Object) bool {
 	return slices.ContainsFunc(Of(owner), Condition.KubeletDiffers)
 }
 
-// HookBlocks reports whether a lifecycle hook holds a topology. Newer releases say so only in the message.
+// HookBlocks reports whether a lifecycle hook blocks a topology. Newer releases say so only in the message.
 func (c Condition) HookBlocks() bool {
 	return c.Reason == "LifecycleHookBlocking" || strings.Contains(c.Message, "hooks are blocking") || strings.Contains(c.Message, `" is blocking`)
 }

@@ -12,7 +12,8 @@ import (
 // PausedAnnotation stops the reconciliation of a Cluster API object.
 const PausedAnnotation = poolspec.PausedAnnotation
 
-// HasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
+// HasStatus reports whether a controller has written a status. The empty values of `hypershift create
+// --render` do not count.
 func HasStatus(o *model.Object) bool {
 	for _, field := range o.Find("status").Fields() {
 		switch {
@@ -27,7 +28,7 @@ func HasStatus(o *model.Object) bool {
 	return false
 }
 
-// Generations are those of an object's spec and status. The latter is 0 when not recorded.
+// Generations returns metadata.generation and the observed generation, which is 0 when not recorded.
 func Generations(o *model.Object, list List) (spec, observed int) {
 	spec, _ = o.Find("metadata", "generation").Int()
 	if observed, ok := o.Find("status", "observedGeneration").Int(); ok {
@@ -39,7 +40,7 @@ func Generations(o *model.Object, list List) (spec, observed int) {
 	return spec, observed
 }
 
-// Edited is when a manager of a field last wrote an object, zero if not recorded.
+// FieldEditedAt returns when a manager of the field last wrote the object, according to managedFields, or zero.
 func Edited(o *model.Object, path ...string) time.Time {
 	var at time.Time
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
@@ -48,7 +49,7 @@ func Edited(o *model.Object, path ...string) time.Time {
 			continue
 		}
 
-		// The fields are kept as text, so opening them is what costs.
+		// fieldsV1 is parsed lazily and that is slow, so it is checked last.
 		field := entry.Find("fieldsV1")
 		for _, key := range path {
 			field = field.Find("f:" + key)
@@ -71,8 +72,9 @@ func Written(o *model.Object, subresource string) time.Time {
 	return at
 }
 
-// Failure reads the fields in which a controller says that it has given up. The result has no type.
-func Failure(o *model.Object) (Condition, bool) {
+// TerminalFailure returns failureReason and failureMessage, which mean that the controller has given
+// up, as a condition without a type.
+func TerminalFailure(o *model.Object) (Condition, bool) {
 	for _, path := range StatusPaths {
 		status := o.Find(path...)
 		if message := status.Find("failureMessage"); message.Text() != "" {
@@ -82,9 +84,9 @@ func Failure(o *model.Object) (Condition, bool) {
 	return Condition{}, false
 }
 
-// Error reads the fields in which hosts and address claims report an error. Unlike a Failure,
-// it is retried.
-func Error(o *model.Object) (Condition, bool) {
+// RetriedError returns errorType and errorMessage, with which hosts and address claims report an error
+// that is retried.
+func RetriedError(o *model.Object) (Condition, bool) {
 	for _, status := range []model.Value{o.Find("status"), o.Find("spec", "status")} {
 		if message := status.Find("errorMessage"); message.Text() != "" {
 			return Condition{Reason: status.Find("errorType").Text(), Message: mask.Message(message.Text()), Value: message}, true

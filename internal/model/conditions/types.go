@@ -7,13 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Role is what a condition type reports.
+// Role classifies condition types. Below, "open" means abnormal, as Condition.Open decides.
 type Role int
 
 // The roles.
 const (
-	// Unlisted is a provider's own type.
-	Unlisted Role = iota
+	// ProviderDefined is a type that this package does not know, usually a provider's.
+	ProviderDefined Role = iota
 	// Step is True once one step of a machine or pool is done.
 	Step
 	// Preflight must be True before a control plane adds or removes a member.
@@ -24,19 +24,19 @@ const (
 	MachineSummary
 	// Validity is open only when a configuration or a controller's action is wrong.
 	Validity
-	// ClusterValidity is a Validity that is also open while a new cluster starts.
+	// ClusterValidity is like Validity, but is also open while a new cluster starts.
 	ClusterValidity
 	// Progress is open for as long as a rollout, scaling or deletion runs.
 	Progress
-	// Setting is never open.
+	// Setting only reflects configuration, and is never open.
 	Setting
 )
 
 const performanceProfile = "performance.operator.openshift.io/"
 
-// types covers Cluster API's core and kubeadm APIs in v1beta1 and v1beta2, HyperShift's
+// roleByType covers Cluster API's core and kubeadm APIs in v1beta1 and v1beta2, HyperShift's
 // NodePool, and a few types of providers. A test compares it with their source.
-var types = byType(map[Role][]string{
+var roleByType = indexByType(map[Role][]string{
 	Step: {
 		"BootstrapConfigReady", "BootstrapReady", "DataSecretAvailable", "InfrastructureReady", "NodeHealthy", "NodeReady",
 		"HealthCheckSucceeded", "OwnerRemediated", "ExternallyRemediated", "RemediationAllowed", "MachinesCreated",
@@ -71,7 +71,7 @@ var types = byType(map[Role][]string{
 	},
 })
 
-func byType(roles map[Role][]string) map[string]Role {
+func indexByType(roles map[Role][]string) map[string]Role {
 	out := map[string]Role{}
 	for role, names := range roles {
 		for _, name := range names {
@@ -83,27 +83,27 @@ func byType(roles map[Role][]string) map[string]Role {
 
 // By the API conventions, the last word of a type says which status is the good one.
 var (
-	activities = []string{
+	activitySuffixes = []string{
 		"Creating", "Updating", "Upgrading", "Deleting", "Provisioning", "Progressing", "Reconciling", "Remediating", "Scaling",
 		"ScalingUp", "ScalingDown", "RollingOut", "Pending", "InProgress", "Terminating", "Migrating", "Rebooting", "Paused",
 		"UpdatingVersion", "UpdatingConfig", "UpdatingPlatformMachineTemplate",
 	}
-	faults = []string{
+	faultSuffixes = []string{
 		"Degraded", "Failed", "Failing", "Failure", "Error", "Stalled", "Conflict", "Pressure", "Unavailable", "Unhealthy",
 		"Exceeded", "Problem", "Deadlock",
 	}
-	// rollouts are the activities that end. Others, such as Progressing, can be True at rest.
-	rollouts = []string{"Creating", "Updating", "Upgrading"}
-	goals    = []string{"Ready", "Healthy", "Available", "Running", "Provisioned"}
+	// finiteWorkSuffixes name activities that end. Others, such as Progressing, can stay True on an idle object.
+	finiteWorkSuffixes = []string{"Creating", "Updating", "Upgrading"}
+	readinessSuffixes  = []string{"Ready", "Healthy", "Available", "Running", "Provisioned"}
 )
 
-func (c Condition) endsIn(words []string) bool {
+func (c Condition) typeEndsIn(words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.HasSuffix(c.Type, word) })
 }
 
-// Role is that of the condition's type.
+// Role returns the role of the condition's type. A few reasons change it.
 func (c Condition) Role() Role {
-	role, listed := types[c.Type]
+	role, listed := roleByType[c.Type]
 	switch {
 	case role == Setting && c.Reason == "ValidationFailed":
 		return Validity
@@ -113,40 +113,40 @@ func (c Condition) Role() Role {
 	return role
 }
 
-// Work reports whether the type is open only while work runs, be it a provider's own.
+// Work reports whether the type is abnormal only while a rollout, scaling or a provider's update runs.
 func (c Condition) Work() bool {
-	if c.Role() == Unlisted {
-		return c.endsIn(rollouts) && !c.refused()
+	if c.Role() == ProviderDefined {
+		return c.typeEndsIn(finiteWorkSuffixes) && !c.isRefusedActivity()
 	}
 	return c.Role() == Progress
 }
 
-// refused reports whether a provider says that an activity could not start.
-func (c Condition) refused() bool {
+// isRefusedActivity reports whether a provider says that an activity, such as an upgrade, could not start.
+func (c Condition) isRefusedActivity() bool {
 	saysWhyNot := c.False() && c.Message != ""
 	return saysWhyNot && provider.RefusableActivity(c.Type)
 }
 
-// Activity reports whether the type names something that runs.
+// Activity reports whether the type names an ongoing activity, such as Updating or Progressing.
 func (c Condition) Activity() bool {
 	if c.Role() == Progress {
 		return true
 	}
-	return c.endsIn(activities) && !c.refused()
+	return c.typeEndsIn(activitySuffixes) && !c.isRefusedActivity()
 }
 
-// Goal reports whether the type is named like Ready.
-func (c Condition) Goal() bool { return c.endsIn(goals) }
+// Goal reports whether the type ends in Ready, Healthy or a similar word, and so should be True.
+func (c Condition) Goal() bool { return c.typeEndsIn(readinessSuffixes) }
 
-// Open reports whether a condition differs from that of a healthy object at rest.
+// Open reports whether a condition is abnormal: it differs from that of a healthy, idle object.
 func (c Condition) Open() bool {
 	role := c.Role()
 	switch {
-	case c.Type == "", role == Setting, c.archOnlyNoted():
+	case c.Type == "", role == Setting, c.isArchWarningOnly():
 		return false
-	case c.refused():
+	case c.isRefusedActivity():
 		return true
-	case c.endsIn(activities), c.endsIn(faults):
+	case c.typeEndsIn(activitySuffixes), c.typeEndsIn(faultSuffixes):
 		return c.True()
 	case role == Progress:
 		return c.False()
@@ -154,7 +154,7 @@ func (c Condition) Open() bool {
 		// HyperShift passes on the reason of its ignition server without a status.
 		onlyReason := c.Status == "" && !c.Generic()
 		return c.False() || onlyReason
-	case role == Unlisted && c.Reason == "AsExpected":
+	case role == ProviderDefined && c.Reason == "AsExpected":
 		return false
 	}
 	return !c.True()
@@ -167,12 +167,12 @@ var failureReasons = []string{
 	"InPlaceUpdateFailed", "InplaceUpgradeFailed", "InvalidConfig",
 }
 
-// Fault reports whether an open condition says that something failed, not that it waits.
+// Fault reports whether an abnormal condition means a failure rather than a wait.
 func (c Condition) Fault() bool {
 	if !c.Open() || provider.RoutineError(c.Type) {
 		return false
 	}
-	if c.Severity() == "Error" || c.endsIn(faults) {
+	if c.Severity() == "Error" || c.typeEndsIn(faultSuffixes) {
 		return true
 	}
 
@@ -183,8 +183,8 @@ func (c Condition) Fault() bool {
 	return slices.Contains(failureReasons, c.Reason)
 }
 
-// genericReasons are those with which Cluster API and HyperShift say that something is
-// missing, when they have no provider's words to repeat.
+// genericReasons only say that something is missing. Cluster API and HyperShift use them when the
+// provider gives no reason.
 var genericReasons = []string{
 	"", "AsExpected", "NotReady", "NotAvailable", "NotHealthy", "NotInitialized", "NotFound", "ReadyUnknown", "HealthUnknown",
 	"NoReasonReported", "NotYetReported", "InspectionFailed", "ScalingUp", "ScalingDown", "RollingUpdateInProgress", "Deleting",

@@ -24,7 +24,7 @@ func TestEveryClusterAPIConditionIsClassified(t *testing.T) {
 			for name, typ := range constants(t, filepath.Join(dir, api, version, "*.go")) {
 				if strings.HasSuffix(name, "Condition") && !strings.Contains(name, "Polarity") {
 					found++
-					assert.Contains(t, types, typ, "%s/%s: add %s to types", api, version, name)
+					assert.Contains(t, roleByType, typ, "%s/%s: add %s to types", api, version, name)
 				}
 			}
 			assert.Positive(t, found, "%s/%s has no condition types: were they renamed?", api, version)
@@ -43,7 +43,7 @@ func TestEveryNodePoolConditionIsClassified(t *testing.T) {
 	for name, typ := range constants(t, filepath.Join(dir, "hypershift/v1beta1/nodepool_conditions.go")) {
 		if !notAType.MatchString(name) {
 			found++
-			assert.Contains(t, types, typ, "add %s to types", name)
+			assert.Contains(t, roleByType, typ, "add %s to types", name)
 		}
 	}
 	assert.Greater(t, found, 20)

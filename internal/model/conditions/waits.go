@@ -11,7 +11,7 @@ const (
 	BootstrapData
 )
 
-// prerequisites are by the reasons that Cluster API defines, in both API versions, for providers to use.
+// prerequisites maps the reasons that Cluster API defines for providers, in both API versions.
 var prerequisites = map[string]Prerequisite{
 	"WaitingForClusterInfrastructure":      ClusterInfrastructure,
 	"WaitingForClusterInfrastructureReady": ClusterInfrastructure,
@@ -20,8 +20,8 @@ var prerequisites = map[string]Prerequisite{
 	"WaitingForBootstrapData":              BootstrapData,
 }
 
-// PrerequisiteOf is the step that a condition only waits for. A fault says more than that, whatever its reason.
-func PrerequisiteOf(c Condition) Prerequisite {
+// AwaitedPrerequisite returns the step that an abnormal condition waits for. A fault is never a mere wait.
+func AwaitedPrerequisite(c Condition) Prerequisite {
 	if !c.Open() || c.Fault() {
 		return NoPrerequisite
 	}

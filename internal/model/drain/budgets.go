@@ -13,30 +13,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// budgetObstacles returns the worst reason why one budget stops each plan. It takes a group for each plan with its pods.
-func (f *forecast) budgetObstacles(groups []guardedPods) map[*Plan]*Obstacle {
+// budgetObstacles returns, for each plan (the drains of one pool), the worst obstacle that one
+// PodDisruptionBudget causes. groups has that budget's evicted pods, one entry per plan.
+func (f *forecast) budgetObstacles(groups []budgetPods) map[*Plan]*Obstacle {
 	if len(groups) == 0 {
 		return nil
 	}
 
 	refusals := map[*Plan]*Obstacle{}
-	mayAllow := true
+	onlyUsedUp := true
 	for _, g := range groups {
-		if refused := f.refusal(g); refused != nil {
+		if refused := f.evictionRefusal(g); refused != nil {
 			refusals[f.evictedBy[g.pods[0]]] = refused
-			mayAllow = mayAllow && refused.Cause == BudgetUsedUp
+			onlyUsedUp = onlyUsedUp && refused.Cause == BudgetUsedUp
 		}
 	}
-	if !mayAllow {
+	if !onlyUsedUp {
 		return refusals
 	}
 
-	placed := f.place(groups[0].budget)
-	if placed.freed {
+	// The budget allows evictions now or may recover, so check whether the evicted pods find new Nodes.
+	placed := f.simulatePlacement(groups[0].budget)
+	if placed.allowsEviction {
 		return placed.stalls
 	}
 
-	// Unhealthy pods may recover, so a lasting loss is the worse news.
+	// Unhealthy pods may recover, so a permanent block is the more important obstacle.
 	for plan, stall := range placed.stalls {
 		if stall.Outlook == Blocked {
 			refusals[plan] = stall
@@ -45,50 +47,50 @@ func (f *forecast) budgetObstacles(groups []guardedPods) map[*Plan]*Obstacle {
 	return refusals
 }
 
-// refusal says why the eviction API refuses the pods now, and is nil if it does not. Like
-// Kubernetes' pkg/registry/core/pod/storage/eviction.go, it trusts the budget's status.
-func (f *forecast) refusal(g guardedPods) *Obstacle {
+// evictionRefusal returns why the eviction API refuses the pods now, or nil. Like Kubernetes'
+// pkg/registry/core/pod/storage/eviction.go, it trusts the budget's status.
+func (f *forecast) evictionRefusal(g budgetPods) *Obstacle {
 	b := g.budget
-	if letsUnhealthyGo(b) {
-		g.pods = healthy(g.pods)
+	if allowsUnhealthyEviction(b) {
+		g.pods = healthyPods(g.pods)
 	}
 	if len(g.pods) == 0 {
 		return nil
 	}
 
 	// Several operators keep a budget that looks permanently blocked.
-	if held := f.heldByOperator(g); held != nil {
+	if held := f.operatorObstacle(g); held != nil {
 		return held
 	}
 
 	condition := meta.FindStatusCondition(b.Status.Conditions, policyv1.DisruptionAllowedCondition)
 	switch {
 	case condition != nil && condition.Reason == policyv1.SyncFailedReason:
-		return syncFailed(g, condition.Message)
+		return syncFailedObstacle(g, condition.Message)
 	case b.Status.ObservedGeneration < b.Generation:
-		return outdated(g)
+		return staleStatusObstacle(g)
 	case b.Status.DisruptionsAllowed > 0:
 		return nil
 	case b.Status.ExpectedPods == 0:
-		return countsNone(g)
-	case spare(b) <= 0 && len(healthy(g.pods)) > 0:
-		return needsAll(g)
+		return noExpectedPodsObstacle(g)
+	case maxDisruptions(b) <= 0 && len(healthyPods(g.pods)) > 0:
+		return needsAllPodsObstacle(g)
 	}
-	return f.usedUp(g)
+	return f.usedUpObstacle(g)
 }
 
-func letsUnhealthyGo(b *budget) bool {
+func allowsUnhealthyEviction(b *budget) bool {
 	if ptr.Deref(b.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow {
 		return true
 	}
 	return b.Status.DesiredHealthy > 0 && b.Status.CurrentHealthy >= b.Status.DesiredHealthy
 }
 
-func healthy(pods []*pod) []*pod {
+func healthyPods(pods []*pod) []*pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(p *pod) bool { return !p.Healthy() })
 }
 
-// isLeftOver reports whether a pod no longer stands for a replica.
+// isLeftOver reports whether a pod has ended or been replaced, and so no longer counts as a replica.
 func isLeftOver(p *pod) bool {
 	switch p.Controller.Kind {
 	case "StatefulSet":
@@ -99,15 +101,15 @@ func isLeftOver(p *pod) bool {
 	return p.Finished()
 }
 
-// hasFixedMinimum reports whether the budget counts the pods that exist, and not the replicas of their controllers.
-func hasFixedMinimum(b *budget) bool {
+// hasIntegerMinAvailable reports whether the budget counts existing pods, rather than the replicas of
+// their controllers.
+func hasIntegerMinAvailable(b *budget) bool {
 	return b.Spec.MinAvailable != nil && b.Spec.MinAvailable.Type == intstr.Int
 }
 
-// size is how many healthy pods the budget has at best.
-func size(b *budget) int {
+func maxHealthyPods(b *budget) int {
 	expected := b.Status.ExpectedPods
-	if hasFixedMinimum(b) {
+	if hasIntegerMinAvailable(b) {
 		for _, p := range b.Pods {
 			if isLeftOver(p) {
 				expected--
@@ -117,26 +119,26 @@ func size(b *budget) int {
 	return int(max(expected, b.Status.CurrentHealthy))
 }
 
-// spare is how many disruptions the budget allows at best.
-func spare(b *budget) int { return size(b) - int(b.Status.DesiredHealthy) }
+// maxDisruptions returns how many disruptions the budget allows when all its pods are healthy.
+func maxDisruptions(b *budget) int { return maxHealthyPods(b) - int(b.Status.DesiredHealthy) }
 
-// obstacle makes an obstacle whose reason is the budget's name followed by the predicate.
-func (g guardedPods) obstacle(cause Cause, outlook Outlook, predicate, fix string) *Obstacle {
+// newObstacle returns an obstacle whose reason is the budget's name followed by problem.
+func (g budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
 	return &Obstacle{
 		Cause:   cause,
 		Outlook: outlook,
 		Subject: "PodDisruptionBudget/" + g.budget.String(),
-		Reason:  "PodDisruptionBudget " + g.budget.String() + " " + predicate,
+		Reason:  "PodDisruptionBudget " + g.budget.String() + " " + problem,
 		Fix:     fix,
 		Pods:    g.pods,
 		Budgets: []*budget{g.budget},
 	}
 }
 
-func syncFailed(g guardedPods, message string) *Obstacle {
-	predicate := "refuses every eviction with SyncFailed"
+func syncFailedObstacle(g budgetPods, message string) *Obstacle {
+	problem := "refuses every eviction with SyncFailed"
 	if message != "" {
-		predicate += " (" + message + ")"
+		problem += " (" + message + ")"
 	}
 
 	culprit := "pods whose controller has no replicas"
@@ -146,45 +148,45 @@ func syncFailed(g guardedPods, message string) *Obstacle {
 			break
 		}
 	}
-	return g.obstacle(BudgetNotSynced, AtRisk, predicate, "keep "+culprit+" out of its selector, or give minAvailable as a number")
+	return g.newObstacle(BudgetNotSynced, AtRisk, problem, "keep "+culprit+" out of its selector, or give minAvailable as a number")
 }
 
-func outdated(g guardedPods) *Obstacle {
-	return g.obstacle(BudgetNotSynced, AtRisk, "has no current status, and refuses every eviction until it has",
+func staleStatusObstacle(g budgetPods) *Obstacle {
+	return g.newObstacle(BudgetNotSynced, AtRisk, "has no current status, and refuses every eviction until it has",
 		"try again, and check kube-controller-manager if the status stays behind")
 }
 
-func countsNone(g guardedPods) *Obstacle {
+func noExpectedPodsObstacle(g budgetPods) *Obstacle {
 	b := g.budget
 	if b.Spec.MinAvailable == nil && b.Spec.MaxUnavailable == nil {
-		return g.obstacle(BudgetCountsNone, blockedUnlessCompleting(g.pods),
+		return g.newObstacle(BudgetCountsNone, blockedUnlessCompleting(g.pods),
 			"sets neither minAvailable nor maxUnavailable, so it never allows an eviction", "allow maxUnavailable: 1")
 	}
 
-	ownerless := slices.IndexFunc(g.pods, func(p *pod) bool { return !isReplaced(p) })
-	if ownerless < 0 || hasFixedMinimum(b) {
-		return outdated(g)
+	ownerless := slices.IndexFunc(g.pods, func(p *pod) bool { return !isRecreated(p) })
+	if ownerless < 0 || hasIntegerMinAvailable(b) {
+		return staleStatusObstacle(g)
 	}
-	return g.obstacle(BudgetCountsNone, Blocked,
+	return g.newObstacle(BudgetCountsNone, Blocked,
 		"never allows an eviction, because it cannot count pods without a controller, such as "+g.pods[ownerless].Name,
 		"run the pods in a Deployment or StatefulSet, or delete the budget")
 }
 
-func needsAll(g guardedPods) *Obstacle {
+func needsAllPodsObstacle(g budgetPods) *Obstacle {
 	b := g.budget
-	g.pods = healthy(g.pods)
+	g.pods = healthyPods(g.pods)
 	desired := int(b.Status.DesiredHealthy)
-	needs := fmt.Sprintf("needs %s, and %s only %d", plural.Count(desired, "pod"), whoHas(b), size(b))
+	needs := fmt.Sprintf("needs %s, and %s only %d", plural.Count(desired, "pod"), podCountSubject(b), maxHealthyPods(b))
 
 	var fix string
 	switch {
 	case b.Spec.MaxUnavailable != nil:
 		needs = "has maxUnavailable: " + b.Spec.MaxUnavailable.String() + ", so it never allows an eviction"
 		fix = "allow maxUnavailable: 1; more replicas do not help"
-	case !hasFixedMinimum(b):
+	case !hasIntegerMinAvailable(b):
 		needs = "has minAvailable: " + b.Spec.MinAvailable.String() + ", so it " + needs
 		fix = "replace minAvailable with maxUnavailable: 1"
-	case !isReplaced(g.pods[0]):
+	case !isRecreated(g.pods[0]):
 		fix = "delete the budget, or move the pods yourself"
 	case isBatch(g.pods[0]):
 		fix = "let " + workloadName(g.pods[0]) + " complete first, or delete the budget"
@@ -193,34 +195,34 @@ func needsAll(g guardedPods) *Obstacle {
 	default:
 		fix = fmt.Sprintf("run %d replicas, or allow maxUnavailable: 1", desired+1)
 	}
-	return g.obstacle(BudgetNeedsAll, blockedUnlessCompleting(g.pods), needs, fix)
+	return g.newObstacle(BudgetNeedsAll, blockedUnlessCompleting(g.pods), needs, fix)
 }
 
-// whoHas is "Deployment ledger has" if the budget covers one workload.
-func whoHas(b *budget) string {
+// podCountSubject returns "Deployment ledger has" if the budget covers one workload, and else "selects".
+func podCountSubject(b *budget) string {
 	workload := b.Pods[0].Workload()
 	for _, p := range b.Pods {
-		if !isReplaced(p) || p.Workload() != workload {
+		if !isRecreated(p) || p.Workload() != workload {
 			return "selects"
 		}
 	}
 	return workload.Kind + " " + workload.Name + " has"
 }
 
-func (f *forecast) usedUp(g guardedPods) *Obstacle {
+func (f *forecast) usedUpObstacle(g budgetPods) *Obstacle {
 	b := g.budget
 	var unhealthy []*pod
 	var states []string
 	for _, p := range b.Pods {
 		if !p.Healthy() && !isLeftOver(p) {
 			unhealthy = append(unhealthy, p)
-			states = append(states, p.Name+" is "+f.state(p))
+			states = append(states, p.Name+" is "+f.describeUnhealthy(p))
 		}
 	}
 
 	if len(unhealthy) == 0 {
-		predicate := fmt.Sprintf("is used up, because it counts only %d of %s", b.Status.CurrentHealthy, plural.Count(size(b), "pod"))
-		return g.obstacle(BudgetUsedUp, AtRisk, predicate, "find out why "+workloadName(g.pods[0])+" lacks pods")
+		problem := fmt.Sprintf("is used up, because it counts only %d of %s", b.Status.CurrentHealthy, plural.Count(maxHealthyPods(b), "pod"))
+		return g.newObstacle(BudgetUsedUp, AtRisk, problem, "find out why "+workloadName(g.pods[0])+" lacks pods")
 	}
 
 	first := unhealthy[0]
@@ -228,19 +230,18 @@ func (f *forecast) usedUp(g guardedPods) *Obstacle {
 	switch {
 	case f.orphanedVolume(first) != nil:
 		fix = "if the data can be rebuilt, delete pod " + first.String() + " and its claim so that it gets a new volume"
-	case len(healthy(g.pods)) == 0:
+	case len(healthyPods(g.pods)) == 0:
 		fix += ", or set unhealthyPodEvictionPolicy: AlwaysAllow"
 	default:
 		fix += ", or relax the budget"
 	}
 
-	o := g.obstacle(BudgetUsedUp, AtRisk, "is used up, because pod "+enumerate(states), fix)
+	o := g.newObstacle(BudgetUsedUp, AtRisk, "is used up, because pod "+enumerate(states), fix)
 	o.Unhealthy = unhealthy
 	return o
 }
 
-// state says how a pod is unhealthy.
-func (f *forecast) state(p *pod) string {
+func (f *forecast) describeUnhealthy(p *pod) string {
 	if p.Terminating() {
 		return "terminating"
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// memoryClient answers the requests of Cluster API's drain for one Node. The embedded client
-// is nil, so no request can reach a server.
+// memoryClient answers the requests of Cluster API's drain code for one Node from memory. The embedded
+// client is nil, so no request can reach a server.
 type memoryClient struct {
 	client.Client
 	cluster *workloadcluster.Cluster
@@ -79,7 +79,7 @@ func (m *memoryClient) pods() []corev1.Pod {
 	return pods
 }
 
-// namespaces are only those of the Node's pods, or the cost would be Nodes times Namespaces.
+// namespaces returns only those of the Node's pods, to avoid copying every Namespace for every Node.
 func (m *memoryClient) namespaces() []corev1.Namespace {
 	namespaces := make([]corev1.Namespace, len(m.node.Pods))
 	for i, p := range m.node.Pods {

@@ -1,8 +1,9 @@
 // Package drain forecasts whether Nodes can be drained, from the objects of their cluster. It
 // contacts nothing. It places pods by their hard constraints, and does not add up CPU and memory.
+// A budget is a PodDisruptionBudget, and an obstacle is one reason why a drain does not finish.
 //
-// A budget at zero does not hold Pending or finished pods. It also lets unready pods go under
-// AlwaysAllow, or while it has the healthy pods that it needs.
+// A budget that allows no disruption does not block Pending or finished pods. It also lets unready
+// pods go under AlwaysAllow, or while it has the healthy pods that it needs.
 //
 // # Placement
 //

@@ -17,12 +17,12 @@ type (
 	budget = workloadcluster.Budget
 )
 
-// Fate is what becomes of a Node after its drain.
+// NodeOutcome is what becomes of a Node after its drain.
 type Fate int
 
-// The fates.
+// The outcomes.
 const (
-	// Replaced Nodes give way to new ones with another name.
+	// Replaced Nodes are deleted, and new ones with other names join.
 	Replaced Fate = iota
 	// Updated Nodes return, with their local volumes.
 	Updated
@@ -35,15 +35,15 @@ type Plan struct {
 	Drainer
 	Nodes []*workloadcluster.Node
 	Fate  Fate
-	// Kept is how many of the Nodes are not drained, as in a scale-down. Nobody knows which.
+	// KeptNodes is how many of the Nodes are not drained, as in a scale-down. Which ones is unknown.
 	Kept int
-	// Edit describes the replacements, and Growth is how many more of them there are. It may be negative.
+	// Edit describes the new Nodes. Growth is the change in the pool's size, and may be negative.
 	Edit   NodeEdit
 	Growth int
 	// Surge and Unavailable are how far the pool may go above and below its size.
 	Surge       int
 	Unavailable int
-	// Timeout ends the wait for each Node. Zero never does.
+	// Timeout limits the drain of each Node. Zero means no limit.
 	Timeout time.Duration
 	// AwaitsVolumes is true if a Machine then waits without a limit until its volumes are detached.
 	AwaitsVolumes bool
@@ -51,7 +51,8 @@ type Plan struct {
 	Tentative bool
 }
 
-func (p *Plan) unavailable() int {
+// effectiveUnavailable returns maxUnavailable as the simulation uses it: without surge, at least one Node must go.
+func (p *Plan) effectiveUnavailable() int {
 	switch {
 	case p.Fate == Removed:
 		return 0
@@ -65,13 +66,13 @@ func (p *Plan) unavailable() int {
 type Change struct {
 	Plans     []Plan
 	Additions []Addition
-	// Now is the time, unless the Nodes show when they were read.
+	// Now is the current time. The Nodes' last heartbeat replaces it, if there is one.
 	Now time.Time
 }
 
 // Result is the forecast for one plan.
 type Result struct {
-	// Obstacles has one entry for a cause, the blocking ones first.
+	// Obstacles has one entry per cause, the blocking ones first.
 	Obstacles []Obstacle
 	// Unavailable is set instead if the input lacks something.
 	Unavailable *workloadcluster.UnavailableError
@@ -80,15 +81,15 @@ type Result struct {
 // forecast holds what the plans of one cluster share.
 type forecast struct {
 	Change
-	cluster   *workloadcluster.Cluster
-	pods      *workloadcluster.PodIndex
-	sites     *sites
-	terms     func() *terms
-	fits      map[string]*fit
-	layouts   map[layoutKey]*layout
-	evictedBy map[*pod]*Plan
-	// helpers remembers whether an operator's helper runs.
-	helpers map[*operator]bool
+	cluster     *workloadcluster.Cluster
+	pods        *workloadcluster.PodIndex
+	nodes       *simNodes
+	resolver    func() *termResolver
+	fitCache    map[string]*nodeFit
+	layoutCache map[layoutKey]*spreadLayout
+	evictedBy   map[*pod]*Plan
+	// helperRuns caches the results of helperExists.
+	helperRuns map[*operator]bool
 }
 
 func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
@@ -97,51 +98,51 @@ func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
 
 	pods := workloadcluster.NewPodIndex(c.Pods)
 	return &forecast{
-		Change:    change,
-		cluster:   c,
-		pods:      pods,
-		sites:     newSites(c.Nodes, change),
-		terms:     sync.OnceValue(func() *terms { return newTerms(c, pods) }),
-		fits:      map[string]*fit{},
-		layouts:   map[layoutKey]*layout{},
-		evictedBy: map[*pod]*Plan{},
-		helpers:   map[*operator]bool{},
+		Change:      change,
+		cluster:     c,
+		pods:        pods,
+		nodes:       newSimNodes(c.Nodes, change),
+		resolver:    sync.OnceValue(func() *termResolver { return newTermResolver(c, pods) }),
+		fitCache:    map[string]*nodeFit{},
+		layoutCache: map[layoutKey]*spreadLayout{},
+		evictedBy:   map[*pod]*Plan{},
+		helperRuns:  map[*operator]bool{},
 	}
 }
 
-// Forecast returns a result for each plan. It takes all plans of a cluster at once, because pods
-// move between pools, and a budget that spares the pods of each pool may not spare those of all.
+// Forecast returns a result for each plan. It takes all plans of a cluster at once, because pods move
+// between pools, and a budget may tolerate the drains of each pool but not of all.
 func Forecast(c *workloadcluster.Cluster, change Change) []Result {
 	f := newForecast(c, change)
 	results := make([]Result, len(f.Plans))
 	selections := make([]selection, len(f.Plans))
-	guarded := map[*budget][]guardedPods{}
+	podsByBudget := map[*budget][]budgetPods{}
 	for i := range f.Plans {
 		selections[i], results[i].Unavailable = selectPods(c, &f.Plans[i])
 		for _, p := range selections[i].evicted {
 			f.evictedBy[p] = &f.Plans[i]
 		}
-		for _, group := range selections[i].guarded {
-			guarded[group.budget] = append(guarded[group.budget], group)
+		for _, group := range selections[i].byBudget {
+			podsByBudget[group.budget] = append(podsByBudget[group.budget], group)
 		}
 	}
 
-	byBudgets := map[*Plan][]Obstacle{}
+	budgetObstaclesByPlan := map[*Plan][]Obstacle{}
 	for _, b := range c.Budgets {
-		for plan, o := range f.budgetObstacles(guarded[b]) {
-			byBudgets[plan] = append(byBudgets[plan], *o)
+		for plan, o := range f.budgetObstacles(podsByBudget[b]) {
+			budgetObstaclesByPlan[plan] = append(budgetObstaclesByPlan[plan], *o)
 		}
 	}
 
 	for i := range f.Plans {
 		if plan := &f.Plans[i]; results[i].Unavailable == nil {
-			results[i].Obstacles = f.conclude(plan, append(f.podObstacles(plan, selections[i]), byBudgets[plan]...))
+			results[i].Obstacles = f.finalizeObstacles(plan, append(f.podObstacles(plan, selections[i]), budgetObstaclesByPlan[plan]...))
 		}
 	}
 	return results
 }
 
-// Now says why the drain of a Node hangs at present. It predicts nothing about later Nodes.
+// CurrentObstacles returns why the drain of one Node hangs at present. It predicts nothing about later Nodes.
 func Now(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) Result {
 	plan := &Plan{Drainer: drainer, Nodes: []*node{n}}
 	selected, unavailable := selectPods(c, plan)
@@ -151,22 +152,23 @@ func Now(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) R
 
 	f := newForecast(c, Change{})
 	obstacles := f.podObstacles(plan, selected)
-	for _, group := range selected.guarded {
-		if obstacle := f.refusal(group); obstacle != nil {
+	for _, group := range selected.byBudget {
+		if obstacle := f.evictionRefusal(group); obstacle != nil {
 			obstacles = append(obstacles, *obstacle)
 		}
 	}
-	return Result{Obstacles: f.conclude(plan, obstacles)}
+	return Result{Obstacles: f.finalizeObstacles(plan, obstacles)}
 }
 
-// conclude joins the obstacles of one cause, and decides how sure each is to stop this plan.
-func (f *forecast) conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
-	obstacles = joinByCause(obstacles)
+// finalizeObstacles merges the obstacles of one cause, and lowers the outlook Blocked where the plan
+// may avoid the block: the drain is tentative, its Node may be kept, or a timeout ends it.
+func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacle {
+	obstacles = mergeByCause(obstacles)
 	for i := range obstacles {
 		o := &obstacles[i]
-		keepers := f.volumeKeepers(plan, o)
-		if len(keepers) > 0 {
-			o.KeepsVolume = keepers[0]
+		podsWithVolumes := f.podsWithAttachedVolumes(plan, o)
+		if len(podsWithVolumes) > 0 {
+			o.KeepsVolume = podsWithVolumes[0]
 		}
 		if o.Outlook != Blocked {
 			continue
@@ -178,12 +180,13 @@ func (f *forecast) conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
 		case len(o.NodeNames()) <= plan.Kept:
 			o.Outlook = DependsOnMachine
 		case plan.Timeout == 0:
-		case len(keepers) == 0:
+			// Nothing ends the wait, so it stays Blocked.
+		case len(podsWithVolumes) == 0:
 			o.Outlook = TimesOut
-		case mostOnNodes(keepers, plan.Kept) == len(keepers):
+		case maxPodsOnNodes(podsWithVolumes, plan.Kept) == len(podsWithVolumes):
 			o.Outlook = DependsOnMachine
-		case o.Cause == PodsLost && len(keepers) < len(o.Pods):
-			o.Outlook = AtRisk // they may be among the pods that the budget spares
+		case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
+			o.Outlook = AtRisk // the budget may allow the eviction of exactly those pods
 		}
 	}
 
@@ -191,19 +194,19 @@ func (f *forecast) conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
 	return obstacles
 }
 
-// volumeKeepers are the pods of an obstacle that hold their Machine beyond the drain timeout.
-// See shouldWaitForNodeVolumes in Cluster API's Machine controller.
-func (f *forecast) volumeKeepers(plan *Plan, o *Obstacle) []*pod {
+// podsWithAttachedVolumes returns the obstacle's pods whose volumes block the Machine's deletion even
+// after the drain timeout. See shouldWaitForNodeVolumes in Cluster API's Machine controller.
+func (f *forecast) podsWithAttachedVolumes(plan *Plan, o *Obstacle) []*pod {
 	if plan.Timeout == 0 || !plan.AwaitsVolumes {
 		return nil
 	}
 
-	var keepers []*pod
+	var pods []*pod
 	for _, p := range o.Pods {
 		n := f.cluster.Node(p.NodeName)
 		if n.Ready().Status != corev1.ConditionUnknown && slices.ContainsFunc(f.cluster.Volumes(p), n.HasAttached) {
-			keepers = append(keepers, p)
+			pods = append(pods, p)
 		}
 	}
-	return keepers
+	return pods
 }

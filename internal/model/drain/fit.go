@@ -12,10 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// nodeSelector is a list of alternatives, and selects every Node if it is nil.
+// nodeSelector is a parsed corev1.NodeSelector: a Node must meet all requirements of any one term. A
+// nil selector selects every Node.
 type nodeSelector [][]requirement
 
-// requirement is parsed alone, so that one about an unknown label can be left out.
+// requirement is one expression. Each is parsed separately, so that one about an unknown label can be skipped.
 type requirement struct {
 	key    string
 	parsed *nodeaffinity.LazyErrorNodeSelector
@@ -25,19 +26,19 @@ func newRequirement(key string, term corev1.NodeSelectorTerm) requirement {
 	return requirement{key, nodeaffinity.NewLazyErrorNodeSelector(&corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{term}})}
 }
 
-func parseNodeSelector(written *corev1.NodeSelector) nodeSelector {
-	if written == nil {
+func parseNodeSelector(selector *corev1.NodeSelector) nodeSelector {
+	if selector == nil {
 		return nil
 	}
 
 	parsed := nodeSelector{}
-	for _, term := range written.NodeSelectorTerms {
+	for _, term := range selector.NodeSelectorTerms {
 		var all []requirement
 		for i, expression := range term.MatchExpressions {
 			all = append(all, newRequirement(expression.Key, corev1.NodeSelectorTerm{MatchExpressions: term.MatchExpressions[i : i+1]}))
 		}
 		if len(term.MatchFields) > 0 {
-			// The only field is the name, which is as well known as the host name.
+			// The only field is the Node's name, which is known whenever its hostname label is.
 			all = append(all, newRequirement(corev1.LabelHostname, corev1.NodeSelectorTerm{MatchFields: term.MatchFields}))
 		}
 		if len(all) > 0 {
@@ -47,110 +48,110 @@ func parseNodeSelector(written *corev1.NodeSelector) nodeSelector {
 	return parsed
 }
 
-func (ns nodeSelector) selects(s *site) bool {
+func (ns nodeSelector) selects(s *simNode) bool {
 	return ns == nil || slices.ContainsFunc(ns, s.meets)
 }
 
-func (s *site) meets(all []requirement) bool {
+func (s *simNode) meets(all []requirement) bool {
 	for _, r := range all {
-		// The scheduler, too, takes a term that it cannot parse for a mismatch.
-		if matches, _ := r.parsed.Match(s.object); !matches && !s.isUnknown(r.key) {
+		// Like the scheduler, treat a term that cannot be parsed as a mismatch.
+		if matches, _ := r.parsed.Match(s.object); !matches && !s.isLabelUnknown(r.key) {
 			return false
 		}
 	}
 	return true
 }
 
-// demands are what a pod requires of a Node, whatever else runs there.
-type demands struct {
+// nodeRequirements are what a pod requires of a Node, regardless of other pods.
+type nodeRequirements struct {
 	Labels      map[string]string
 	Affinity    *corev1.NodeSelector
 	Tolerations []corev1.Toleration
 	Volumes     []*corev1.NodeSelector
 }
 
-// grade is the first test that a site fails for a pod. A higher one is closer to a fit.
-type grade uint8
+// fitResult is the first scheduling filter that a Node fails for a pod. A higher value is closer to a fit.
+type fitResult uint8
 
 const (
-	noNode grade = iota
-	notSelected
-	lacksItsVolume
-	tainted
-	// outOfService sites have a transient taint, such as that of a cordon.
-	outOfService
-	repelled
-	lacksPartner
-	skewed
+	noNode fitResult = iota
+	selectorMismatch
+	volumeUnreachable
+	untoleratedTaint
+	// temporarilyTainted Nodes have a transient taint, such as that of a cordon.
+	temporarilyTainted
+	violatesAntiAffinity
+	violatesAffinity
+	violatesSpread
 	fits
 )
 
-// fit grades every site by the demands of a pod. Pods with equal demands share it.
-type fit struct {
-	grades []grade
-	// usable are the sites that fit.
-	usable []*site
-	// floor is how many of those are open at every moment of the change.
-	floor int
+// nodeFit has the result of every simulated Node for one set of nodeRequirements. Pods with equal
+// requirements share it.
+type nodeFit struct {
+	results      []fitResult
+	fittingNodes []*simNode
+	// minSchedulable is how many fitting Nodes are schedulable at every moment of the change.
+	minSchedulable int
 }
 
-// admits reports whether the pod could run on the site at some time.
-func (ft *fit) admits(s *site) bool { return ft.grades[s.index] >= outOfService }
+func (ft *nodeFit) canEverRunOn(s *simNode) bool { return ft.results[s.index] >= temporarilyTainted }
 
-func (f *forecast) fitOf(p *pod) *fit {
-	d := demands{Labels: p.NodeSelector, Affinity: p.NodeAffinity, Tolerations: p.Tolerations}
+// fitOf returns which simulated Nodes (those before and after the change) can run the pod.
+func (f *forecast) fitOf(p *pod) *nodeFit {
+	required := nodeRequirements{Labels: p.NodeSelector, Affinity: p.NodeAffinity, Tolerations: p.Tolerations}
 	for _, volume := range f.cluster.Volumes(p) {
-		d.Volumes = append(d.Volumes, volume.NodeAffinity)
+		required.Volumes = append(required.Volumes, volume.NodeAffinity)
 	}
 
-	key := keyOf(d)
-	if _, found := f.fits[key]; !found {
-		f.fits[key] = f.sites.fit(d)
+	key := cacheKey(required)
+	if _, found := f.fitCache[key]; !found {
+		f.fitCache[key] = f.nodes.computeFit(required)
 	}
-	return f.fits[key]
+	return f.fitCache[key]
 }
 
-func keyOf[T demands | podQuery](value T) string {
+func cacheKey[T nodeRequirements | podQuery](value T) string {
 	text, _ := json.Marshal(value) // these are plain data
 	return string(text)
 }
 
-func (ss *sites) fit(d demands) *fit {
-	affinity := parseNodeSelector(d.Affinity)
+func (ss *simNodes) computeFit(required nodeRequirements) *nodeFit {
+	affinity := parseNodeSelector(required.Affinity)
 	var volumes []nodeSelector
-	for _, volume := range d.Volumes {
+	for _, volume := range required.Volumes {
 		volumes = append(volumes, parseNodeSelector(volume))
 	}
 
-	ft := &fit{grades: make([]grade, len(ss.all))}
+	ft := &nodeFit{results: make([]fitResult, len(ss.all))}
 	for i, s := range ss.all {
 		switch {
-		case !s.mayHave(d.Labels), !affinity.selects(s):
-			ft.grades[i] = notSelected
-		case !s.reaches(volumes):
-			ft.grades[i] = lacksItsVolume
+		case !s.mayHaveLabels(required.Labels), !affinity.selects(s):
+			ft.results[i] = selectorMismatch
+		case !s.canUseVolumes(volumes):
+			ft.results[i] = volumeUnreachable
 		default:
-			ft.grades[i], _ = s.gradeTaints(d.Tolerations)
+			ft.results[i], _ = s.checkTaints(required.Tolerations)
 		}
-		if ft.grades[i] == fits {
-			ft.usable = append(ft.usable, s)
+		if ft.results[i] == fits {
+			ft.fittingNodes = append(ft.fittingNodes, s)
 		}
 	}
-	ft.floor = alwaysOpen(ft.usable)
+	ft.minSchedulable = countAlwaysSchedulable(ft.fittingNodes)
 	return ft
 }
 
-func (s *site) mayHave(labels map[string]string) bool {
+func (s *simNode) mayHaveLabels(labels map[string]string) bool {
 	for key, wanted := range labels {
 		value, found := s.object.Labels[key]
-		if has := found && value == wanted; !has && !s.isUnknown(key) {
+		if has := found && value == wanted; !has && !s.isLabelUnknown(key) {
 			return false
 		}
 	}
 	return true
 }
 
-func (s *site) reaches(volumes []nodeSelector) bool {
+func (s *simNode) canUseVolumes(volumes []nodeSelector) bool {
 	for _, volume := range volumes {
 		if !volume.selects(s) {
 			return false
@@ -159,30 +160,31 @@ func (s *site) reaches(volumes []nodeSelector) bool {
 	return true
 }
 
-// gradeTaints also returns the taint that makes a site tainted.
-func (s *site) gradeTaints(tolerations []corev1.Toleration) (grade, *corev1.Taint) {
+// checkTaints compares the Node's taints with the tolerations. For untoleratedTaint, it also returns that taint.
+func (s *simNode) checkTaints(tolerations []corev1.Toleration) (fitResult, *corev1.Taint) {
 	result := fits
 	for i := range s.object.Spec.Taints {
 		switch taint := &s.object.Spec.Taints[i]; {
 		case taint.Effect == corev1.TaintEffectPreferNoSchedule, tolerates(tolerations, taint):
 		case isTransient(*taint):
-			result = outOfService
+			result = temporarilyTainted
 		default:
-			return tainted, taint
+			return untoleratedTaint, taint
 		}
 	}
 	return result, nil
 }
 
-func toleratesCordon(p *pod) bool { return tolerates(p.Tolerations, &cordon) }
+func toleratesCordon(p *pod) bool { return tolerates(p.Tolerations, &cordonTaint) }
 
 func tolerates(tolerations []corev1.Toleration, taint *corev1.Taint) bool {
-	const comparisonOperators = true // a cluster without them admits no pod that has one
+	// The operators Lt and Gt can always be on: a cluster without them admits no pod that uses them.
+	const comparisonOperators = true
 	return scheduling.TolerationsTolerateTaint(logr.Discard(), tolerations, taint, comparisonOperators)
 }
 
-// volumeOutOfReach returns a volume of the pod that none of the sites can use, or nil.
-func (f *forecast) volumeOutOfReach(p *pod, among ...*site) *workloadcluster.Volume {
+// volumeOutOfReach returns a volume of the pod that none of the Nodes can use, or nil.
+func (f *forecast) volumeOutOfReach(p *pod, among ...*simNode) *workloadcluster.Volume {
 	for _, volume := range f.cluster.Volumes(p) {
 		if !slices.ContainsFunc(among, parseNodeSelector(volume.NodeAffinity).selects) {
 			return volume
@@ -196,5 +198,5 @@ func (f *forecast) orphanedVolume(p *pod) *workloadcluster.Volume {
 	if p.NodeName != "" {
 		return nil
 	}
-	return f.volumeOutOfReach(p, f.sites.all...)
+	return f.volumeOutOfReach(p, f.nodes.all...)
 }

@@ -29,7 +29,7 @@ const (
 	NodeNotReady     Cause = "NodeNotReady"
 )
 
-// Outlook says how sure an obstacle is to stop a drain.
+// Outlook says how likely an obstacle is to stop a drain.
 type Outlook int
 
 // The outlooks, the worst first.
@@ -40,7 +40,7 @@ const (
 	TimesOut
 	// DependsOnMachine is a blocked drain of a Node that may stay.
 	DependsOnMachine
-	// AtRisk drains would hang now, or depend on an operator or on their order.
+	// AtRisk drains would hang now, or depend on an operator or on the order of Nodes.
 	AtRisk
 )
 
@@ -58,7 +58,8 @@ type Obstacle struct {
 	Budgets []*workloadcluster.Budget
 	// Unhealthy are the pods that use up the budget, on any Node.
 	Unhealthy []*workloadcluster.Pod
-	// KeepsVolume is one of the Pods whose attached volume holds the Machine after the drain timeout, or nil.
+	// KeepsVolume is one of the Pods whose attached volume blocks the Machine's deletion after the
+	// drain timeout, or nil.
 	KeepsVolume *workloadcluster.Pod
 }
 
@@ -71,21 +72,21 @@ func (o *Obstacle) NodeNames() []string {
 	return lists.Set(names)
 }
 
-// joinByCause keeps the words of the worst obstacle of each cause and subject, with the pods of all.
-func joinByCause(obstacles []Obstacle) []Obstacle {
+// mergeByCause keeps the worst obstacle of each cause and subject, with the pods of all.
+func mergeByCause(obstacles []Obstacle) []Obstacle {
 	var joined []Obstacle
-	places := map[string]int{}
+	indexByKey := map[string]int{}
 	for _, o := range obstacles {
 		key := string(o.Cause) + " " + o.Subject
-		place, seen := places[key]
+		index, seen := indexByKey[key]
 		if !seen {
-			places[key] = len(joined)
+			indexByKey[key] = len(joined)
 			o.Pods = slices.Clone(o.Pods)
 			joined = append(joined, o)
 			continue
 		}
 
-		first := &joined[place]
+		first := &joined[index]
 		first.Pods = append(first.Pods, o.Pods...)
 		if o.Outlook < first.Outlook {
 			o.Pods = first.Pods
@@ -101,12 +102,12 @@ func workloadSubject(p *pod) string {
 	return workload.Kind + "/" + p.Namespace + "/" + workload.Name
 }
 
-// workloadName is "Deployment billing/ledger".
+// workloadName returns a name such as "Deployment billing/ledger".
 func workloadName(p *pod) string {
 	return strings.Replace(workloadSubject(p), "/", " ", 1)
 }
 
-// enumerate is "a", "a and b" or "a, b, c and 4 more".
+// enumerate returns "a", "a and b" or "a, b, c and 4 more".
 func enumerate(names []string) string {
 	const most = 3
 	last := len(names) - 1

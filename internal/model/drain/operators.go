@@ -13,16 +13,17 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// operator is an entry of operators.yaml.
+// operator is an entry of operators.yaml: a Kubernetes operator that blocks evictions on purpose, and
+// allows them once it has moved its workload.
 type operator struct {
 	Name string `json:"name"`
-	// Source is the code that the entry describes.
+	// Source cites the operator's code that the entry describes.
 	Source string `json:"source"`
-	// Budgets recognise its budgets; one must match.
+	// Budgets recognize the operator's PodDisruptionBudgets; one must match.
 	Budgets []budgetPattern `json:"budgets"`
 	// Pods are those whose eviction its webhook refuses, even without a budget.
 	Pods *selector `json:"pods"`
-	// OneCause is true if it has a budget for each Node or pod, which make one finding.
+	// OneCause is true if its budgets, one per Node or pod, are reported as one finding.
 	OneCause bool `json:"oneCause"`
 	// Rebalances is true if it can make up for pods that never come back.
 	Rebalances bool `json:"rebalances"`
@@ -30,10 +31,10 @@ type operator struct {
 	Until string `json:"until"`
 	Fix   string `json:"fix"`
 
-	// The rest says when it never releases the budget.
-	Standby *standby `json:"standby"`
-	Helper  *helper  `json:"helper"`
-	Roles   *roles   `json:"roles"`
+	// The remaining fields are conditions without which it never releases a budget.
+	Standby *standbyRule `json:"standby"`
+	Helper  *helperRule  `json:"helper"`
+	Roles   *rolesRule   `json:"roles"`
 }
 
 // budgetPattern matches a budget if all of its fields do.
@@ -47,22 +48,23 @@ type budgetPattern struct {
 	Name string `json:"name"`
 }
 
-// standby requires another of the Pods with the same value of the label GroupBy, ready and on a schedulable Node.
-type standby struct {
+// standbyRule requires a replica to switch over to: one of Pods with the same GroupBy label, ready and
+// on a schedulable Node.
+type standbyRule struct {
 	GroupBy string   `json:"groupBy"`
 	Pods    selector `json:"pods"`
 	Fix     string   `json:"fix"`
 }
 
-// helper requires one of the Pods, in any namespace, if the budget spares none.
-type helper struct {
+// helperRule requires that one of Pods runs in any namespace, if the budget can never allow a disruption.
+type helperRule struct {
 	Name string     `json:"name"`
 	Pods []selector `json:"pods"`
 	Fix  string     `json:"fix"`
 }
 
-// roles requires that no role has exactly one pod, if the Budget has several.
-type roles struct {
+// rolesRule requires that no role has exactly one pod, if Budget selects several pods.
+type rolesRule struct {
 	Budget budgetPattern       `json:"budget"`
 	Pods   map[string]selector `json:"pods"`
 	Fix    string              `json:"fix"`
@@ -113,7 +115,7 @@ func (p budgetPattern) matches(b *budget) bool {
 }
 
 func selectedLabels(b *budget) map[string]string {
-	// On an expression that is no equality, the result still has the labels before it.
+	// After an error, the result still has the labels before the first expression that is not an equality.
 	selected, _ := metav1.LabelSelectorAsMap(b.Spec.Selector)
 	return selected
 }
@@ -129,7 +131,7 @@ func operatorOfBudget(b *budget) *operator {
 	return nil
 }
 
-// operatorOfPod returns the operator that holds a pod without a budget of its own, or nil.
+// operatorOfPod returns the operator whose webhook protects the pod, unless its budget already does, or nil.
 func operatorOfPod(p *pod) *operator {
 	if ignoresBudgets(p) {
 		return nil
@@ -151,7 +153,7 @@ func (op *operator) keepsAtZero(b *budget) bool {
 
 func (op *operator) subject() string { return "Operator/" + op.Name }
 
-func (op *operator) holdsPod(p *pod) Obstacle {
+func (op *operator) webhookObstacle(p *pod) Obstacle {
 	return Obstacle{
 		Cause:   HeldByOperator,
 		Outlook: AtRisk,
@@ -162,8 +164,8 @@ func (op *operator) holdsPod(p *pod) Obstacle {
 	}
 }
 
-// heldByOperator is nil unless an operator keeps the budget at zero.
-func (f *forecast) heldByOperator(g guardedPods) *Obstacle {
+// operatorObstacle returns nil unless a known operator keeps the budget at zero allowed disruptions.
+func (f *forecast) operatorObstacle(g budgetPods) *Obstacle {
 	if g.budget.Status.DisruptionsAllowed > 0 {
 		return nil
 	}
@@ -171,37 +173,37 @@ func (f *forecast) heldByOperator(g guardedPods) *Obstacle {
 	if op == nil {
 		return nil
 	}
-	if op.Helper != nil && spare(g.budget) > 0 {
+	if op.Helper != nil && maxDisruptions(g.budget) > 0 {
 		return nil // an ordinary budget that is used up
 	}
 
-	if lack, fix := f.lackOf(op, g); lack != "" {
-		return g.obstacle(HeldByOperator, Blocked, "allows no eviction, and "+op.Name+" has "+lack, fix)
+	if missing, fix := f.missingForRelease(op, g); missing != "" {
+		return g.newObstacle(HeldByOperator, Blocked, "allows no eviction, and "+op.Name+" has "+missing, fix)
 	}
 
-	o := g.obstacle(HeldByOperator, AtRisk, "allows no eviction until "+op.Name+" "+op.Until, op.Fix)
+	o := g.newObstacle(HeldByOperator, AtRisk, "allows no eviction until "+op.Name+" "+op.Until, op.Fix)
 	if op.OneCause {
 		o.Subject = op.subject()
 	}
 	return o
 }
 
-// lackOf says what keeps the operator from ever releasing the budget, as far as pods show it.
-func (f *forecast) lackOf(op *operator, g guardedPods) (lack, fix string) {
+// missingForRelease returns what the operator lacks to ever release the budget, or "" if the pods show nothing.
+func (f *forecast) missingForRelease(op *operator, g budgetPods) (missing, fix string) {
 	switch {
 	case op.Standby != nil:
-		return f.lackOfStandby(op.Standby, g.pods[0])
+		return f.missingStandby(op.Standby, g.pods[0])
 	case op.Helper != nil && !f.helperExists(op):
 		return "no " + op.Helper.Name, op.Helper.Fix
 	case op.Roles != nil:
-		return op.Roles.lack(g.budget), op.Roles.Fix
+		return op.Roles.missingRoleReplica(g.budget), op.Roles.Fix
 	}
 	return "", ""
 }
 
-func (f *forecast) lackOfStandby(s *standby, primary *pod) (lack, fix string) {
+func (f *forecast) missingStandby(s *standbyRule, primary *pod) (missing, fix string) {
 	group := primary.Labels[s.GroupBy]
-	lack = "only one instance of " + group + ", so it cannot switch over"
+	missing = "only one instance of " + group + ", so it cannot switch over"
 	fix = s.Fix
 
 	for _, p := range f.pods.Select(primary.Namespace, labels.SelectorFromSet(labels.Set{s.GroupBy: group})) {
@@ -214,22 +216,22 @@ func (f *forecast) lackOfStandby(s *standby, primary *pod) (lack, fix string) {
 		if schedulable && p.Healthy() {
 			return "", ""
 		}
-		lack = "no ready replica of " + group + " on a schedulable Node to switch over to"
+		missing = "no ready replica of " + group + " on a schedulable Node to switch over to"
 		fix = "get pod " + p.String() + " ready on a schedulable Node"
 	}
-	return lack, fix
+	return missing, fix
 }
 
 func (f *forecast) helperExists(op *operator) bool {
-	exists, known := f.helpers[op]
+	exists, known := f.helperRuns[op]
 	if !known {
 		exists = slices.ContainsFunc(op.Helper.Pods, func(s selector) bool { return s.count(f.cluster.Pods) > 0 })
-		f.helpers[op] = exists
+		f.helperRuns[op] = exists
 	}
 	return exists
 }
 
-func (r *roles) lack(b *budget) string {
+func (r *rolesRule) missingRoleReplica(b *budget) string {
 	if len(b.Pods) < 2 || !r.Budget.matches(b) {
 		return ""
 	}

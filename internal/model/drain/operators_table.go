@@ -22,7 +22,7 @@ func OperatorSummaries() []OperatorSummary {
 	return summaries
 }
 
-// blockedIf puts the cases of lackOf into words.
+// blockedIf describes the cases of missingForRelease.
 func (op *operator) blockedIf() string {
 	switch {
 	case op.Standby != nil:

@@ -95,7 +95,7 @@ func randomChange(seed int) *forecast {
 
 	f := newForecast(c, change)
 	for _, p := range c.Pods {
-		f.evictedBy[p] = f.sites.byName[p.NodeName].plan
+		f.evictedBy[p] = f.nodes.byName[p.NodeName].plan
 	}
 	return f
 }
@@ -104,9 +104,9 @@ func TestShortcutHidesNoStall(t *testing.T) {
 	taken := 0
 	for seed := range 1500 {
 		f := randomChange(seed)
-		if b := f.cluster.Budgets[0]; f.newWorkset(b).cannotStall() {
+		if b := f.cluster.Budgets[0]; f.newWorkingSet(b).cannotStall() {
 			taken++
-			shortcut.Without(func() { require.Empty(t, f.place(b).stalls, "seed %d", seed) })
+			shortcut.Without(func() { require.Empty(t, f.simulatePlacement(b).stalls, "seed %d", seed) })
 		}
 	}
 	assert.Greater(t, taken, 100)
@@ -116,14 +116,14 @@ func TestNoOrderFinishesAfterAnError(t *testing.T) {
 	proven := 0
 	for seed := range 1500 {
 		f := randomChange(seed)
-		w := f.newWorkset(f.cluster.Budgets[0])
-		if max(w.lostWith(&f.Plans[0]), w.lostWith(&f.Plans[1])) <= spare(w.budget) {
+		w := f.newWorkingSet(f.cluster.Budgets[0])
+		if max(w.podsLostWith(&f.Plans[0]), w.podsLostWith(&f.Plans[1])) <= maxDisruptions(w.budget) {
 			continue
 		}
 
 		proven++
 		for order := range 50 {
-			require.NotEmpty(t, w.simulate(order).run(), "seed %d, order %d", seed, order)
+			require.NotEmpty(t, w.newSimulation(order).runUntilStalled(), "seed %d, order %d", seed, order)
 		}
 	}
 	assert.Greater(t, proven, 100)

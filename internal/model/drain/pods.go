@@ -12,19 +12,20 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// podObstacles finds what keeps pods on their Nodes, whatever the numbers of a budget say.
+// podObstacles returns what keeps pods on their Nodes, regardless of the counts in their
+// PodDisruptionBudgets.
 func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 	var obstacles []Obstacle
 	for _, p := range selected.awaited {
-		obstacles = append(obstacles, awaited(p))
+		obstacles = append(obstacles, awaitedPodObstacle(p))
 	}
 
 	for _, p := range selected.evicted {
 		if !ignoresBudgets(p) && len(p.Budgets) > 1 {
-			obstacles = append(obstacles, f.overlap(p))
+			obstacles = append(obstacles, f.overlapObstacle(p))
 		}
 		if op := operatorOfPod(p); op != nil {
-			obstacles = append(obstacles, op.holdsPod(p))
+			obstacles = append(obstacles, op.webhookObstacle(p))
 		}
 	}
 
@@ -35,30 +36,30 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 			continue // Cluster API does not wait for deletions on an unreachable Node
 		}
 
-		held := finalizers(p)
-		obstacles = append(obstacles, held...)
-		obstacles = append(obstacles, f.returns(plan, p)...)
+		byFinalizers := finalizerObstacles(p)
+		obstacles = append(obstacles, byFinalizers...)
+		obstacles = append(obstacles, f.returningPodObstacles(plan, p)...)
 
 		down := ready == corev1.ConditionFalse || ready == corev1.ConditionUnknown
 		switch {
 		case down && !p.Finished():
 			undeletable = append(undeletable, p)
-		case len(held) == 0 && f.isOverdue(p):
-			obstacles = append(obstacles, overdue(p))
+		case len(byFinalizers) == 0 && f.isOverdue(p):
+			obstacles = append(obstacles, overdueTerminationObstacle(p))
 		}
 	}
 
 	if len(undeletable) > 0 {
-		obstacles = append(obstacles, nodesNotReady(undeletable))
+		obstacles = append(obstacles, notReadyNodesObstacle(undeletable))
 	}
 	return obstacles
 }
 
-func awaited(p *pod) Obstacle {
-	by := "a MachineDrainRule with WaitCompleted"
+func awaitedPodObstacle(p *pod) Obstacle {
+	source := "a MachineDrainRule with WaitCompleted"
 	fix := "change the rule's behavior to Drain or Skip"
 	if value, found := p.Labels[clusterv1.PodDrainLabel]; found {
-		by = "the label " + clusterv1.PodDrainLabel + "=" + value
+		source = "the label " + clusterv1.PodDrainLabel + "=" + value
 		fix = "remove the label"
 	}
 
@@ -66,20 +67,20 @@ func awaited(p *pod) Obstacle {
 	switch {
 	case p.Finished():
 		// Cluster API waits until the pod is gone, and does not look at its phase.
-		o.Reason = fmt.Sprintf("%s makes the drain wait until the finished pod %s is deleted", by, p)
+		o.Reason = fmt.Sprintf("%s makes the drain wait until the finished pod %s is deleted", source, p)
 		o.Fix = "delete the pod, or set ttlSecondsAfterFinished on its Job"
-	case p.Completes:
-		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which has not completed", by, workloadName(p))
+	case p.RunsToCompletion:
+		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which has not completed", source, workloadName(p))
 		o.Fix = "let it complete first, or " + fix
 	default:
 		o.Outlook = Blocked
-		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which never completes", by, workloadName(p))
+		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which never completes", source, workloadName(p))
 		o.Fix = fix
 	}
 	return o
 }
 
-func (f *forecast) overlap(p *pod) Obstacle {
+func (f *forecast) overlapObstacle(p *pod) Obstacle {
 	pods := []*pod{p}
 	outlook := blockedUnlessCompleting(pods)
 
@@ -88,7 +89,7 @@ func (f *forecast) overlap(p *pod) Obstacle {
 		names = append(names, b.String())
 
 		// An operator that deletes its budget or moves the pod itself also ends the overlap.
-		if held := f.heldByOperator(guardedPods{budget: b, pods: pods}); held != nil && held.Outlook == AtRisk {
+		if byOperator := f.operatorObstacle(budgetPods{budget: b, pods: pods}); byOperator != nil && byOperator.Outlook == AtRisk {
 			outlook = AtRisk
 		}
 	}
@@ -104,7 +105,7 @@ func (f *forecast) overlap(p *pod) Obstacle {
 	}
 }
 
-// blockedUnlessCompleting is the outlook for pods that can never be evicted.
+// blockedUnlessCompleting returns the outlook for pods that can never be evicted: batch pods still end by themselves.
 func blockedUnlessCompleting(pods []*pod) Outlook {
 	for _, p := range pods {
 		if !isBatch(p) {
@@ -120,10 +121,10 @@ func isBatch(p *pod) bool {
 	if p.Controller.Kind == "Job" {
 		return true
 	}
-	return p.Completes && p.Controller.Kind != ""
+	return p.RunsToCompletion && p.Controller.Kind != ""
 }
 
-func finalizers(p *pod) []Obstacle {
+func finalizerObstacles(p *pod) []Obstacle {
 	if !p.Terminating() {
 		return nil
 	}
@@ -159,51 +160,55 @@ func lastHeartbeat(nodes []*node) time.Time {
 }
 
 func (f *forecast) isOverdue(p *pod) bool {
-	return p.Terminating() && f.Now.Sub(p.Deletion) > overdueAfter
+	return p.Terminating() && f.Now.Sub(p.GracePeriodEnd) > overdueAfter
 }
 
-func overdue(p *pod) Obstacle {
+func overdueTerminationObstacle(p *pod) Obstacle {
 	return Obstacle{
 		Cause:   PodOverdue,
 		Outlook: AtRisk,
 		Subject: workloadSubject(p),
-		Reason:  fmt.Sprintf("pod %s is still terminating, although its grace period ended at %s", p, p.Deletion.UTC().Format(time.RFC3339)),
+		Reason:  fmt.Sprintf("pod %s is still terminating, although its grace period ended at %s", p, p.GracePeriodEnd.UTC().Format(time.RFC3339)),
 		Fix:     "find out why the kubelet of Node " + p.NodeName + " cannot stop it or unmount its volumes, or force its deletion",
 		Pods:    []*pod{p},
 	}
 }
 
-// returns finds a pod whose replacement can land on the cordoned Node. The scheduler likes that Node, as it is the emptiest.
-func (f *forecast) returns(plan *Plan, p *pod) []Obstacle {
+// returningPodObstacles reports a pod whose replacement can land on the cordoned Node, which the
+// scheduler prefers as the emptiest.
+func (f *forecast) returningPodObstacles(plan *Plan, p *pod) []Obstacle {
 	switch {
 	case plan.Kubectl && !plan.AwaitsEmptyNode:
 		return nil // it waits only for the pods that it found at first
-	case p.Finished(), !isReplaced(p), !toleratesCordon(p):
+	case p.Finished(), !isRecreated(p), !toleratesCordon(p):
 		return nil
 	}
 
-	own := f.sites.byName[p.NodeName]
+	currentNode := f.nodes.byName[p.NodeName]
 	switch {
-	case !f.fitOf(p).admits(own):
+	case !f.fitOf(p).canEverRunOn(currentNode):
 		return nil
-	case !f.fitsElsewhere(p, own):
-		return []Obstacle{returning(plan, p, " and fits only Node "+p.NodeName+", so its pod returns")}
+	case !f.fitsElsewhere(p, currentNode):
+		return []Obstacle{newReturningObstacle(plan, p, " and fits only Node "+p.NodeName+", so its pod returns")}
 	case len(f.Plans) == 0:
-		return nil // a mere chance does not explain a drain that hangs now
-	case p.Controller.Kind == "ReplicaSet" && len(f.terms().mutualRivals(p)) > 0:
+		return nil // CurrentObstacles has no plans, and a mere chance does not explain its drain
+	case p.Controller.Kind == "ReplicaSet" && len(f.resolver().selfAntiAffinityGroups(p)) > 0:
 		return nil // the terminating pod repels its replacement
 	}
-	return []Obstacle{returning(plan, p, ", so its pod can return to the emptied Node")}
+	return []Obstacle{newReturningObstacle(plan, p, ", so its pod can return to the emptied Node")}
 }
 
 // fitsElsewhere reports whether another Node can take the pod when the first drain begins.
-func (f *forecast) fitsElsewhere(p *pod, own *site) bool {
-	taken := f.domainsOfRivals(p)
-	for _, s := range f.fitOf(p).usable {
+func (f *forecast) fitsElsewhere(p *pod, currentNode *simNode) bool {
+	taken := f.domainsExcludedByAntiAffinity(p)
+	for _, s := range f.fitOf(p).fittingNodes {
 		switch {
-		case s == own, s.origin == onDemand:
+		case s == currentNode, s.origin == onDemand:
+			// Not another Node that is sure to exist.
 		case s.origin == replacement && s.plan.Surge == 0:
-		case s.plan != nil && f.sites.finalSize(s.plan) == 0:
+			// It joins only after the drain.
+		case s.plan != nil && f.nodes.finalSize(s.plan) == 0:
+			// Its pool is removed.
 		case !taken.include(s):
 			return true
 		}
@@ -211,10 +216,10 @@ func (f *forecast) fitsElsewhere(p *pod, own *site) bool {
 	return false
 }
 
-// domains has some values of each topology key.
+// domains is a set of topology domains: label values by topology key.
 type domains map[string]sets.Set[string]
 
-func (d domains) include(s *site) bool {
+func (d domains) include(s *simNode) bool {
 	for key, values := range d {
 		if value, found := s.object.Labels[key]; found && values.Has(value) {
 			return true
@@ -223,9 +228,9 @@ func (d domains) include(s *site) bool {
 	return false
 }
 
-func (f *forecast) domainsOfRivals(p *pod) domains {
+func (f *forecast) domainsExcludedByAntiAffinity(p *pod) domains {
 	taken := domains{}
-	for _, group := range f.terms().rivals[p] {
+	for _, group := range f.resolver().antiAffinity[p] {
 		key := group.topologyKey
 		if taken[key] == nil {
 			taken[key] = sets.New[string]()
@@ -239,11 +244,11 @@ func (f *forecast) domainsOfRivals(p *pod) domains {
 	return taken
 }
 
-// isReplaced reports whether a controller replaces an evicted pod. A DaemonSet's pod is only
+// isRecreated reports whether a controller replaces an evicted pod. A DaemonSet's pod is only
 // evicted once the DaemonSet is gone.
-func isReplaced(p *pod) bool { return p.Controller.Kind != "" && !isPerNode(p) }
+func isRecreated(p *pod) bool { return p.Controller.Kind != "" && !isDaemonOrStatic(p) }
 
-func returning(plan *Plan, p *pod, consequence string) Obstacle {
+func newReturningObstacle(plan *Plan, p *pod, consequence string) Obstacle {
 	fix := "stop tolerating " + corev1.TaintNodeUnschedulable
 	if !plan.Kubectl {
 		fix += ", or label its pods " + clusterv1.PodDrainLabel + "=skip"
@@ -259,7 +264,7 @@ func returning(plan *Plan, p *pod, consequence string) Obstacle {
 	}
 }
 
-func nodesNotReady(pods []*pod) Obstacle {
+func notReadyNodesObstacle(pods []*pod) Obstacle {
 	o := Obstacle{
 		Cause:   NodeNotReady,
 		Outlook: AtRisk,

@@ -8,72 +8,72 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// replica is a pod, and the pods that replace it.
+// replica is a pod in the drain simulation. It keeps its identity when the pod is evicted and recreated.
 type replica struct {
 	pod *pod
-	fit *fit
-	// guarded is true if its eviction takes one from the budget, and its start gives one back.
-	guarded bool
-	// evicted is false if a drain leaves it on its Node.
-	evicted bool
+	fit *nodeFit
+	// countsInBudget is true if its eviction uses up an allowed disruption, and its start returns one.
+	countsInBudget bool
+	// isEvictable is false if a drain leaves it on its Node.
+	isEvictable bool
 
-	rivals   []*tally
-	partners []*tally
-	spreads  []spread
-	// countedBy are the tallies of the groups that it belongs to.
-	countedBy []*tally
+	antiAffinity []*domainCounter
+	affinity     []*domainCounter
+	spreads      []spread
+	// countedBy are the counters of the pod groups that it belongs to.
+	countedBy []*domainCounter
 
-	// at is nil while it has no Node.
-	at *site
+	// node is nil while the replica is pending.
+	node *simNode
 }
 
 // spread is a topology spread constraint with DoNotSchedule.
 type spread struct {
-	*tally
+	*domainCounter
 	maxSkew    int
 	minDomains int
 }
 
-// tallyKey says what a tally counts. All but the group is only for a spread.
-type tallyKey struct {
+// counterKey says what a domainCounter counts. layout and honorsTaints are only set for a spread.
+type counterKey struct {
 	group        *podGroup
-	layout       *layout
+	layout       *spreadLayout
 	honorsTaints bool
 }
 
-// relatedPods bounds how many pods of other workloads are placed with those of a budget.
+// maxRelatedPods bounds how many pods of other workloads are placed with those of a budget.
 // A constraint that would bring in more is left out.
-const relatedPods = 500
+const maxRelatedPods = 500
 
-// workset is the pods of a budget, and those on which their placement depends.
-type workset struct {
-	forecast *forecast
-	budget   *budget
-	replicas []*replica
-	byPod    map[*pod]*replica
-	tallies  map[tallyKey]*tally
-	// spreads are the tallies that count Nodes too.
-	spreads []*tally
+// workingSet is the pods of one PodDisruptionBudget, and the pods on which their placement depends.
+type workingSet struct {
+	forecast       *forecast
+	budget         *budget
+	replicas       []*replica
+	byPod          map[*pod]*replica
+	counters       map[counterKey]*domainCounter
+	spreadCounters []*domainCounter
 }
 
-func (f *forecast) newWorkset(b *budget) *workset {
-	w := &workset{forecast: f, budget: b, byPod: map[*pod]*replica{}, tallies: map[tallyKey]*tally{}}
+func (f *forecast) newWorkingSet(b *budget) *workingSet {
+	w := &workingSet{forecast: f, budget: b, byPod: map[*pod]*replica{}, counters: map[counterKey]*domainCounter{}}
 	for _, p := range b.Pods {
 		if isLive(p) {
-			w.replicaOf(p).guarded = f.isGuarded(p)
+			w.replicaOf(p).countsInBudget = f.countsInBudget(p)
 		}
 	}
 
 	// Constraints bring in further replicas, which have constraints of their own.
 	for next := 0; next < len(w.replicas); next++ {
-		w.constrain(w.replicas[next])
+		w.addConstraints(w.replicas[next])
 	}
 	return w
 }
 
-func (f *forecast) isGuarded(p *pod) bool {
+// countsInBudget reports whether evicting or starting the pod changes the budget's allowed disruptions.
+func (f *forecast) countsInBudget(p *pod) bool {
 	if p.NodeName == "" {
-		return !isPerNode(p)
+		return !isDaemonOrStatic(p)
 	}
 
 	plan := f.evictedBy[p]
@@ -86,15 +86,15 @@ func (f *forecast) isGuarded(p *pod) bool {
 	return p.Healthy()
 }
 
-func isPerNode(p *pod) bool { return p.Mirror || p.Controller.Kind == "DaemonSet" }
+func isDaemonOrStatic(p *pod) bool { return p.Mirror || p.Controller.Kind == "DaemonSet" }
 
-func (w *workset) replicaOf(p *pod) *replica {
+func (w *workingSet) replicaOf(p *pod) *replica {
 	if r, found := w.byPod[p]; found {
 		return r
 	}
 
-	r := &replica{pod: p, fit: &fit{}, evicted: p.NodeName == "" || w.forecast.evictedBy[p] != nil}
-	if !isPerNode(p) {
+	r := &replica{pod: p, fit: &nodeFit{}, isEvictable: p.NodeName == "" || w.forecast.evictedBy[p] != nil}
+	if !isDaemonOrStatic(p) {
 		r.fit = w.forecast.fitOf(p)
 	}
 	w.byPod[p] = r
@@ -102,30 +102,30 @@ func (w *workset) replicaOf(p *pod) *replica {
 	return r
 }
 
-func (w *workset) constrain(r *replica) {
-	resolver := w.forecast.terms()
-	for _, group := range resolver.rivals[r.pod] {
-		if t := w.tallyOf(tallyKey{group: group}); t != nil {
-			r.rivals = append(r.rivals, t)
+func (w *workingSet) addConstraints(r *replica) {
+	resolver := w.forecast.resolver()
+	for _, group := range resolver.antiAffinity[r.pod] {
+		if counter := w.counterFor(counterKey{group: group}); counter != nil {
+			r.antiAffinity = append(r.antiAffinity, counter)
 		}
 	}
 
 	for _, term := range r.pod.Affinity {
 		group := resolver.selectedBy(r.pod, term)
-		if slices.ContainsFunc(group.pods, isPerNode) {
+		if slices.ContainsFunc(group.pods, isDaemonOrStatic) {
 			continue // new Nodes get such pods too
 		}
-		if t := w.tallyOf(tallyKey{group: group}); t != nil {
-			r.partners = append(r.partners, t)
+		if counter := w.counterFor(counterKey{group: group}); counter != nil {
+			r.affinity = append(r.affinity, counter)
 		}
 	}
 
-	if !isPerNode(r.pod) {
-		w.constrainSpread(r)
+	if !isDaemonOrStatic(r.pod) {
+		w.addSpreadConstraints(r)
 	}
 }
 
-func (w *workset) constrainSpread(r *replica) {
+func (w *workingSet) addSpreadConstraints(r *replica) {
 	var keys []string
 	for i := range r.pod.Spread {
 		keys = append(keys, r.pod.Spread[i].TopologyKey)
@@ -140,35 +140,35 @@ func (w *workset) constrainSpread(r *replica) {
 			topologyKey:    constraint.TopologyKey,
 			topologyKeys:   strings.Join(keys, " "),
 		}
-		t := w.tallyOf(tallyKey{
-			group:        w.forecast.terms().spreadOver(r.pod, constraint),
+		counter := w.counterFor(counterKey{
+			group:        w.forecast.resolver().countedBySpread(r.pod, constraint),
 			layout:       w.forecast.layoutOf(key, r.pod),
 			honorsTaints: key.honorsTaints,
 		})
-		if t == nil {
+		if counter == nil {
 			continue
 		}
-		r.spreads = append(r.spreads, spread{t, int(constraint.MaxSkew), int(ptr.Deref(constraint.MinDomains, 1))})
+		r.spreads = append(r.spreads, spread{counter, int(constraint.MaxSkew), int(ptr.Deref(constraint.MinDomains, 1))})
 	}
 }
 
-// tallyOf is nil if the group brings in too many pods.
-func (w *workset) tallyOf(key tallyKey) *tally {
-	if t, found := w.tallies[key]; found {
-		return t
+// counterFor returns the counter for a key, and adds its pods to the set. It is nil if they are too many.
+func (w *workingSet) counterFor(key counterKey) *domainCounter {
+	if counter, found := w.counters[key]; found {
+		return counter
 	}
-	if max(len(key.group.pods), len(w.replicas)) > len(w.budget.Pods)+relatedPods {
+	if max(len(key.group.pods), len(w.replicas)) > len(w.budget.Pods)+maxRelatedPods {
 		return nil
 	}
 
-	t := &tally{tallyKey: key}
+	counter := &domainCounter{counterKey: key}
 	for _, p := range key.group.pods {
 		member := w.replicaOf(p)
-		member.countedBy = append(member.countedBy, t)
+		member.countedBy = append(member.countedBy, counter)
 	}
-	w.tallies[key] = t
+	w.counters[key] = counter
 	if key.layout != nil {
-		w.spreads = append(w.spreads, t)
+		w.spreadCounters = append(w.spreadCounters, counter)
 	}
-	return t
+	return counter
 }

@@ -5,124 +5,125 @@ import (
 	"slices"
 )
 
-// tally counts the pods of a group in each topology domain, as kube-scheduler's InterPodAffinity
-// and PodTopologySpread filters do. Those are in k8s.io/kubernetes, which is no library.
-type tally struct {
-	tallyKey
+// domainCounter counts the pods of a group in each topology domain, as kube-scheduler's
+// InterPodAffinity and PodTopologySpread filters do. Those are in k8s.io/kubernetes, which cannot be imported.
+type domainCounter struct {
+	counterKey
 	pods map[string]int
-	// total is the sum of pods. Others are unlocated: their domain is unknown.
+	// total is the sum of pods. unlocated counts the further pods whose domain is unknown.
 	total     int
 	unlocated int
 
-	// nodes counts the sites that a spread looks at in each domain.
+	// nodes counts the eligible Nodes in each domain, for a spread constraint.
 	nodes map[string]int
 }
 
-func (t *tally) domain(s *site) (name string, found bool) {
-	name, found = s.object.Labels[t.group.topologyKey]
+func (dc *domainCounter) domain(s *simNode) (name string, found bool) {
+	name, found = s.object.Labels[dc.group.topologyKey]
 	return name, found
 }
 
-func (t *tally) looksAt(s *site, state siteState) bool {
+func (dc *domainCounter) isEligible(s *simNode, state nodeState) bool {
 	switch {
-	case state == absent:
+	case state == nodeAbsent:
 		return false
-	case state == cordoned && t.honorsTaints:
+	case state == nodeCordoned && dc.honorsTaints:
 		return false
 	}
-	return t.layout == nil || t.layout.eligible[s.index]
+	return dc.layout == nil || dc.layout.eligible[s.index]
 }
 
-func (t *tally) countPod(s *site, state siteState, delta int) {
-	if !t.looksAt(s, state) {
+func (dc *domainCounter) countPod(s *simNode, state nodeState, delta int) {
+	if !dc.isEligible(s, state) {
 		return
 	}
-	if domain, found := t.domain(s); found {
-		t.pods[domain] += delta
-		t.total += delta
-	} else if s.isUnknown(t.group.topologyKey) {
-		t.unlocated += delta
+	if domain, found := dc.domain(s); found {
+		dc.pods[domain] += delta
+		dc.total += delta
+	} else if s.isLabelUnknown(dc.group.topologyKey) {
+		dc.unlocated += delta
 	}
 }
 
-func (t *tally) countNode(s *site, state siteState, delta int) {
-	if !t.looksAt(s, state) {
+func (dc *domainCounter) countNode(s *simNode, state nodeState, delta int) {
+	if !dc.isEligible(s, state) {
 		return
 	}
-	if domain, found := t.domain(s); found {
-		t.nodes[domain] += delta
-		if t.nodes[domain] == 0 {
-			delete(t.nodes, domain)
+	if domain, found := dc.domain(s); found {
+		dc.nodes[domain] += delta
+		if dc.nodes[domain] == 0 {
+			delete(dc.nodes, domain)
 		}
 	}
 }
 
-func (t *tally) occupies(s *site) bool {
-	domain, found := t.domain(s)
-	return found && t.pods[domain] > 0
+func (dc *domainCounter) hasPodInDomainOf(s *simNode) bool {
+	domain, found := dc.domain(s)
+	return found && dc.pods[domain] > 0
 }
 
-func (t *tally) attracts(p *pod, s *site) bool {
-	if _, found := t.domain(s); !found {
-		return s.isUnknown(t.group.topologyKey)
+func (dc *domainCounter) satisfiesAffinity(p *pod, s *simNode) bool {
+	if _, found := dc.domain(s); !found {
+		return s.isLabelUnknown(dc.group.topologyKey)
 	}
-	if t.total == 0 && t.group.has[p] {
-		return true // the first of some pods that want each other
+	if dc.total == 0 && dc.group.has[p] {
+		return true // the first pod of a group with affinity to itself may run anywhere
 	}
-	return t.unlocated > 0 || t.occupies(s)
+	return dc.unlocated > 0 || dc.hasPodInDomainOf(s)
 }
 
-// ceiling is the most pods that a domain may have, and still take this one.
-func (c spread) ceiling(p *pod) int {
-	ceiling := c.maxSkew
+// maxPodsInDomain returns how many pods a domain may already have and still take p.
+func (c spread) maxPodsInDomain(p *pod) int {
+	limit := c.maxSkew
 	if c.group.has[p] {
-		ceiling--
+		limit--
 	}
 	if len(c.nodes) < c.minDomains || len(c.nodes) > c.total {
-		return ceiling
+		return limit // the global minimum is zero
 	}
 
 	fewest := math.MaxInt32
 	for domain := range c.nodes {
 		fewest = min(fewest, c.pods[domain])
 	}
-	return ceiling + fewest
+	return limit + fewest
 }
 
-// filter grades sites for a replica without a Node, until another one moves.
+// filter checks Nodes for a pending replica. It is valid until another replica moves.
 type filter struct {
 	*replica
-	ceilings []int
+	maxPodsBySpread []int
 }
 
-func (r *replica) filter() filter {
+func (r *replica) newFilter() filter {
 	f := filter{replica: r}
 	for _, c := range r.spreads {
-		f.ceilings = append(f.ceilings, c.ceiling(r.pod))
+		f.maxPodsBySpread = append(f.maxPodsBySpread, c.maxPodsInDomain(r.pod))
 	}
 	return f
 }
 
-// grade also returns the tally that excludes the site, if one does.
-func (f filter) grade(s *site) (grade, *tally) {
-	if alone := f.fit.grades[s.index]; alone != fits {
-		return alone, nil
+// check returns the first scheduling filter that the Node fails, and the counter responsible, if any.
+func (f filter) check(s *simNode) (fitResult, *domainCounter) {
+	if nodeResult := f.fit.results[s.index]; nodeResult != fits {
+		return nodeResult, nil
 	}
-	for _, t := range f.rivals {
-		if t.occupies(s) {
-			return repelled, t
+	for _, counter := range f.antiAffinity {
+		if counter.hasPodInDomainOf(s) {
+			return violatesAntiAffinity, counter
 		}
 	}
-	for _, t := range f.partners {
-		if !t.attracts(f.pod, s) {
-			return lacksPartner, t
+	for _, counter := range f.affinity {
+		if !counter.satisfiesAffinity(f.pod, s) {
+			return violatesAffinity, counter
 		}
 	}
 
 	for i, c := range f.spreads {
 		domain, found := c.domain(s)
-		if within := found && c.pods[domain] <= f.ceilings[i]; !within && !s.isUnknown(c.group.topologyKey) {
-			return skewed, c.tally
+		withinSkew := found && c.pods[domain] <= f.maxPodsBySpread[i]
+		if !withinSkew && !s.isLabelUnknown(c.group.topologyKey) {
+			return violatesSpread, c.domainCounter
 		}
 	}
 	return fits, nil
@@ -133,6 +134,6 @@ func (r *replica) schedulesLike(other *replica) bool {
 	if r.fit != other.fit || !slices.Equal(r.countedBy, other.countedBy) {
 		return false
 	}
-	sameAffinity := slices.Equal(r.rivals, other.rivals) && slices.Equal(r.partners, other.partners)
+	sameAffinity := slices.Equal(r.antiAffinity, other.antiAffinity) && slices.Equal(r.affinity, other.affinity)
 	return sameAffinity && slices.Equal(r.spreads, other.spreads)
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// Drainer says which pods a drain takes. The zero value is Cluster API without drain rules.
+// Drainer describes which pods a drain evicts. The zero value is Cluster API without drain rules.
 type Drainer struct {
 	// Kubectl is true for a drain like kubectl's, as in an in-place update or by a cloud. It
 	// knows neither drain rules nor the drain label.
@@ -33,12 +33,12 @@ type selection struct {
 	evicted     []*pod
 	awaited     []*pod
 	terminating []*pod
-	// guarded are the evicted pods for which exactly one budget decides.
-	guarded []guardedPods
+	// byBudget groups the evicted pods that exactly one budget selects.
+	byBudget []budgetPods
 }
 
-// guardedPods are the pods that a plan evicts under one budget.
-type guardedPods struct {
+// budgetPods are the pods of one PodDisruptionBudget that a plan evicts.
+type budgetPods struct {
 	budget *budget
 	pods   []*pod
 }
@@ -57,11 +57,11 @@ func selectPods(c *workloadcluster.Cluster, plan *Plan) (selection, *workloadclu
 			}
 		}
 	}
-	selected.guarded = groupByBudget(selected.evicted)
+	selected.byBudget = groupByBudget(selected.evicted)
 	return selected, nil
 }
 
-// Incomplete says what a drain of the Nodes depends on and was not read. It is nil if nothing is missing.
+// MissingInput returns what a drain of the Nodes depends on and was not read, or nil.
 func Incomplete(c *workloadcluster.Cluster, nodes []*workloadcluster.Node) *workloadcluster.UnavailableError {
 	const how = "dump the workload cluster with `" + workloadcluster.DumpCommand + "`"
 
@@ -94,7 +94,7 @@ func lacksVolume(c *workloadcluster.Cluster, p *pod) bool {
 	return len(c.Volumes(p)) < len(p.Claims)
 }
 
-// add lets Cluster API's own code sort the pods of a Node.
+// add classifies the pods of a Node with Cluster API's own drain code.
 func (s *selection) add(c *workloadcluster.Cluster, n *node, drainer Drainer) error {
 	ctx := logr.NewContext(context.Background(), logr.Discard())
 	memory := &memoryClient{cluster: c, node: n, drainer: drainer}
@@ -138,20 +138,20 @@ func nameSet(pods []*corev1.Pod) map[types.NamespacedName]bool {
 // ignoresBudgets reports whether the eviction API deletes the pod without looking at budgets.
 func ignoresBudgets(p *pod) bool { return p.Finished() || p.Phase == corev1.PodPending }
 
-func groupByBudget(evicted []*pod) []guardedPods {
-	var groups []guardedPods
-	places := map[*budget]int{}
+func groupByBudget(evicted []*pod) []budgetPods {
+	var groups []budgetPods
+	indexByBudget := map[*budget]int{}
 	for _, p := range evicted {
 		if ignoresBudgets(p) || len(p.Budgets) != 1 {
 			continue
 		}
 
 		b := p.Budgets[0]
-		if _, seen := places[b]; !seen {
-			places[b] = len(groups)
-			groups = append(groups, guardedPods{budget: b})
+		if _, seen := indexByBudget[b]; !seen {
+			indexByBudget[b] = len(groups)
+			groups = append(groups, budgetPods{budget: b})
 		}
-		group := &groups[places[b]]
+		group := &groups[indexByBudget[b]]
 		group.pods = append(group.pods, p)
 	}
 	return groups

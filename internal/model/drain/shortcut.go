@@ -6,65 +6,70 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// alwaysFindsNode is a shortcut, for a pod with a controller and these constraints on other pods:
+// alwaysFindsNode reports whether an evicted replica provably finds a schedulable Node, so that it
+// needs no simulation. The proof covers a pod with a controller and only these constraints:
 //
-//   - anti-affinity and spread by host. Each of the other pods excludes at most one of the open Nodes,
-//     since no spread refuses a domain without pods.
+//   - anti-affinity and spread by host. Each of the other pods excludes at most one Node, since no
+//     spread refuses a domain without pods.
 //   - one spread by any other key. It never refuses the domain with the fewest pods, so it is enough
 //     that every domain keeps a Node.
 func (r *replica) alwaysFindsNode() bool {
-	if !isReplaced(r.pod) || len(r.partners) > 0 {
+	if !isRecreated(r.pod) || len(r.affinity) > 0 {
 		return false
 	}
 
-	excluded := 0
-	for _, t := range r.rivals {
-		if t.group.topologyKey != corev1.LabelHostname {
+	excludedNodes := 0
+	for _, counter := range r.antiAffinity {
+		if counter.group.topologyKey != corev1.LabelHostname {
 			return false
 		}
-		excluded += len(t.group.pods)
+		excludedNodes += len(counter.group.pods)
 	}
 
-	open := r.fit.floor
-	wider := 0
+	schedulableNodes := r.fit.minSchedulable
+	nonHostSpreads := 0
 	for _, c := range r.spreads {
 		switch {
 		case c.maxSkew < 1:
 			return false
 		case c.group.topologyKey == corev1.LabelHostname:
-			excluded += len(c.group.pods)
-			open = min(open, c.layout.floor)
+			excludedNodes += len(c.group.pods)
+			schedulableNodes = min(schedulableNodes, c.layout.minSchedulable)
 		case c.layout.domains < max(1, c.minDomains):
 			return false
 		default:
-			wider++
-			open = min(open, c.layout.domainFloor)
+			nonHostSpreads++
+			schedulableNodes = min(schedulableNodes, c.layout.minSchedulablePerDomain)
 		}
 	}
-	return wider <= 1 && open > excluded
+	return nonHostSpreads <= 1 && schedulableNodes > excludedNodes
 }
 
-// alwaysOpen is how many of some sites, in the order of their indexes, are open at every moment of the change.
-func alwaysOpen(sites []*site) int {
+// countAlwaysSchedulable returns how many of the nodes, sorted by index, are schedulable at every
+// moment of the change. A Node that is replaced within the list counts too, less those that its pool
+// takes down at once.
+func countAlwaysSchedulable(nodes []*simNode) int {
 	count := 0
-	renewed := map[*Plan]int{}
-	for _, s := range sites {
+	renewedByPlan := map[*Plan]int{}
+	for _, s := range nodes {
 		switch {
 		case s.origin == onDemand:
+			// It may never exist.
 		case s.plan == nil:
 			count++
-		case s.plan.Fate == Updated, s.successor != nil && contains(sites, s.successor):
-			renewed[s.plan]++
+		case s.plan.Fate == Updated, s.successor != nil && containsNode(nodes, s.successor):
+			renewedByPlan[s.plan]++
 		}
 	}
 
-	for plan, nodes := range renewed {
-		count += max(0, nodes-plan.Surge-plan.unavailable()-max(0, -plan.Growth))
+	// Subtract the Nodes that a pool drains at once, and those by which it shrinks.
+	for plan, renewedCount := range renewedByPlan {
+		count += max(0, renewedCount-plan.Surge-plan.effectiveUnavailable()-max(0, -plan.Growth))
 	}
 	return count
 }
 
-func contains(sites []*site, wanted *site) bool {
-	_, found := slices.BinarySearchFunc(sites, wanted, func(a, b *site) int { return a.index - b.index })
+func containsNode(sorted []*simNode, wanted *simNode) bool {
+	_, found := slices.BinarySearchFunc(sorted, wanted, func(a, b *simNode) int { return a.index - b.index })
 	return found
 }

@@ -75,7 +75,7 @@ func randomSpreadChange(seed int) *forecast {
 
 	f := newForecast(c, change)
 	for _, p := range c.Pods {
-		f.evictedBy[p] = f.sites.byName[p.NodeName].plan
+		f.evictedBy[p] = f.nodes.byName[p.NodeName].plan
 	}
 	return f
 }
@@ -86,12 +86,12 @@ func TestShortcutHidesNoStallOfASpread(t *testing.T) {
 		f := randomSpreadChange(seed)
 		b := f.cluster.Budgets[0]
 		var slow placement
-		shortcut.Without(func() { slow = f.place(b) })
+		shortcut.Without(func() { slow = f.simulatePlacement(b) })
 		stalled += min(1, len(slow.stalls))
 
-		if f.newWorkset(b).cannotStall() {
+		if f.newWorkingSet(b).cannotStall() {
 			taken++
-			require.Equal(t, slow, f.place(b), "seed %d", seed)
+			require.Equal(t, slow, f.simulatePlacement(b), "seed %d", seed)
 		}
 	}
 	assert.Greater(t, taken, 200)

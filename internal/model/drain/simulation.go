@@ -6,113 +6,116 @@ import (
 	"slices"
 )
 
-type siteState uint8
+type nodeState uint8
 
 const (
-	absent siteState = iota
-	open
-	cordoned
+	nodeAbsent nodeState = iota
+	nodeSchedulable
+	nodeCordoned
 )
 
-// The first orders of Nodes are chosen. All later ones are random, with their number as the seed.
+// The first two simulations drain scarce Nodes (see drainRanks) first and last. All later orders are
+// random, seeded with their number.
 const (
 	scarceFirst = iota
 	scarceLast
 )
 
-// simulation plays a change for one budget, with one order of Nodes. All pools proceed together.
+// simulation plays through the drains of a change for one PodDisruptionBudget, in one order of Nodes.
+// All pools proceed together.
 type simulation struct {
-	*workset
+	*workingSet
 	random *rand.Rand
-	// states and residents are indexed like the sites.
-	states    []siteState
+	// states and residents (the replicas on each Node) are indexed by simNode.index.
+	states    []nodeState
 	residents [][]*replica
 	pools     []*poolRun
 
 	pending []*replica
-	// allowed is the budget's disruptionsAllowed, but negative if it lacks pods.
-	allowed int
+	// disruptionsAllowed is negative while the budget has too few healthy pods.
+	disruptionsAllowed int
 }
 
-// poolRun is the progress of one plan.
+// poolRun is the progress of one pool's drains.
 type poolRun struct {
-	plan *Plan
-	size int
-	// waiting, draining and coming are the old Nodes before and after their cordon, and the new ones before they join.
-	waiting  []*site
-	draining []*site
-	coming   []*site
-	joined   int
+	plan      *Plan
+	finalSize int
+	// notCordoned and draining are old Nodes, and notJoined are new ones.
+	notCordoned []*simNode
+	draining    []*simNode
+	notJoined   []*simNode
+	joined      int
 }
 
-// simulate sets up the moment before the first cordon.
-func (w *workset) simulate(order int) *simulation {
-	all := w.forecast.sites
+// newSimulation sets up the moment before the first cordon.
+func (w *workingSet) newSimulation(order int) *simulation {
+	nodes := w.forecast.nodes
 	status := w.budget.Status
 	sim := &simulation{
-		workset:   w,
-		random:    rand.New(rand.NewPCG(uint64(order), 0)),
-		states:    make([]siteState, len(all.all)),
-		residents: make([][]*replica, len(all.all)),
-		allowed:   int(cmp.Or(status.DisruptionsAllowed, min(0, status.CurrentHealthy-status.DesiredHealthy))),
+		workingSet:         w,
+		random:             rand.New(rand.NewPCG(uint64(order), 0)),
+		states:             make([]nodeState, len(nodes.all)),
+		residents:          make([][]*replica, len(nodes.all)),
+		disruptionsAllowed: int(cmp.Or(status.DisruptionsAllowed, min(0, status.CurrentHealthy-status.DesiredHealthy))),
 	}
-	for _, t := range w.tallies {
-		*t = tally{tallyKey: t.tallyKey, pods: map[string]int{}, nodes: map[string]int{}}
+	for _, counter := range w.counters {
+		*counter = domainCounter{counterKey: counter.counterKey, pods: map[string]int{}, nodes: map[string]int{}}
 	}
 
-	sim.openAll(existing)
+	sim.makeSchedulable(existing)
 	for _, r := range w.replicas {
-		r.at = nil
-		if s, found := all.byName[r.pod.NodeName]; found {
+		r.node = nil
+		if s, found := nodes.byName[r.pod.NodeName]; found {
 			sim.bind(r, s)
 		}
 	}
 	for _, r := range w.replicas {
 		// A Pending pod that seems to fit waits for something unknown, which a new Node may lack too.
-		if r.pod.NodeName == "" && sim.choose(r) == nil {
+		if r.pod.NodeName == "" && sim.chooseNode(r) == nil {
 			sim.pending = append(sim.pending, r)
 		}
 	}
 
-	sim.openAll(added)
+	sim.makeSchedulable(added)
 	sim.startPools(order)
 	sim.schedule()
 	return sim
 }
 
-func (sim *simulation) openAll(from origin) {
-	for _, s := range sim.forecast.sites.all {
+func (sim *simulation) makeSchedulable(from origin) {
+	for _, s := range sim.forecast.nodes.all {
 		if s.origin == from {
-			sim.setState(s, open)
+			sim.setState(s, nodeSchedulable)
 		}
 	}
 }
 
 func (sim *simulation) startPools(order int) {
-	all := sim.forecast.sites
-	rank := sim.rank(order)
+	nodes := sim.forecast.nodes
+	rank := sim.drainRanks(order)
 	for _, i := range sim.random.Perm(len(sim.forecast.Plans)) {
 		plan := &sim.forecast.Plans[i]
-		run := &poolRun{plan: plan, size: all.finalSize(plan)}
+		run := &poolRun{plan: plan, finalSize: nodes.finalSize(plan)}
 		for _, n := range plan.Nodes {
-			run.waiting = append(run.waiting, all.byName[n.Name])
+			run.notCordoned = append(run.notCordoned, nodes.byName[n.Name])
 		}
-		slices.SortStableFunc(run.waiting, func(a, b *site) int { return cmp.Compare(rank[a.index], rank[b.index]) })
+		slices.SortStableFunc(run.notCordoned, func(a, b *simNode) int { return cmp.Compare(rank[a.index], rank[b.index]) })
 
 		if plan.Fate == Replaced {
-			run.coming = slices.Clone(all.extra[plan])
-			for _, s := range run.waiting {
-				run.coming = append(run.coming, s.successor)
+			run.notJoined = slices.Clone(nodes.extra[plan])
+			for _, s := range run.notCordoned {
+				run.notJoined = append(run.notJoined, s.successor)
 			}
-			run.coming = run.coming[:run.size]
+			run.notJoined = run.notJoined[:run.finalSize]
 		}
-		sim.join(run)
+		sim.joinNewNodes(run)
 		sim.pools = append(sim.pools, run)
 	}
 }
 
-// rank gives each site its turn. A site is scarce if pods with little choice run there, or could.
-func (sim *simulation) rank(order int) []float64 {
+// drainRanks returns a rank for each Node; the lowest is drained first. A Node is scarce if pods that
+// fit on few Nodes run there, or could.
+func (sim *simulation) drainRanks(order int) []float64 {
 	rank := make([]float64, len(sim.states))
 	if order > scarceLast {
 		for i := range rank {
@@ -121,20 +124,20 @@ func (sim *simulation) rank(order int) []float64 {
 		return rank
 	}
 
-	seen := map[*fit]bool{}
+	seen := map[*nodeFit]bool{}
 	for _, r := range sim.replicas {
-		if !r.guarded || r.at == nil {
+		if !r.countsInBudget || r.node == nil {
 			continue
 		}
-		weight := 1 / float64(1+len(r.fit.usable))
+		weight := 1 / float64(1+len(r.fit.fittingNodes))
 		if order == scarceFirst {
 			weight = -weight
 		}
 
-		rank[r.at.index] += weight
+		rank[r.node.index] += weight
 		if !seen[r.fit] {
 			seen[r.fit] = true
-			for _, s := range r.fit.usable {
+			for _, s := range r.fit.fittingNodes {
 				rank[s.index] += weight
 			}
 		}
@@ -142,153 +145,154 @@ func (sim *simulation) rank(order int) []float64 {
 	return rank
 }
 
-// run proceeds as far as it can, and returns the pools that wait for the budget.
-func (sim *simulation) run() []*poolRun {
+// runUntilStalled drains as far as possible, and returns the pools that the budget still blocks.
+func (sim *simulation) runUntilStalled() []*poolRun {
 	for moved := true; moved; {
 		moved = false
 		for _, run := range sim.pools {
-			sim.cordon(run)
+			sim.cordonOldNodes(run)
 		}
 		for _, run := range sim.pools {
-			moved = sim.drain(run) || moved
+			moved = sim.evictPods(run) || moved
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(sim.pools), func(run *poolRun) bool { return len(run.draining) == 0 })
 }
 
-// join and cordon keep to maxSurge and maxUnavailable. A Machine counts until it is drained.
-func (sim *simulation) join(run *poolRun) {
-	for len(run.coming) > 0 && len(run.waiting)+len(run.draining)+run.joined < run.size+run.plan.Surge {
-		sim.setState(run.coming[0], open)
-		run.coming = run.coming[1:]
+// joinNewNodes adds as many Nodes as maxSurge allows. An old Machine counts until it is drained.
+func (sim *simulation) joinNewNodes(run *poolRun) {
+	for len(run.notJoined) > 0 && len(run.notCordoned)+len(run.draining)+run.joined < run.finalSize+run.plan.Surge {
+		sim.setState(run.notJoined[0], nodeSchedulable)
+		run.notJoined = run.notJoined[1:]
 		run.joined++
 	}
 }
 
-func (sim *simulation) cordon(run *poolRun) {
-	for len(run.waiting) > 0 && len(run.waiting)+run.joined > run.size-run.plan.unavailable() {
-		sim.setState(run.waiting[0], cordoned)
-		run.draining = append(run.draining, run.waiting[0])
-		run.waiting = run.waiting[1:]
+// cordonOldNodes starts as many drains as maxUnavailable allows.
+func (sim *simulation) cordonOldNodes(run *poolRun) {
+	for len(run.notCordoned) > 0 && len(run.notCordoned)+run.joined > run.finalSize-run.plan.effectiveUnavailable() {
+		sim.setState(run.notCordoned[0], nodeCordoned)
+		run.draining = append(run.draining, run.notCordoned[0])
+		run.notCordoned = run.notCordoned[1:]
 	}
 }
 
-// drain makes one pass over the cordoned Nodes, and reports whether anything happened.
-func (sim *simulation) drain(run *poolRun) (moved bool) {
+// evictPods goes once over the cordoned Nodes, and reports whether anything happened.
+func (sim *simulation) evictPods(run *poolRun) (moved bool) {
 	for _, s := range slices.Clone(run.draining) {
-		held := false
+		blockedByBudget := false
 		for _, r := range slices.Clone(sim.residents[s.index]) {
 			switch {
-			case r.guarded && sim.allowed <= 0:
-				held = true
-			case r.evicted:
-				sim.stop(r)
+			case r.countsInBudget && sim.disruptionsAllowed <= 0:
+				blockedByBudget = true
+			case r.isEvictable:
+				sim.evict(r)
 				moved = true
 			}
 		}
 
-		if !held {
+		if !blockedByBudget {
 			sim.schedule()
-			sim.finish(run, s)
+			sim.finishDrain(run, s)
 			moved = true
 		}
 	}
 	return sim.schedule() || moved
 }
 
-// finish ends the drain of a Node, whatever still runs there.
-func (sim *simulation) finish(run *poolRun, s *site) {
-	run.draining = slices.DeleteFunc(run.draining, func(other *site) bool { return other == s })
+// finishDrain ends the drain of a Node, whatever still runs there.
+func (sim *simulation) finishDrain(run *poolRun, s *simNode) {
+	run.draining = slices.DeleteFunc(run.draining, func(other *simNode) bool { return other == s })
 	if run.plan.Fate == Updated {
-		sim.setState(s, open)
+		sim.setState(s, nodeSchedulable)
 		run.joined++
 		return
 	}
 
 	for _, r := range slices.Clone(sim.residents[s.index]) {
-		sim.stop(r)
+		sim.evict(r)
 	}
-	sim.setState(s, absent)
-	sim.join(run)
+	sim.setState(s, nodeAbsent)
+	sim.joinNewNodes(run)
 }
 
-func (sim *simulation) stop(r *replica) {
-	s := r.at
-	sim.count(r, -1)
+func (sim *simulation) evict(r *replica) {
+	s := r.node
+	sim.countReplica(r, -1)
 	sim.residents[s.index] = slices.DeleteFunc(sim.residents[s.index], func(other *replica) bool { return other == r })
-	r.at = nil
+	r.node = nil
 
 	sim.pending = append(sim.pending, r)
-	if r.guarded {
-		sim.allowed--
+	if r.countsInBudget {
+		sim.disruptionsAllowed--
 	}
 }
 
 // schedule starts the pending replicas that fit, and reports whether any did.
 func (sim *simulation) schedule() (started bool) {
-	var refused *replica
+	var lastUnschedulable *replica
 	for _, r := range sim.pending {
-		if r.isGoneForGood() || (refused != nil && r.schedulesLike(refused)) {
+		if r.isNeverRecreated() || (lastUnschedulable != nil && r.schedulesLike(lastUnschedulable)) {
 			continue
 		}
-		s := sim.choose(r)
+		s := sim.chooseNode(r)
 		if s == nil {
-			refused = r
+			lastUnschedulable = r
 			continue
 		}
 
 		sim.bind(r, s)
 		started = true
-		if r.guarded {
-			sim.allowed++
+		if r.countsInBudget {
+			sim.disruptionsAllowed++
 		}
 	}
-	sim.pending = slices.DeleteFunc(sim.pending, func(r *replica) bool { return r.at != nil })
+	sim.pending = slices.DeleteFunc(sim.pending, func(r *replica) bool { return r.node != nil })
 	return started
 }
 
-func (r *replica) isGoneForGood() bool { return !isReplaced(r.pod) }
+func (r *replica) isNeverRecreated() bool { return !isRecreated(r.pod) }
 
-// choose scores no Nodes, but takes any that fits.
-func (sim *simulation) choose(r *replica) *site {
-	usable := r.fit.usable
-	f := r.filter()
+// chooseNode returns a random schedulable Node that fits, or nil. It does not score Nodes.
+func (sim *simulation) chooseNode(r *replica) *simNode {
+	usable := r.fit.fittingNodes
+	f := r.newFilter()
 	start := sim.random.IntN(max(1, len(usable)))
 	for i := range usable {
 		s := usable[(start+i)%len(usable)]
-		if sim.states[s.index] != open {
+		if sim.states[s.index] != nodeSchedulable {
 			continue
 		}
-		if result, _ := f.grade(s); result == fits {
+		if result, _ := f.check(s); result == fits {
 			return s
 		}
 	}
 	return nil
 }
 
-func (sim *simulation) bind(r *replica, s *site) {
-	r.at = s
+func (sim *simulation) bind(r *replica, s *simNode) {
+	r.node = s
 	sim.residents[s.index] = append(sim.residents[s.index], r)
-	sim.count(r, 1)
+	sim.countReplica(r, 1)
 }
 
-func (sim *simulation) count(r *replica, delta int) {
-	for _, t := range r.countedBy {
-		t.countPod(r.at, sim.states[r.at.index], delta)
+func (sim *simulation) countReplica(r *replica, delta int) {
+	for _, counter := range r.countedBy {
+		counter.countPod(r.node, sim.states[r.node.index], delta)
 	}
 }
 
-func (sim *simulation) setState(s *site, state siteState) {
-	sim.countSite(s, -1)
+func (sim *simulation) setState(s *simNode, state nodeState) {
+	sim.countNodeAndPods(s, -1)
 	sim.states[s.index] = state
-	sim.countSite(s, 1)
+	sim.countNodeAndPods(s, 1)
 }
 
-func (sim *simulation) countSite(s *site, delta int) {
-	for _, t := range sim.spreads {
-		t.countNode(s, sim.states[s.index], delta)
+func (sim *simulation) countNodeAndPods(s *simNode, delta int) {
+	for _, counter := range sim.spreadCounters {
+		counter.countNode(s, sim.states[s.index], delta)
 	}
 	for _, r := range sim.residents[s.index] {
-		sim.count(r, delta)
+		sim.countReplica(r, delta)
 	}
 }

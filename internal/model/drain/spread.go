@@ -2,79 +2,80 @@ package drain
 
 import "math"
 
-// layoutKey says which sites a spread looks at, and how it divides them.
+// layoutKey identifies which Nodes a topology spread constraint counts, and how it groups them.
 type layoutKey struct {
 	// fit stands for the pod's node affinity and tolerations.
-	fit            *fit
+	fit            *nodeFit
 	honorsAffinity bool
 	honorsTaints   bool
 	topologyKey    string
-	// topologyKeys are those of all the pod's constraints. A Node needs each to count.
+	// topologyKeys are those of all the pod's constraints. Only a Node with every key counts.
 	topologyKeys string
 }
 
-// layout is the part of a spread that depends on no pod. Workloads share it, so that none of them
-// has to visit every Node.
-type layout struct {
-	// eligible marks the sites that the spread looks at.
+// spreadLayout is the part of a topology spread constraint that depends only on Nodes. Workloads share
+// it, so that none has to visit every Node.
+type spreadLayout struct {
+	// eligible marks, by index, the Nodes that the constraint counts.
 	eligible []bool
-	// domains counts those with a site that may ever be open.
+	// domains counts the topology domains with an eligible Node.
 	domains int
-	// floor is how many usable sites with every topology key are open at every moment of the change.
-	// domainFloor is the lowest such number of any domain.
-	floor       int
-	domainFloor int
+	// minSchedulable is how many fitting Nodes are schedulable at every moment of the change.
+	// minSchedulablePerDomain is the lowest such number of any domain.
+	minSchedulable          int
+	minSchedulablePerDomain int
 }
 
-func (f *forecast) layoutOf(key layoutKey, p *pod) *layout {
-	if l, found := f.layouts[key]; found {
+// layoutOf computes the layout for a key, and caches it.
+func (f *forecast) layoutOf(key layoutKey, p *pod) *spreadLayout {
+	if l, found := f.layoutCache[key]; found {
 		return l
 	}
 
-	l := &layout{eligible: make([]bool, len(f.sites.all)), domainFloor: math.MaxInt}
-	var usable []*site
-	inDomain := map[string][]*site{}
-	for i, s := range f.sites.all {
-		l.eligible[i] = key.looksAt(s, p)
+	l := &spreadLayout{eligible: make([]bool, len(f.nodes.all)), minSchedulablePerDomain: math.MaxInt}
+	var fitting []*simNode
+	inDomain := map[string][]*simNode{}
+	for i, s := range f.nodes.all {
+		l.eligible[i] = key.isEligible(s, p)
 		domain, found := s.object.Labels[key.topologyKey]
 		if !l.eligible[i] || !found || s.origin == onDemand {
 			continue
 		}
 
-		sites := inDomain[domain]
-		if key.fit.grades[i] == fits {
-			usable = append(usable, s)
-			sites = append(sites, s)
+		fittingInDomain := inDomain[domain]
+		if key.fit.results[i] == fits {
+			fitting = append(fitting, s)
+			fittingInDomain = append(fittingInDomain, s)
 		}
-		inDomain[domain] = sites
+		inDomain[domain] = fittingInDomain
 	}
 
 	l.domains = len(inDomain)
-	l.floor = alwaysOpen(usable)
-	for _, sites := range inDomain {
-		l.domainFloor = min(l.domainFloor, alwaysOpen(sites))
+	l.minSchedulable = countAlwaysSchedulable(fitting)
+	for _, nodes := range inDomain {
+		l.minSchedulablePerDomain = min(l.minSchedulablePerDomain, countAlwaysSchedulable(nodes))
 	}
-	f.layouts[key] = l
+	f.layoutCache[key] = l
 	return l
 }
 
-func (key layoutKey) looksAt(s *site, p *pod) bool {
-	if key.honorsAffinity && key.fit.grades[s.index] == notSelected {
+func (key layoutKey) isEligible(s *simNode, p *pod) bool {
+	if key.honorsAffinity && key.fit.results[s.index] == selectorMismatch {
 		return false
 	}
 
 	// A tainted Node with unknown labels may not be selected at all.
-	taintsCount := key.honorsTaints || s.partial
-	if taints, _ := s.gradeTaints(p.Tolerations); taintsCount && taints != fits {
+	taintsCount := key.honorsTaints || s.mayHaveOtherLabels
+	if taints, _ := s.checkTaints(p.Tolerations); taintsCount && taints != fits {
 		return false
 	}
 	return s.hasSpreadKeys(p)
 }
 
-func (s *site) hasSpreadKeys(p *pod) bool {
+func (s *simNode) hasSpreadKeys(p *pod) bool {
 	for i := range p.Spread {
 		key := p.Spread[i].TopologyKey
-		if _, found := s.object.Labels[key]; !found && !s.isUnknown(key) {
+		if _, found := s.object.Labels[key]; !found && !s.isLabelUnknown(key) {
 			return false
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// podGroup is some pods, which the scheduler counts by a label of their Nodes.
+// podGroup is the pods that an affinity term or a spread constraint selects. The scheduler counts them
+// by the topologyKey label of their Nodes.
 type podGroup struct {
 	topologyKey string
 	pods        []*pod
@@ -30,24 +31,25 @@ func (g *podGroup) add(p *pod) {
 
 func isLive(p *pod) bool { return !p.Finished() && !p.Terminating() }
 
-// podQuery is a term, with the namespace of the pod that has it.
+// podQuery is the cache key of a podGroup: a term, and the namespace of the pod that has it.
 type podQuery struct {
 	Namespace string
 	Term      corev1.PodAffinityTerm
 }
 
-// terms resolves the constraints between pods. Equal terms share their group.
-type terms struct {
+// termResolver resolves affinity terms and spread constraints to pods. Equal terms share their group.
+type termResolver struct {
 	cluster    *workloadcluster.Cluster
 	index      *workloadcluster.PodIndex
 	namespaces []string
 	groups     map[string]*podGroup
-	// rivals has the groups with which a pod cannot share a domain, by its own anti-affinity or by theirs.
-	rivals map[*pod][]*podGroup
+	// antiAffinity has the groups with which a pod cannot share a domain: first those of its own terms,
+	// then the pods whose terms select it.
+	antiAffinity map[*pod][]*podGroup
 }
 
-func newTerms(c *workloadcluster.Cluster, index *workloadcluster.PodIndex) *terms {
-	t := &terms{cluster: c, index: index, groups: map[string]*podGroup{}, rivals: map[*pod][]*podGroup{}}
+func newTermResolver(c *workloadcluster.Cluster, index *workloadcluster.PodIndex) *termResolver {
+	t := &termResolver{cluster: c, index: index, groups: map[string]*podGroup{}, antiAffinity: map[*pod][]*podGroup{}}
 	for _, p := range c.Pods {
 		t.namespaces = append(t.namespaces, p.Namespace)
 	}
@@ -63,7 +65,7 @@ func newTerms(c *workloadcluster.Cluster, index *workloadcluster.PodIndex) *term
 				avoiders[group] = newPodGroup(term.TopologyKey)
 			}
 			avoiders[group].add(p)
-			t.rivals[p] = append(t.rivals[p], group)
+			t.antiAffinity[p] = append(t.antiAffinity[p], group)
 		}
 	}
 
@@ -72,15 +74,16 @@ func newTerms(c *workloadcluster.Cluster, index *workloadcluster.PodIndex) *term
 			continue // replicas that avoid each other
 		}
 		for _, p := range group.pods {
-			t.rivals[p] = append(t.rivals[p], avoiders[group])
+			t.antiAffinity[p] = append(t.antiAffinity[p], avoiders[group])
 		}
 	}
 	return t
 }
 
-// selectedBy needs no matchLabelKeys, which the API server has merged into the selector.
-func (t *terms) selectedBy(p *pod, term corev1.PodAffinityTerm) *podGroup {
-	key := keyOf(podQuery{p.Namespace, term})
+// selectedBy returns the pods that a term of p selects. The API server has already merged
+// matchLabelKeys into the selector.
+func (t *termResolver) selectedBy(p *pod, term corev1.PodAffinityTerm) *podGroup {
+	key := cacheKey(podQuery{p.Namespace, term})
 	if group, found := t.groups[key]; found {
 		return group
 	}
@@ -96,15 +99,15 @@ func (t *terms) selectedBy(p *pod, term corev1.PodAffinityTerm) *podGroup {
 	return group
 }
 
-func parseSelector(written *metav1.LabelSelector) labels.Selector {
-	parsed, err := metav1.LabelSelectorAsSelector(written)
+func parseSelector(selector *metav1.LabelSelector) labels.Selector {
+	parsed, err := metav1.LabelSelectorAsSelector(selector)
 	if err != nil {
 		return labels.Nothing()
 	}
 	return parsed
 }
 
-func (t *terms) namespacesOf(p *pod, term corev1.PodAffinityTerm) []string {
+func (t *termResolver) namespacesOf(p *pod, term corev1.PodAffinityTerm) []string {
 	if term.NamespaceSelector == nil && len(term.Namespaces) == 0 {
 		return []string{p.Namespace}
 	}
@@ -119,24 +122,24 @@ func (t *terms) namespacesOf(p *pod, term corev1.PodAffinityTerm) []string {
 	return names
 }
 
-// spreadOver returns the pods that a spread constraint counts.
-func (t *terms) spreadOver(p *pod, constraint *corev1.TopologySpreadConstraint) *podGroup {
-	written := constraint.LabelSelector.DeepCopy()
+// countedBySpread returns the pods that a spread constraint counts.
+func (t *termResolver) countedBySpread(p *pod, constraint *corev1.TopologySpreadConstraint) *podGroup {
+	selector := constraint.LabelSelector.DeepCopy()
 	for _, key := range constraint.MatchLabelKeys {
-		if value, found := p.Labels[key]; found && written != nil {
-			metav1.AddLabelToSelector(written, key, value)
+		if value, found := p.Labels[key]; found && selector != nil {
+			metav1.AddLabelToSelector(selector, key, value)
 		}
 	}
-	if written.Size() == 0 {
-		written = nil // the scheduler counts no pod for an empty selector
+	if selector.Size() == 0 {
+		selector = nil // the scheduler counts no pod for an empty selector
 	}
-	return t.selectedBy(p, corev1.PodAffinityTerm{LabelSelector: written, TopologyKey: constraint.TopologyKey})
+	return t.selectedBy(p, corev1.PodAffinityTerm{LabelSelector: selector, TopologyKey: constraint.TopologyKey})
 }
 
-// mutualRivals returns the groups of the pod's anti-affinity that it belongs to itself.
-func (t *terms) mutualRivals(p *pod) []*podGroup {
+// selfAntiAffinityGroups returns the groups that the pod avoids and also belongs to, such as its own replicas.
+func (t *termResolver) selfAntiAffinityGroups(p *pod) []*podGroup {
 	var groups []*podGroup
-	for _, group := range t.rivals[p][:len(p.AntiAffinity)] {
+	for _, group := range t.antiAffinity[p][:len(p.AntiAffinity)] {
 		if group.has[p] {
 			groups = append(groups, group)
 		}

@@ -14,75 +14,77 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Assess says whether a pool is all right and, if not, why. It reads nothing but its input.
-// The plan only chooses the words of Headline and Next.
+// Assess reports whether a pool is healthy and, if not, why. It reads nothing but its input. The plan
+// only affects the wording of Headline and Next.
 func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 
+// assess implements Assess. workload and find are nil unless the pool's workload cluster was read.
 func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder) *Report {
-	// The tree comes first, and is only read afterwards.
 	t := tree.Build(in.forTree(workload))
-	found, others := in.findUnmet(t)
+	analysis, otherAssessments := in.findUnmet(t)
 
-	in.Empty = t.Empty
+	in.Empty = t.WantsNoMachines
 	knownHolds := in.Holds
-	in.Holds = found.Holds
+	in.Holds = analysis.Holds
 
-	// The first late step is the cause; without one, the oldest is awaited. The rest only words and copies.
-	diagnosis := cause.Find(found)
-	awaited := cause.Awaited(found, diagnosis)
+	// The first overdue step is the cause. Without one, the oldest wait is shown instead.
+	diagnosis := cause.Diagnose(analysis)
+	oldestWait := cause.DiagnoseOldestWait(analysis, diagnosis)
 
-	r := newReport(in, found, diagnosis)
-	r.Assessment.headline = strings.TrimSpace(text.Work(found, plan) + " " + r.Headline())
-	r.Assessment.next = r.next(found, diagnosis, plan)
-	r.Assessment.wait = newWait(found, awaited)
-	r.wanted = append(wanted(found, diagnosis, others), wantedForWait(t, awaited)...)
-	r.Assessment.Due = others.timer.Due()
+	r := newReport(in, analysis, diagnosis)
+	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
+	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
+	r.Assessment.wait = newWait(analysis, oldestWait)
+
+	r.missingObjects = append(objectsToFetch(analysis, diagnosis, otherAssessments), objectsForOldestWait(t, oldestWait)...)
+	r.Assessment.Due = otherAssessments.timer.Due()
 	r.plan = plan
 	r.knownHolds = knownHolds
-	r.addWorkloadEvidence(found, diagnosis, awaited, find)
+	r.addWorkloadEvidence(analysis, diagnosis, oldestWait, find)
 	return r
 }
 
-// findUnmet goes through the steps of a tree. It also returns the pools that those asked for.
+// findUnmet finds the unmet steps of a pool. It also returns the other pools that were assessed for that.
 func (in *Input) findUnmet(t *tree.Tree) (cause.Input, *otherPools) {
-	// Every comparison with the time goes through the timer, which so learns when the answer can change.
+	// The timer sees every comparison with the time, and so learns when the result can next change.
 	timer := clock.New(in.Now)
-	others := &otherPools{reportOf: in.ReportOf, timer: timer}
+	otherAssessments := &otherPools{reportOf: in.ReportOf, timer: timer}
 
-	pool := in.forSteps(t, timer, others)
+	pool := in.forSteps(t, timer, otherAssessments)
 	unmet := steps.Find(pool)
 
 	// Some unmet steps are waits by design, and join the holds that the caller knows.
 	holds := slices.Clone(in.Holds)
-	for _, u := range unmet.Holding {
+	for _, u := range unmet.HoldSteps {
 		holds = append(holds, text.Hold(t, u))
 	}
 	for _, hold := range holds {
 		timer.Expect(hold.Ends)
 	}
 
-	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, Attributed: in.Attributed, Recognizes: text.Recognizes}, others
+	return cause.Input{Pool: pool, Result: unmet, Holds: holds, Edits: in.Edits, Attributed: in.Attributed, IsKnownError: text.HasSymptom}, otherAssessments
 }
 
-func newReport(in Input, found cause.Input, d cause.Diagnosis) *Report {
+func newReport(in Input, analysis cause.Input, d cause.Diagnosis) *Report {
 	r := &Report{
-		Input:      in,
-		Assessment: newAssessment(found, d),
-		ruled:      ruledProblems(in.Faults, found.Reported),
-		evidence:   d.Evidence,
-		chain:      d.Chain,
-		moves:      found.Moves,
+		Input:          in,
+		Assessment:     newAssessment(analysis, d),
+		callerProblems: callerProblems(in.Faults, analysis.Reported),
+		evidence:       d.Evidence,
+		chain:          d.Chain,
+		unsettled:      analysis.Unsettled,
 	}
 
-	for _, u := range found.Reported {
+	for _, u := range analysis.Reported {
 		r.reported = append(r.reported, newReportedStep(u))
 	}
-	r.Blockers, r.Latent = blockers(found)
-	r.fillDeprecated(found)
+	r.Blockers, r.Latent = findBlockers(analysis)
+	r.fillDeprecated(analysis)
 	return r
 }
 
-func (r *Report) next(found cause.Input, d cause.Diagnosis, plan Plan) []string {
+// nextSteps says what the controllers do next. It is empty if the user must act.
+func (r *Report) nextSteps(analysis cause.Input, d cause.Diagnosis, plan Plan) []string {
 	if len(r.Assessment.Advice) > 0 {
 		return nil
 	}
@@ -91,50 +93,51 @@ func (r *Report) next(found cause.Input, d cause.Diagnosis, plan Plan) []string 
 		return []string{"the operator applies no change to the pool until " + stop.Type + " is True"}
 	}
 
-	// A fault that is within its limit changes no health yet, but the pool does not go on before it ends.
-	if len(r.obstacles()) > 0 && !r.Deleting() {
+	// A fault within its limit changes no health yet, but the pool cannot continue until it is fixed.
+	if len(r.actionableBlockers()) > 0 && !r.Deleting() {
 		return r.Advice()
 	}
-	return append(r.routineWaits(), text.Next(found, d, plan)...)
+	return append(r.routineWaits(), text.Next(analysis, d, plan)...)
 }
 
-func newAssessment(found cause.Input, d cause.Diagnosis) Assessment {
-	_, unseen := found.UnseenEdit()
+func newAssessment(analysis cause.Input, d cause.Diagnosis) Assessment {
+	_, unseen := analysis.UnseenEdit()
 	a := Assessment{
-		Health:     d.Health,
-		Since:      d.Since,
-		Counts:     found.Counts,
-		Summary:    text.Summary(found.Tree, d.Health),
-		WaitingFor: text.WaitingFor(found, d),
-		Pending:    found.Pending,
-		Rolling:    found.Work == Rollout,
-		Unseen:     unseen,
-		Chain:      lists.Map(d.Chain, newLink),
-		Also:       lists.Map(d.Also, newLink),
-		Advice:     text.Advice(found, d),
-		Notes:      text.Notes(found, d.Health),
-		gist:       text.GistOf(found.Tree, d),
+		Health:       d.Health,
+		Since:        d.Since,
+		Counts:       analysis.Counts,
+		Summary:      text.Summary(analysis.Tree, d.Health),
+		WaitingFor:   text.WaitingFor(analysis, d),
+		Pending:      analysis.HasPendingWork,
+		Rolling:      analysis.Work == Rollout,
+		Unseen:       unseen,
+		Chain:        lists.Map(d.Chain, newLink),
+		Also:         lists.Map(d.OtherFailures, newLink),
+		Advice:       text.Advice(analysis, d),
+		Notes:        text.Notes(analysis, d.Health),
+		causeSummary: text.SummarizeCause(analysis.Tree, d),
 	}
 
-	if d.Unmet != nil && d.Unmet.IsLate() {
+	if d.Unmet != nil && d.Unmet.IsOverdue() {
 		a.Step = d.Unmet.Step
 	}
 	if d.Health == Suspended {
-		a.Hold = found.Holds[0].Kind
+		a.Hold = analysis.Holds[0].Kind
 	}
-	for _, u := range found.Waiting {
-		if u.Step == OperatorPass && u.Condition.EndsPass() {
-			a.Underway = new(newLink(chain.LinkOf(u.Object.Object, u.Condition)))
+	for _, u := range analysis.Waiting {
+		stopsOperator := u.Step == OperatorPass && u.Condition.EndsPass()
+		if stopsOperator {
+			a.Underway = new(newLink(chain.ConditionLink(u.Object.Object, u.Condition)))
 		}
 	}
 	return a
 }
 
-// otherPools assesses the pools that one waits for, and passes on what their answers depend on.
+// otherPools assesses the pools that this pool waits for, and records what their results depend on.
 type otherPools struct {
 	reportOf func(*model.Object) *Report
 	timer    clock.Timer
-	asked    []*Report
+	assessed []*Report
 }
 
 func (o *otherPools) assess(pool *model.Object) steps.OtherPool {
@@ -145,16 +148,16 @@ func (o *otherPools) assess(pool *model.Object) steps.OtherPool {
 	r := o.reportOf(pool)
 	a := r.Assessment
 	o.timer.Expect(a.Due)
-	o.asked = append(o.asked, r)
+	o.assessed = append(o.assessed, r)
 
 	other := steps.OtherPool{Since: a.Since, Chain: slices.Clone(r.chain), Advice: a.Advice}
 	switch a.Health {
 	case Stuck, Degraded:
-		other.Standing = steps.Failing
+		other.State = steps.OtherFailing
 	case Progressing:
-		other.Standing = steps.Advancing
+		other.State = steps.OtherProgressing
 	case Healthy:
-		other.Standing = steps.InOrder
+		other.State = steps.OtherHealthy
 	default:
 	}
 	return other

@@ -11,34 +11,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Clock is what a caller knows about time beyond the timestamps of the objects.
+// Clock holds the caller's time settings, and progress that the objects' timestamps do not show.
 type Clock struct {
-	// StuckAfter raises every shorter limit.
+	// StuckAfter is the minimum for every step's time limit.
 	StuckAfter time.Duration
-	// Advanced is when a caller that watches last saw the ProgressMark of an object change.
+	// Advanced is when a watching command last saw an object's ProgressFingerprint change.
 	Advanced map[model.Reference]time.Time
 }
 
-// Limit is a limit as the caller's setting leaves it.
+// Limit raises a step's time limit to StuckAfter.
 func (c Clock) Limit(limit time.Duration) time.Duration {
-	return limits.Clock{StuckAfter: c.StuckAfter}.Raised(limit)
+	return limits.Clock{StuckAfter: c.StuckAfter}.EffectiveLimit(limit)
 }
 
-// ProgressMark changes when an object advances in a way that leaves no timestamp: fewer pods are
-// left to drain, a wait gets another reason, a host another state, or a pool other counters.
-// Faults and messages are left out, because a retry changes them too.
-func ProgressMark(o *model.Object) string {
-	marks := []string{o.Find("metadata", "generation").Text(), tree.HostState(o)}
+// ProgressFingerprint changes when an object makes progress that leaves no timestamp: fewer pods are
+// left to drain, or a wait's reason, a host's state or a pool's counters change. It ignores failures
+// and messages, because a retry changes those too.
+func ProgressFingerprint(o *model.Object) string {
+	parts := []string{o.Find("metadata", "generation").Text(), tree.HostState(o)}
 	for _, field := range tree.CounterFields {
-		marks = append(marks, o.Find("status", field).Text())
+		parts = append(parts, o.Find("status", field).Text())
 	}
 
 	for _, c := range conditions.Of(o) {
-		waits := c.Open() && !c.Fault()
-		sumsUp := c.Role() == conditions.Summary || c.Role() == conditions.MachineSummary
-		if waits && !sumsUp {
-			marks = append(marks, c.Type, c.Reason, strconv.Itoa(c.PodsLeft()))
+		isWaiting := c.Open() && !c.Fault()
+		isSummary := c.Role() == conditions.Summary || c.Role() == conditions.MachineSummary
+		if isWaiting && !isSummary {
+			parts = append(parts, c.Type, c.Reason, strconv.Itoa(c.PodsLeft()))
 		}
 	}
-	return strings.Join(marks, ",")
+	return strings.Join(parts, ",")
 }

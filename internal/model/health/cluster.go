@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// AssessCluster says why a Cluster or HostedCluster has no pool. It goes through the steps of a
-// control plane without machines, as those are the steps that come before any pool.
+// AssessCluster explains why a Cluster or HostedCluster has no pool. It assesses it like a control
+// plane without machines, whose steps come before any pool.
 func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, clock Clock) *Report {
 	in := Input{Now: now, Clock: clock, Snapshot: s, Pool: cluster, Manager: NoMachines}
 	all := conditions.Of(cluster)
@@ -25,7 +25,7 @@ func AssessCluster(s *model.Snapshot, cluster *model.Object, now time.Time, cloc
 		in.Holds = []Hold{{Kind: HoldPaused, Object: cluster, Condition: paused, Until: "the pause to end", Advice: "end the pause of the Cluster"}}
 	}
 
-	// A cluster that has been up has its pools elsewhere, or wants none.
+	// A cluster that has been up needs no further steps: its pools are missing from the input, or it has none.
 	hasRun := all.Get("ControlPlaneInitialized").True() || all.Get("Available", "Ready").True()
 	if !hasRun {
 		in.Work = Rollout

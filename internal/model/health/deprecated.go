@@ -12,29 +12,31 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Programs reach a Report through Pool.Health of packages pools and nodepool. This file keeps
-// what earlier releases gave them. It follows from the assessment, and nothing here uses it.
+// This file keeps the Report fields and methods of earlier releases, which other programs reach through
+// Pool.Health. They are derived from the assessment, and this module does not use them.
 
+// expectation says whether the pool should be making progress.
 type expectation int
 
 const (
-	atRest expectation = iota
-	unseenWork
-	undatedWork
-	datedWork
+	expectNoProgress expectation = iota
+	expectUnseenEdit
+	expectWorkWithoutStart
+	expectWorkWithStart
 )
 
-// ailment is zero for a pool that is not stuck in one of these ways.
-type ailment int
+// stuckKind is zero for a pool that is not stuck in one of these ways.
+type stuckKind int
 
 const (
-	inDeletion ailment = iota + 1
-	inLoop
-	inStall
+	stuckInDeletion stuckKind = iota + 1
+	stuckInLoop
+	stuckWithoutProgress
 )
 
+// diagnosis is the type of Report.Stuck. Ailment says in which way the pool is stuck.
 type diagnosis struct {
-	Ailment ailment
+	Ailment stuckKind
 	Problem
 	Evidence []Problem
 }
@@ -42,55 +44,55 @@ type diagnosis struct {
 func (r *Report) fillDeprecated(in cause.Input) {
 	r.Expect = r.expectation(in)
 	for _, step := range r.reported {
-		if step.late && step.Condition.Type != "" {
+		if step.overdue && step.Condition.Type != "" {
 			r.Overdue = append(r.Overdue, step.Problem)
 		}
 	}
 
-	loops := r.ofKind(steps.Looping)
-	stalls := r.ofKind(steps.Stalled)
+	loops := r.stepsOfKind(steps.Looping)
+	stalls := r.stepsOfKind(steps.Stalled)
 	switch {
 	case r.deletionIsStuck():
-		r.Stuck = diagnosis{Ailment: inDeletion, Problem: r.deletion()}
+		r.Stuck = diagnosis{Ailment: stuckInDeletion, Problem: r.deletionProblem()}
 	case len(loops) > 0:
-		r.Stuck = diagnosis{Ailment: inLoop, Problem: loops[0].Problem}
+		r.Stuck = diagnosis{Ailment: stuckInLoop, Problem: loops[0].Problem}
 	case len(stalls) > 0:
-		r.Stuck = diagnosis{Ailment: inStall, Problem: stalls[0].Problem}
+		r.Stuck = diagnosis{Ailment: stuckWithoutProgress, Problem: stalls[0].Problem}
 	default:
 		return
 	}
 
 	r.Stuck.Evidence = slices.Clone(r.Overdue)
 	for _, link := range r.evidence {
-		c := in.Of(link.Object).Condition(link.Type)
+		c := in.ObjectFor(link.Object).Condition(link.Type)
 		r.Stuck.Evidence = append(r.Stuck.Evidence, Problem{Object: link.Object, At: link.At, Message: link.Text(), Condition: c})
 	}
 }
 
 func (r *Report) expectation(in cause.Input) expectation {
-	if !in.Pending || r.Deleting() {
-		return atRest
+	if !in.HasPendingWork || r.Deleting() {
+		return expectNoProgress
 	}
 	if len(r.Holds) > 0 || len(r.Blockers) > 0 {
-		return atRest // these explain a lack of progress
+		return expectNoProgress // these explain a lack of progress
 	}
 
 	if edit, unseen := in.UnseenEdit(); unseen && edit.Since.IsZero() {
-		return unseenWork
+		return expectUnseenEdit
 	}
-	if steps.WorkIsDated(in.Pool, in.Result) {
-		return datedWork
+	if steps.WorkStartIsKnown(in.Pool, in.Result) {
+		return expectWorkWithStart
 	}
-	return undatedWork
+	return expectWorkWithoutStart
 }
 
 // BlockerNames names the first of Blockers with its reason, and counts the others.
 func (r *Report) BlockerNames() string { return blockerNames(r.Blockers) }
 
-// StuckFinding reports Stuck, which must have an Ailment.
+// StuckFinding returns the finding for Stuck, whose Ailment must be set.
 //
 // Deprecated: Read the findings of the pool.
-func (r *Report) StuckFinding() model.Finding { return r.withEvidence(r.Stuck.Problem) }
+func (r *Report) StuckFinding() model.Finding { return r.findingWithDetails(r.Stuck.Problem) }
 
 // Activity is the latest recorded time at which anything happened to an object.
 //

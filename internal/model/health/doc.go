@@ -1,26 +1,24 @@
-// Package health says whether a pool of machines is all right and, if not, why. It serves every
-// Cluster API pool and HyperShift's NodePools. Which machines are up to date is decided by the caller.
+// Package health reports whether a pool of machines is healthy and, if not, why. It serves every
+// Cluster API pool and HyperShift's NodePools. The caller decides which machines are up to date.
 //
-// All providers go through the same steps, so there are three things to find: the unmet steps,
-// the cause among them, and the holds, which are waits by design. Each package below has one job:
+// All providers go through the same steps, such as creating an instance or draining a Node. Assess
+// finds the unmet steps, the cause among them, and the holds (waits by design), with these packages:
 //
 //	tree    reads the pool's objects, once
-//	chain   says what an object and those behind it report
+//	chain   builds cause chains: what an object and its children report
 //	limits  has the table of how long each step may take
-//	steps   finds the unmet steps, and which of them are late
+//	steps   finds the unmet steps, and which of them are overdue
 //	cause   picks the health, the cause and the other failures
 //	pods    adds what the pods and budgets of a workload cluster show
-//	text    words the summary, the advice and what happens next
-//
-// This package joins them in Assess. Its Report, Problem and Blocker are views of their results.
+//	text    writes the summary, the advice and what happens next
 //
 // # Evidence
 //
-// chain.EvidenceOf lists every abnormal condition, failure message and Event of an object. If a late
-// step only says that it waits, package cause ranks that evidence, and the best piece stands beside
-// the cause. Observe lists all of it, for a pool of any health.
+// chain.EvidenceOf lists every abnormal condition, failure message and Event of an object. If an
+// overdue step only says that it waits, package cause ranks that evidence, and shows the best piece
+// next to the cause. Observe lists all of it, for a pool of any health.
 //
-// # The order of healths
+// # Precedence
 //
 // A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,
 // Progressing, Degraded, Healthy. OnDelete, a deferred upgrade and a wait for another pool count as
@@ -28,7 +26,7 @@
 // without pending work as Degraded.
 //
 // A condition that is outdated, or says Ready without a provider ID, is not quoted as the cause: the
-// object is said to give no reason.
+// object is reported as giving no reason.
 //
 // # Drains
 //

@@ -8,13 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// Assessment is the answer about a pool.
+// Assessment is the health of a pool, with its cause and advice.
 type Assessment struct {
 	Health Health
 	// Since is when the pool got its health, zero when that is not recorded.
 	Since time.Time
-	// Due is when the next limit ends, and so the answer can change although no object does.
-	// It is zero when no clock runs.
+	// Due is when the next time limit ends, so that the result can change although no object does. It
+	// is zero if no limit is running.
 	Due    time.Time
 	Counts Counts
 	// Summary gives the counts in a sentence.
@@ -26,46 +26,45 @@ type Assessment struct {
 	Pending, Rolling bool
 	// Unseen is true while a controller has not observed the latest edit.
 	Unseen bool
-	// Underway is a step that is not done, has time left and shows in no counter, or nil.
-	// The pool may be Healthy meanwhile, although no edit reaches its machines.
+	// Underway is a condition that stops HyperShift's operator but is within its limit, or nil. The
+	// pool may be Healthy meanwhile, although no edit reaches its machines.
 	Underway *Link
 	// Hold is why a Suspended pool waits.
 	Hold HoldKind
-	// Step is the one that a Stuck or Degraded pool has not done.
+	// Step is the overdue step of a Stuck or Degraded pool.
 	Step Step
 	// Chain begins with the cause and leads back to the pool.
 	Chain []Link
-	// Also are failures beside the cause.
+	// Also are other failures besides the cause.
 	Also   []Link
 	Advice []string
 	// Notes name the status fields that cannot be read, and times that the input lacks.
 	Notes []string
 
-	// Programs reach an Assessment through public packages, so an exported field would have
-	// to stay for good. The functions below read these.
-	headline      string
-	next          []string
-	gist          Gist
-	wait          Wait
-	wantsWorkload bool
-	observations  []Observation
-	machines      []Machine
+	// These fields are unexported to keep them out of the public API. The functions below return them.
+	headline             string
+	next                 []string
+	causeSummary         CauseSummary
+	wait                 Wait
+	needsWorkloadCluster bool
+	observations         []Observation
+	machines             []Machine
 }
 
-// Texts points at all that an assessment says, so that a report can hide secrets in its unexported fields too.
+// Texts exposes all texts of an assessment, including unexported ones, so that secrets in them can be masked.
 type Texts struct {
 	Assessment   *Assessment
 	Headline     *string
 	Next         []string
-	Gist         *Gist
+	CauseSummary *CauseSummary
 	Wait         *Wait
 	Observations []Observation
 	Machines     []Machine
 }
 
-// TextsOf shares its texts with the assessment.
+// TextsOf returns references to the assessment's texts, not copies.
 func TextsOf(a *Assessment) Texts {
-	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, Gist: &a.gist, Wait: &a.wait, Observations: a.observations, Machines: a.machines}
+	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, CauseSummary: &a.causeSummary, Wait: &a.wait, Observations: a.observations, Machines: a.machines}
 }
 
 // Headline says what a pool is doing, and names its worst problem if it has one.
@@ -74,8 +73,8 @@ func Headline(a Assessment) string { return a.headline }
 // Next says what the controllers do next. It is empty while there is Advice.
 func Next(a Assessment) []string { return a.next }
 
-// GistOf is the cause in plain words, zero unless it is an unmet step.
-func GistOf(a Assessment) Gist { return a.gist }
+// CauseSummaryOf returns the cause in plain words. It is zero unless the cause is an unmet step.
+func GistOf(a Assessment) CauseSummary { return a.causeSummary }
 
 // Cause is the first link of the chain.
 func (a Assessment) Cause() (Link, bool) {
@@ -89,8 +88,7 @@ func (a Assessment) Cause() (Link, bool) {
 type Report struct {
 	Input
 	Assessment Assessment
-	// Blockers hold the work that the pool has left. Latent ones hold nothing now, but would
-	// hold the next rollout.
+	// Blockers block the pool's pending work. Latent ones block nothing now, but would block the next rollout.
 	Blockers, Latent []Blocker
 
 	// Expect says whether a lack of progress is a stall.
@@ -101,28 +99,27 @@ type Report struct {
 	//
 	// Deprecated: Read Assessment.Chain.
 	Stuck diagnosis
-	// Overdue are the conditions that have been open for longer than their limit.
+	// Overdue are the conditions that have been abnormal for longer than their limit.
 	//
 	// Deprecated: Read Assessment.Chain and Assessment.Also.
 	Overdue []Problem
 
-	// reported are the steps that are late or listed, the first step first.
+	// reported are the steps that are overdue or listed as blockers, in step order.
 	reported []reportedStep
-	// ruled are the problems that the caller's rules report, late or not.
-	ruled []Problem
+	// callerProblems are those that the caller's rules report, overdue or not.
+	callerProblems []Problem
 	// evidence is what else is abnormal in the pool and its cluster.
 	evidence []chain.Link
-	// chain is Assessment.Chain with its times and weights, for the pools that wait for this one.
-	chain  []chain.Link
-	moves  bool
-	wanted []model.Reference
-	// unobserved is what Observe lacked.
-	unobserved []model.Reference
+	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
+	chain             []chain.Link
+	unsettled         bool
+	missingObjects    []model.Reference
+	missingForObserve []model.Reference
 
 	// plan and knownHolds are the caller's, for Refine.
 	plan       Plan
 	knownHolds []Hold
-	// unavailable is what the workload cluster could not tell, or nil.
+	// unavailable is what could not be read in the workload cluster, or nil.
 	unavailable *workloadcluster.UnavailableError
 }
 
@@ -137,8 +134,8 @@ func Unassessed() *Report {
 }
 
 // Moves reports whether the pool has work left, even if its counters do not show it.
-func (r *Report) Moves() bool { return r.moves }
+func (r *Report) Moves() bool { return r.unsettled }
 
-// Wanted lists the objects that would tell more about the cause, but are not in the input.
-// A reference without a name stands for all objects of the kind in the namespace.
-func (r *Report) Wanted() []model.Reference { return fewRequests(r.wanted) }
+// Wanted lists the objects that would explain more about the cause, but are not in the input. A
+// reference without a name stands for all objects of the kind in the namespace.
+func (r *Report) Wanted() []model.Reference { return mergeRequests(r.missingObjects) }

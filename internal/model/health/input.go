@@ -12,13 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Input is a pool with the objects that belong to it, and what only the caller can know of it.
+// Input is a pool with its objects, and the facts about it that only the caller knows.
 type Input struct {
 	Now   time.Time
 	Clock Clock
-	// Snapshot holds the objects behind and above the pool.
+	// Snapshot holds the related objects, such as the provider's and the Cluster.
 	Snapshot *model.Snapshot
-	// Relations are those of Snapshot. Without them, Assess makes its own.
+	// Relations is the shared index of Snapshot. If it is nil, Assess builds one.
 	Relations *Relations
 	// ReportOf assesses another pool of the Cluster, which this one waits for. It may be nil.
 	// Pools share the result, and do not modify it.
@@ -32,7 +32,7 @@ type Input struct {
 	// Cluster is the pool's Cluster, and Infrastructure the provider's object behind a
 	// MachinePool. Both may be nil.
 	Cluster, Infrastructure *model.Object
-	// Parent is the Cluster or HostedCluster whose deletion takes the pool along, or nil.
+	// Parent is the Cluster or HostedCluster whose deletion also deletes the pool, or nil.
 	Parent   *model.Object
 	Sets     []Set
 	Machines []*model.Object
@@ -51,7 +51,7 @@ type Input struct {
 	Empty bool
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
-	// Owed is what a controller has to do before a rollout begins or ends, nil while it runs.
+	// Owed is an action that a controller must take before a rollout begins or ends, or nil.
 	Owed *Fault
 	// Requested is when work was asked for outside the pool's own spec, zero if not recorded.
 	Requested time.Time
@@ -68,7 +68,7 @@ type Input struct {
 	Attributed bool
 }
 
-// Fault is an unmet step that only the caller can see, such as a missing Secret.
+// Fault is an unmet step (work that a controller must finish) that the caller found, such as a missing Secret.
 type Fault struct {
 	Step   Step
 	Object *model.Object
@@ -76,18 +76,17 @@ type Fault struct {
 	Condition Condition
 	// Remedy replaces the advice of the step.
 	Remedy string
-	// Limit is how long it may last. Without one, it is the shortest that any fault gets.
+	// Limit is how long it may last before it is overdue. Zero means the shortest limit.
 	Limit time.Duration
-	// Blocks is the reason under which it is listed as a blocker. It is "" for a fault that
-	// one of the caller's own rules reports.
+	// Blocks is its reason in the output field blockedBy, or "" if a rule of the caller reports it.
 	Blocks string
-	// Advisory is true for a fault that changes no health, because it may be over or holds
-	// only other pools. The caller's rule still reports it.
+	// Advisory is true for a fault that changes no health, because it may be over or blocks only other
+	// pools. The caller's rule still reports it.
 	Advisory bool
-	// Quoted is what that rule reports, where it is not Condition of Object.
+	// Quoted, if set, is what that rule reports instead of Condition.
 	Quoted *Problem
-	// Rule is the id of that rule, if it reports Finding as it is. Without a Finding, the input
-	// cannot prove the fault, which is then Advisory.
+	// Rule is the id of that rule, if it reports Finding unchanged. Without a Finding, the input cannot
+	// prove the fault, which is then Advisory.
 	Rule    string
 	Finding *model.Finding
 }
@@ -103,54 +102,54 @@ func (in *Input) Deleting() bool {
 func (in *Input) forTree(workload *WorkloadCluster) tree.Input {
 	return tree.Input{
 		Facts: tree.Facts{
-			Manager:     in.Manager,
-			Strategy:    in.Strategy,
-			Counts:      in.Counts,
-			Work:        in.Work,
-			Paused:      in.Paused,
-			AllMachines: in.AllMachines,
-			Converged:   in.Converged,
-			Ignore:      in.Ignore,
+			Manager:          in.Manager,
+			Strategy:         in.Strategy,
+			Counts:           in.Counts,
+			Work:             in.Work,
+			Paused:           in.Paused,
+			HasAllMachines:   in.AllMachines,
+			Converged:        in.Converged,
+			CallerConditions: in.Ignore,
 		},
 		Snapshot:        in.Snapshot,
 		Relations:       in.Relations,
 		WorkloadCluster: workload,
 		Pool:            in.Pool,
-		Workload:        in.Workload,
+		ClusterAPIPool:  in.Workload,
 		Cluster:         in.Cluster,
 		Infrastructure:  in.Infrastructure,
 		Parent:          in.Parent,
 		Sets:            in.Sets,
 		Machines:        in.Machines,
-		Current:         in.Current,
-		Advanced:        in.Clock.Advanced,
+		UpToDate:        in.Current,
+		ProgressSeenAt:  in.Clock.Advanced,
 	}
 }
 
 func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *steps.Pool {
 	p := &steps.Pool{
-		Tree:        t,
-		Clock:       limits.Clock{Timer: timer, StuckAfter: in.Clock.StuckAfter},
-		Faults:      lists.Map(in.Faults, Fault.forSteps),
-		Holds:       in.Holds,
-		Requested:   in.Requested,
-		InputEdited: in.InputEdited,
-		Other:       others.assess,
+		Tree:            t,
+		Clock:           limits.Clock{Timer: timer, StuckAfter: in.Clock.StuckAfter},
+		Faults:          lists.Map(in.Faults, Fault.forSteps),
+		Holds:           in.Holds,
+		WorkRequestedAt: in.Requested,
+		InputEditedAt:   in.InputEdited,
+		AssessOther:     others.assess,
 	}
 	if in.Owed != nil {
-		p.Owed = new(in.Owed.forSteps())
+		p.ExpectedAction = new(in.Owed.forSteps())
 	}
 	return p
 }
 
 func (f Fault) forSteps() steps.Fault {
 	return steps.Fault{
-		Step:      f.Step,
-		Object:    f.Object,
-		Condition: f.Condition,
-		Remedy:    f.Remedy,
-		Limit:     f.Limit,
-		Blocks:    f.Blocks,
-		Advisory:  f.Advisory,
+		Step:          f.Step,
+		Object:        f.Object,
+		Condition:     f.Condition,
+		Remedy:        f.Remedy,
+		Limit:         f.Limit,
+		BlockerReason: f.Blocks,
+		Advisory:      f.Advisory,
 	}
 }

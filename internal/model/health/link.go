@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 )
 
-// Link is what one object on the way to the cause reports. Its texts are masked.
+// Link is what one object reports, in the chain from the root cause to the pool. Credentials are masked.
 type Link struct {
 	Object *model.Object
 	// Type and Status are those of a condition, or empty.
@@ -18,7 +18,7 @@ type Link struct {
 }
 
 func newLink(l chain.Link) Link {
-	return Link{Object: l.Object, Type: l.Type, Status: l.Status, Reason: l.Reason, Message: l.Message, Alike: l.Alike}
+	return Link{Object: l.Object, Type: l.Type, Status: l.Status, Reason: l.Reason, Message: l.Message, Alike: l.SimilarCount}
 }
 
 // Subject is "Kind/name".

@@ -7,37 +7,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Machine is the answer about one machine of a pool.
+// Machine is the assessment of one machine of a pool.
 type Machine struct {
 	Name string
 	// Summary gives its phase, age and Node.
 	Summary string
-	// Step says what it waits for, and Chain who reports that. Both are empty for a machine in order.
+	// Step says what it waits for, and Chain which objects report that. Both are empty if it is healthy.
 	Step  string
 	Chain []Link
-	// Advice is empty unless the step is late.
+	// Advice is empty unless the step is overdue.
 	Advice []string
 }
 
-// Focus adds the answer about one of the pool's machines to its assessment.
-func Focus(r *Report, machine *model.Object) {
+// AssessMachine adds the assessment of one of the pool's machines to the report.
+func AssessMachine(r *Report, machine *model.Object) {
 	in := r.Input
 	in.Holds = r.knownHolds
 
-	t := r.wholeTree()
-	found, _ := in.findUnmet(t)
-	m := t.Of(machine)
-	answer := Machine{Name: m.Name, Summary: text.Machine(m, found.Chains())}
+	t := r.fullTree()
+	analysis, _ := in.findUnmet(t)
+	m := t.ObjectFor(machine)
+	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.ChainReader())}
 
-	if d := cause.OfMachine(found, m); d.Unmet != nil {
-		answer.Step = text.GistOf(t, d).Sentence
-		answer.Chain = lists.Map(d.Chain, newLink)
-		if d.Unmet.IsLate() {
-			answer.Advice = text.Advice(found, d)
+	if d := cause.DiagnoseMachine(analysis, m); d.Unmet != nil {
+		assessed.Step = text.SummarizeCause(t, d).Sentence
+		assessed.Chain = lists.Map(d.Chain, newLink)
+		if d.Unmet.IsOverdue() {
+			assessed.Advice = text.Advice(analysis, d)
 		}
 	}
-	r.Assessment.machines = append(r.Assessment.machines, answer)
+	r.Assessment.machines = append(r.Assessment.machines, assessed)
 }
 
-// MachinesOf lists the answers that Focus has added.
+// MachinesOf returns the assessments that AssessMachine has added.
 func MachinesOf(a Assessment) []Machine { return a.machines }

@@ -17,48 +17,48 @@ type Observation struct {
 	At time.Time
 }
 
-// Observe adds to an assessment all that is abnormal in the pool's objects, and returns those objects.
-// Assess leaves that out, because a table of a fleet shows none of it.
+// Observe adds everything abnormal in the pool's objects to the report, and returns those objects.
+// Assess skips that work, because the table of many pools does not show it.
 func Observe(r *Report) []*model.Object {
 	if r.Pool == nil {
 		return nil
 	}
 
-	t := r.wholeTree()
+	t := r.fullTree()
 	objects := t.Objects()
-	r.Assessment.observations = ranked(append(lists.Concat(objects, chain.EvidenceOf), chain.FormerEvidence(t)...))
+	r.Assessment.observations = rankObservations(append(lists.Concat(objects, chain.EvidenceOf), chain.EvidenceOfFormerMachines(t)...))
 
-	r.unobserved = tree.Missing(objects...)
-	for _, o := range t.Owners {
-		r.unobserved = append(r.unobserved, t.Lacking(allOf(EventKind, o.Object))...)
+	r.missingForObserve = tree.UnresolvedReferences(objects...)
+	for _, o := range t.PoolLevelObjects {
+		r.missingForObserve = append(r.missingForObserve, t.NotInInput(allInNamespace(EventKind, o.Object))...)
 	}
 	return lists.Map(objects, func(o *tree.Object) *model.Object { return o.Object })
 }
 
-// ObservationsOf lists what Observe has found, what says most first.
+// ObservationsOf returns what Observe has found, the most significant first.
 func ObservationsOf(a Assessment) []Observation { return a.observations }
 
-// Unobserved lists the objects that Observe would have read, but are not in the input.
-func Unobserved(r *Report) []model.Reference { return fewRequests(r.unobserved) }
+// MissingForObserve lists the objects that Observe would have read, but are not in the input.
+func MissingForObserve(r *Report) []model.Reference { return mergeRequests(r.missingForObserve) }
 
 // ObserveOthers lists all that is abnormal in objects that belong to no pool, such as a spare host.
 func ObserveOthers(s *model.Snapshot, objects []*model.Object) []Observation {
 	var relations Relations
 	var all []chain.Evidence
 	for _, o := range objects {
-		all = append(all, chain.EvidenceOf(tree.Alone(s, &relations, o))...)
+		all = append(all, chain.EvidenceOf(tree.ReadStandalone(s, &relations, o))...)
 	}
-	return ranked(all)
+	return rankObservations(all)
 }
 
-func (r *Report) wholeTree() *tree.Tree {
+func (r *Report) fullTree() *tree.Tree {
 	in := r.forTree(nil)
-	in.Whole = true
+	in.IncludeAll = true
 	return tree.Build(in)
 }
 
-// ranked counts the objects of a kind that report the same.
-func ranked(all []chain.Evidence) []Observation {
+// rankObservations sorts evidence, and merges the objects of a kind that report the same.
+func rankObservations(all []chain.Evidence) []Observation {
 	slices.SortStableFunc(all, chain.CompareEvidence)
 
 	var out []Observation

@@ -15,18 +15,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Problem is an unmet step as findings quote it.
+// Problem is an unmet step (work that a controller has not finished), as findings quote it.
 type Problem struct {
 	Step   Step
 	Object *model.Object
-	// At is the place in Object.
+	// At is the field in Object that reports it.
 	At model.Value
-	// Message is in the words of the controller, where it says anything.
+	// Message is the controller's own, if it gives one.
 	Message   string
 	Condition Condition
 	// Since is when the step began or last advanced, zero when that is not recorded.
 	Since time.Time
-	// Advisory is that of its Fault.
+	// Advisory is true if the problem changes no health. See Fault.Advisory.
 	Advisory bool
 }
 
@@ -46,8 +46,8 @@ func (p Problem) Related() model.Related {
 	return model.Related{Subject: p.Subject(), Message: p.Message, Position: p.Object.At(p.At)}
 }
 
-// saysTheSame reports whether objects of one kind report one step in the same words.
-func (p Problem) saysTheSame(other Problem) bool {
+// isSameReport reports whether objects of one kind report one step in the same words.
+func (p Problem) isSameReport(other Problem) bool {
 	words := func(c Condition) [3]string { return [3]string{c.Type, c.Reason, c.Message} }
 	if p.Step != other.Step || p.Object.Kind != other.Object.Kind {
 		return false
@@ -55,12 +55,12 @@ func (p Problem) saysTheSame(other Problem) bool {
 	return words(p.Condition) == words(other.Condition)
 }
 
-// ruledProblems lists what the caller's rules report. A fault need not wait for its limit.
-func ruledProblems(faults []Fault, reported steps.List) []Problem {
-	var ruled []Problem
+// callerProblems lists what the caller's rules report. A fault is listed even before its limit.
+func callerProblems(faults []Fault, reported steps.List) []Problem {
+	var problems []Problem
 	for _, f := range faults {
 		if f.Rule != "" {
-			continue // it has its finding
+			continue // the fault carries its own finding
 		}
 
 		p := newProblem(f.Step, f.Object, f.Condition, f.Condition.Changed)
@@ -69,31 +69,31 @@ func ruledProblems(faults []Fault, reported steps.List) []Problem {
 		}
 		p.Step = f.Step
 		p.Advisory = f.Advisory
-		ruled = append(ruled, p)
+		problems = append(problems, p)
 	}
 
 	for _, u := range reported {
 		if u.Step == FetchIgnition {
-			ruled = append(ruled, problemOf(u))
+			problems = append(problems, problemOf(u))
 		}
 	}
-	return ruled
+	return problems
 }
 
 // reportedStep is what findings need of an unmet step. It does not keep the tree in memory.
 type reportedStep struct {
 	Problem
-	causes []chain.Link
-	kind   steps.Kind
-	effect steps.Effect
-	late   bool
+	causes  []chain.Link
+	kind    steps.Kind
+	effect  steps.Effect
+	overdue bool
 }
 
 func newReportedStep(u steps.Unmet) reportedStep {
-	return reportedStep{Problem: problemOf(u), causes: u.Causes, kind: u.Kind, effect: u.Effect, late: u.IsLate()}
+	return reportedStep{Problem: problemOf(u), causes: u.Causes, kind: u.Kind, effect: u.Effect, overdue: u.IsOverdue()}
 }
 
-// Blocker is an unmet step as blockedBy lists it.
+// Blocker is an unmet step as the output field blockedBy lists it.
 type Blocker struct {
 	Problem
 	Reason string
@@ -102,8 +102,8 @@ type Blocker struct {
 
 	// routine is true for a wait that normal rollouts have, within its limit.
 	routine bool
-	// advice is for this object, and template the same for all that need the same.
-	// For a routine wait, advice only says what it is.
+	// advice is for this object; for a routine wait, it only describes the wait. template is the advice
+	// before its placeholders are filled in, by which blockers are grouped.
 	advice, template string
 }
 
@@ -113,16 +113,16 @@ func (b Blocker) IsDrain() bool { return b.Step == Drain }
 // WaitsForVolumes reports whether a machine whose pods are gone waits for their volumes.
 func (b Blocker) WaitsForVolumes() bool { return b.Step == DetachVolumes }
 
-// blockers lists the steps that hold the pool's work, and those that would hold the next.
-func blockers(found cause.Input) (current, latent []Blocker) {
-	for _, u := range found.Reported {
+// findBlockers returns the steps that block the pool's work, and those that would block the next rollout.
+func findBlockers(analysis cause.Input) (current, latent []Blocker) {
+	for _, u := range analysis.Reported {
 		switch {
 		case u.Kind != steps.Blocking:
 			// Another finding reports it.
-		case found.Moves && u.Effect != steps.BesideWork:
-			current = append(current, newBlocker(found.Tree, u, u.BlockedBy()))
-		case u.IsLate(), u.Step == Unpause:
-			latent = append(latent, newBlocker(found.Tree, u, u.BlockedBy()))
+		case analysis.Unsettled && u.Effect != steps.BlocksNothing:
+			current = append(current, newBlocker(analysis.Tree, u, u.BlockedBy()))
+		case u.IsOverdue(), u.Step == Unpause:
+			latent = append(latent, newBlocker(analysis.Tree, u, u.BlockedBy()))
 		}
 	}
 
@@ -135,19 +135,20 @@ func blockers(found cause.Input) (current, latent []Blocker) {
 func newBlocker(t *tree.Tree, u steps.Unmet, reason string) Blocker {
 	b := Blocker{Problem: problemOf(u), Reason: reason, Remedy: text.Remedy(t, u), advice: text.StepAdvice(t, u)}
 	b.Message = blockerMessage(u)
-	b.template = text.Template(t, u)
+	b.template = text.AdviceTemplate(t, u)
 	if u.IsRoutine() {
 		b.routine = true
 		b.advice = text.RoutineWait(u)
 	}
 
-	provisions := reason == ByInfrastructure && !steps.OfDeletion(u.Step)
-	if provisions && text.NamesQuota(u.Condition.Message) {
+	isCreatingInstance := reason == ByInfrastructure && !steps.IsDeletion(u.Step)
+	if isCreatingInstance && text.NamesQuota(u.Condition.Message) {
 		b.Reason = ByQuota
 	}
 	return b
 }
 
+// blockerMessage returns the condition's message, with its type or reason where that adds information.
 func blockerMessage(u steps.Unmet) string {
 	c := u.Condition
 	message := c.Summary()
@@ -155,7 +156,7 @@ func blockerMessage(u steps.Unmet) string {
 	switch {
 	case u.Step == MachineConditions, u.Step == PoolConditions, u.Step == CountMachines:
 		return conditions.Quote(c)
-	case steps.OfDeletion(u.Step):
+	case steps.IsDeletion(u.Step):
 		if check := u.Object.Condition("HealthCheckSucceeded"); check.False() {
 			return message + "; it goes because its health check failed: " + check.Summary()
 		}
@@ -166,21 +167,21 @@ func blockerMessage(u steps.Unmet) string {
 	return c.Reason + ": " + message
 }
 
-// obstacles are the blockers that somebody has to act on: all but the routine waits.
-func (r *Report) obstacles() []Blocker {
+// actionableBlockers returns all blockers but the routine waits.
+func (r *Report) actionableBlockers() []Blocker {
 	return lists.Filter(r.Blockers, func(b Blocker) bool { return !b.routine })
 }
 
-// Advice says what ends the obstacles, each piece once.
+// Advice returns each distinct piece of advice for the blockers that need action.
 func (r *Report) Advice() []string {
 	advice := []string{}
-	for _, group := range lists.Groups(r.obstacles(), func(b Blocker) string { return b.template }) {
+	for _, group := range lists.Groups(r.actionableBlockers(), func(b Blocker) string { return b.template }) {
 		advice = append(advice, group[0].Subject()+": "+group[0].advice)
 	}
 	return advice
 }
 
-// routineWaits names one object for each step at which some wait.
+// routineWaits describes one waiting object for each step with routine waits.
 func (r *Report) routineWaits() []string {
 	routine := lists.Filter(r.Blockers, func(b Blocker) bool { return b.routine })
 

@@ -14,4 +14,4 @@ var loopRule = model.Rule[*Report]{Meta: model.Meta{
 	Fails: example("availableReplicas: 1", "availableReplicas: 0", "2026-03-02T08:00", "2026-09-20T10:25", "  nodeRef: {name: node-0}\n", "",
 		"conditions: []", `conditions: [{type: Available, status: "False", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
 	Passes: example(),
-}, Check: reportKind(steps.Looping)}
+}, Check: reportFirstOfKind(steps.Looping)}

@@ -13,9 +13,10 @@ func Rules() []model.Rule[*Report] { return rules }
 
 var rules = []model.Rule[*Report]{willBlockRule, stalledRule, loopRule, unhealthyRule}
 
-func reportKind(kind steps.Kind) func(*Report, *model.Sink) {
+// reportFirstOfKind returns a check that reports the first unmet step of a kind, unless the pool is deleting.
+func reportFirstOfKind(kind steps.Kind) func(*Report, *model.Sink) {
 	return func(r *Report, out *model.Sink) {
-		problems := r.ofKind(kind)
+		problems := r.stepsOfKind(kind)
 		if len(problems) == 0 || r.Deleting() {
 			return
 		}
@@ -23,7 +24,7 @@ func reportKind(kind steps.Kind) func(*Report, *model.Sink) {
 		if kind == steps.Stalled && p.Object != r.Pool {
 			p.Message = p.Subject() + ": " + p.Message
 		}
-		out.Report(r.withEvidence(p))
+		out.Report(r.findingWithDetails(p))
 	}
 }
 
@@ -62,7 +63,7 @@ status:
   - {type: HealthCheckSucceeded, status: "True", lastTransitionTime: "2026-09-20T06:00:00Z"}
 `
 
-// example explains the sample after replacements, given as pairs.
+// example returns a rule's example: explain on the sample, after replacing the old/new pairs in changes.
 func example(changes ...string) model.Example {
 	return model.Example{
 		Args:  "explain -f pool.yaml --now 2026-09-20T10:30:00Z",

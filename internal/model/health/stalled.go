@@ -13,4 +13,4 @@ var stalledRule = model.Rule[*Report]{Meta: model.Meta{
 	Source: "Timestamps and conditions of the pool, its MachineSets and its Machines",
 	Fails:  example("  replicas: 1\n  selector", "  replicas: 2\n  selector", "conditions: []", `conditions: [{type: ScalingUp, status: "True", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
 	Passes: example(),
-}, Check: reportKind(steps.Stalled)}
+}, Check: reportFirstOfKind(steps.Stalled)}

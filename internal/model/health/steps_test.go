@@ -335,8 +335,8 @@ func limitCases() map[string]limitCase {
 			return running(cond(n, "NodeHealthy False"), cond(n, "Updating True")).objects()
 		}},
 		"known condition":    {limits.MachineCondition, 10, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "HealthCheckSucceeded False")).objects() }},
-		"unlisted condition": {limits.UnlistedCondition, 60, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "Probed Unknown Odd waits")).objects() }},
-		"unlisted fault":     {limits.UnlistedFault, 30, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "DiskDegraded True")).objects() }},
+		"unlisted condition": {limits.ProviderCondition, 60, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "Probed Unknown Odd waits")).objects() }},
+		"unlisted fault":     {limits.ProviderConditionFault, 30, degraded, health.MachineConditions, "Machine/m", func(n int) []fields { return running(cond(n, "DiskDegraded True")).objects() }},
 		"remediation":        {limits.Blocked, 2, degraded, health.Remediate, "Machine/m", func(n int) []fields { return running(cond(n, "OwnerRemediated False")).objects() }},
 		"counted by the pool": {limits.Summary, 30, degraded, health.CountMachines, "MachineDeployment/workers", func(n int) []fields {
 			return world{age: month, status: fields{"phase": "Running"}, machine: []fields{cond(n, "NodeHealthy True")}}.objects()
@@ -441,7 +441,7 @@ func limitCases() map[string]limitCase {
 		"provider cannot start an upgrade": {limits.InfrastructureFault, 10, degraded, health.PoolConditions, "ROSAControlPlane/workers", func(n int) []fields {
 			return []fields{provided("controlplane", "ROSAControlPlane", "workers", month, []fields{cond(month, "Ready True"), cond(n, "ROSAControlPlaneUpgrading False Odd a gate is closed")})}
 		}},
-		"provider's update of a Machine": {limits.UnlistedCondition, hour, degraded, health.MachineConditions, "Machine/m", func(n int) []fields {
+		"provider's update of a Machine": {limits.ProviderCondition, hour, degraded, health.MachineConditions, "Machine/m", func(n int) []fields {
 			return running(cond(month, "Ready True"), cond(n, "FirmwareUpdating True Odd it is flashed")).objects()
 		}},
 		"MachinePool alone mirrors that update": {limits.NoProgress, 120, stuck, health.CountMachines, "MachinePool/workers", func(n int) []fields {
@@ -684,7 +684,7 @@ func TestProgressThatOnlyAWatchSees(t *testing.T) {
 	mark := func(pods string) string {
 		s := snapshot(t, leaving(hour, "DrainingNode Drain not completed yet:\n* Pods "+pods+": not removed").objects()...)
 		m, _ := s.Get(model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, "clusters-demo", "m")
-		return health.ProgressMark(m)
+		return health.ProgressFingerprint(m)
 	}
 	assert.NotEqual(t, mark("a/x, a/y, ... (3 more)"), mark("a/x, a/y, ... (2 more)"))
 	assert.Equal(t, mark("a/x, a/y"), mark("a/x, a/z"), "a pod that returns is no progress")

@@ -11,7 +11,7 @@ var unhealthyRule = model.Rule[*Report]{Meta: model.Meta{
 	Fails:  example(`{type: HealthCheckSucceeded, status: "True"`, `{type: HealthCheckSucceeded, status: "False", message: the node reports KernelDeadlock`),
 	Passes: example(),
 }, Check: func(r *Report, out *model.Sink) {
-	problems := r.unexplained()
+	problems := r.unexplainedSteps()
 	if len(problems) == 0 {
 		return
 	}
@@ -19,13 +19,13 @@ var unhealthyRule = model.Rule[*Report]{Meta: model.Meta{
 
 	var alike []Problem
 	for _, other := range problems {
-		if other.saysTheSame(first.Problem) {
+		if other.isSameReport(first.Problem) {
 			alike = append(alike, other.Problem)
 		}
 	}
 
 	p := first.Problem
 	f := r.Finding(p, p.Subject()+" has been unhealthy for "+r.ageAndTime(p.Since)+": "+p.Message+andMore(len(alike)-1))
-	f.Related = r.details(alike...)
+	f.Related = r.relatedDetails(alike...)
 	out.Report(f)
 }}

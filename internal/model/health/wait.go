@@ -8,28 +8,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 )
 
-// Wait is the oldest unmet step of a pool that has time left. It is zero without one.
+// Wait is the oldest unmet step of a pool that is still within its time limit, or zero.
 type Wait struct {
+	// Sentence says in plain words what the pool waits for.
 	Sentence string
-	// Report is the deepest one.
+	// Report is the deepest link of the step's cause chain.
 	Report Link
 	// Fix is empty unless the report names a known cause.
 	Fix string
 }
 
-func newWait(found cause.Input, awaited cause.Diagnosis) Wait {
-	if awaited.Unmet == nil {
+func newWait(analysis cause.Input, oldestWait cause.Diagnosis) Wait {
+	if oldestWait.Unmet == nil {
 		return Wait{}
 	}
 
-	// A controller's words beat our remark that an object is silent.
-	deepest := max(0, slices.IndexFunc(awaited.Chain, func(l chain.Link) bool { return l.Weight > chain.Silent }))
+	// Prefer a controller's message to this plugin's remark that an object reports nothing.
+	deepest := max(0, slices.IndexFunc(oldestWait.Chain, func(l chain.Link) bool { return l.Significance > chain.Silent }))
 	return Wait{
-		Sentence: text.GistOf(found.Tree, awaited).Sentence,
-		Report:   newLink(awaited.Chain[deepest]),
-		Fix:      text.AdviceWhileWaiting(found, awaited),
+		Sentence: text.SummarizeCause(analysis.Tree, oldestWait).Sentence,
+		Report:   newLink(oldestWait.Chain[deepest]),
+		Fix:      text.AdviceWhileWaiting(analysis, oldestWait),
 	}
 }
 
-// WaitOf is zero for a pool that fails, or has nothing open.
+// WaitOf returns the pool's oldest wait. It is zero for a pool that fails, or waits for nothing.
 func WaitOf(a Assessment) Wait { return a.wait }

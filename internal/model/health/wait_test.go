@@ -54,8 +54,8 @@ func TestSymptomsAreReachableAndMatchNoName(t *testing.T) {
 		}
 
 		for _, words := range slices.Concat(symptom.Phrases, symptom.Codes) {
-			assert.False(t, text.IsName(words), words)
-			assert.Equal(t, symptom.Means, text.SymptomIn(words, step).Means, words)
+			assert.False(t, text.IsShellSafeName(words), words)
+			assert.Equal(t, symptom.Meaning, text.SymptomIn(words, step).Meaning, words)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func TestSymptomsFitTheirStep(t *testing.T) {
 		{steps.JoinNode, "client rate limiter Wait returned an error: context deadline exceeded", ""},
 		{steps.PoolConditions, "The list of etcd members does not match the list of Machines and Nodes", "the members of etcd and the Machines differ"},
 	} {
-		assert.Equal(t, test.means, text.SymptomIn(test.message, test.step).Means, test.message)
+		assert.Equal(t, test.means, text.SymptomIn(test.message, test.step).Meaning, test.message)
 	}
 }
 

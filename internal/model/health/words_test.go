@@ -184,7 +184,7 @@ func (d dump) neutralize(t *testing.T) string {
 			if c.Generic() {
 				continue
 			}
-			if conditions.PrerequisiteOf(c) != conditions.NoPrerequisite {
+			if conditions.AwaitedPrerequisite(c) != conditions.NoPrerequisite {
 				continue
 			}
 

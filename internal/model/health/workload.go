@@ -20,12 +20,12 @@ func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 	return tree.NewWorkloadCluster(c)
 }
 
-// Evidence is what the workload cluster adds.
+// Evidence is what the workload cluster adds to a pool's diagnosis.
 type Evidence struct {
-	// Cause and Fix replace the plain sentence and the advice, unless they are empty.
+	// Cause and Fix replace the cause summary and the advice, unless they are empty.
 	Cause string
 	Fix   string
-	// Report is what a pod or its controller says. It goes before the chain, unless it is nil.
+	// Report is what a pod or its controller reports, or nil. It becomes the first link of the cause chain.
 	Report *Link
 	Notes  []string
 	// Unavailable says what could not be looked at, or is nil.
@@ -36,18 +36,18 @@ type Evidence struct {
 // which would triple the dependencies of a program that only imports the rules.
 type EvidenceFinder func(*Report, cause.Input, cause.Diagnosis) Evidence
 
-// WantsWorkload reports whether the cause may lie in the workload cluster, which was not read.
-func WantsWorkload(a Assessment) bool { return a.wantsWorkload }
+// NeedsWorkloadCluster reports whether the cause may lie in the workload cluster, which was not read.
+func WantsWorkload(a Assessment) bool { return a.needsWorkloadCluster }
 
 // MachineNamespace is where a pool's Machines and their MachineDrainRules are.
 func MachineNamespace(r *Report) string { return cmp.Or(r.Workload, r.Pool).Namespace }
 
-// Refine finds the cause and the advice of a report again, with its workload cluster. The health
-// and the findings stay. It returns what the cluster could not tell, or nil.
+// Refine updates the cause and the advice of a report from its workload cluster. The health and the
+// findings do not change. It returns what could not be read there, or nil.
 func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster.UnavailableError {
-	refined := r.with(w, find)
+	refined := r.reassessWith(w, find)
 	a := &r.Assessment
-	a.wantsWorkload = false
+	a.needsWorkloadCluster = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
 
 	if better := refined.Assessment; better.Health == a.Health {
@@ -55,47 +55,48 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 		a.Chain = better.Chain
 		a.Also = better.Also
 		a.Advice = better.Advice
-		a.gist = better.gist
+		a.causeSummary = better.causeSummary
 		a.wait = better.wait
 	}
 	return refined.unavailable
 }
 
-// with assesses a pool again. The pools that it waits for have the same workload cluster.
-func (r *Report) with(w *WorkloadCluster, find EvidenceFinder) *Report {
+// reassessWith assesses a pool again. The pools that it waits for have the same workload cluster.
+func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
 	in.Holds = r.knownHolds
 	if r.ReportOf != nil {
-		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).with(w, find) }
+		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).reassessWith(w, find) }
 	}
 	return assess(in, r.plan, w, find)
 }
 
-func (r *Report) addWorkloadEvidence(found cause.Input, d, awaited cause.Diagnosis, find EvidenceFinder) {
+// addWorkloadEvidence lets the workload cluster refine the cause or, if no step is overdue, the oldest wait.
+func (r *Report) addWorkloadEvidence(analysis cause.Input, d, oldestWait cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
-	if found.WorkloadCluster() == nil {
-		a.wantsWorkload = d.MayLieInWorkload() || d.MayLieInStorageDriver()
+	if analysis.WorkloadCluster() == nil {
+		a.needsWorkloadCluster = d.MayLieInWorkloadCluster() || d.MayLieInStorageDriver()
 		return
 	}
 
-	hasTimeLeft := awaited.Unmet != nil
+	hasTimeLeft := oldestWait.Unmet != nil
 	if hasTimeLeft {
-		d = awaited
+		d = oldestWait
 	}
 
-	e := find(r, found, d)
+	e := find(r, analysis, d)
 	r.unavailable = e.Unavailable
 	a.Notes = slices.Concat(e.Notes, a.Notes)
 
 	switch {
 	case e.Cause == "":
-		// The management cluster has told all.
+		// The workload cluster adds no cause.
 	case hasTimeLeft:
 		a.wait = Wait{Sentence: e.Cause, Report: *cmp.Or(e.Report, &a.wait.Report), Fix: e.Fix}
 		a.Notes = slices.Insert(a.Notes, 0, e.Cause)
 	default:
-		a.gist = Gist{Sentence: e.Cause, Brief: cmp.Or(a.gist.Brief, e.Cause)}
-		a.Advice = []string{text.DrainFix(found.Tree, *d.Unmet, e.Fix)}
+		a.causeSummary = CauseSummary{Sentence: e.Cause, Brief: cmp.Or(a.causeSummary.Brief, e.Cause)}
+		a.Advice = []string{text.DrainFix(analysis.Tree, *d.Unmet, e.Fix)}
 		if e.Report != nil {
 			a.Chain = slices.Insert(a.Chain, 0, *e.Report)
 		}

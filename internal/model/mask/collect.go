@@ -10,65 +10,66 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Collect finds the secret values of documents, which are usually Kubernetes objects:
+// Collect adds the secret values of documents, which are usually Kubernetes objects:
 //
 //   - texts whose key, or the name beside them, is that of a credential;
 //   - the credentials of a command that is written as a list;
 //   - topology variables that a ClusterClass patches into a script or a credential;
-//   - in scripts and files, what its place marks as a credential, or looks generated.
+//   - in scripts and files, words that their context marks as credentials, or that look generated.
 func (s *Secrets) Collect(documents []model.Value) {
-	c := collector{secrets: s, uses: map[string]variableUse{}, scripts: map[string]bool{}}
+	c := collector{secrets: s, variableUses: map[string]variableUse{}, seenScripts: map[string]bool{}}
 	for _, root := range documents {
 		if root.Find("kind").Text() == "ClusterClass" {
 			c.readPatches(root.Find("spec", "patches"))
 		}
 	}
 	for _, root := range documents {
-		c.document(root)
+		c.collectDocument(root)
 	}
 }
 
 type collector struct {
 	secrets *Secrets
-	// uses says what patches do with a variable, by its dotted path.
-	uses map[string]variableUse
-	// scripts were searched already.
-	scripts map[string]bool
+	// variableUses says where patches put each variable, by its dotted path.
+	variableUses map[string]variableUse
+	seenScripts  map[string]bool
 }
 
 type variableUse struct {
-	// private is true if the variable ends in a script or a credential, open if in another field.
-	private, open bool
+	// inSecretField is true if a patch puts the variable into a script or a credential.
+	inSecretField, inOrdinaryField bool
 }
 
-func (c *collector) document(root model.Value) {
+func (c *collector) collectDocument(root model.Value) {
 	kind := root.Find("kind").Text()
-	c.secrets.addPublic(root.Find("metadata", "name").Text(), root.Find("metadata", "namespace").Text())
+	c.secrets.addObjectNames(root.Find("metadata", "name").Text(), root.Find("metadata", "namespace").Text())
 	for key, field := range root.Fields() {
 		switch {
 		case key == "status":
+			// Controllers write it, and their messages are masked separately.
 		case key == "metadata":
-			c.walk(field.Find("annotations"), role{})
+			c.walk(field.Find("annotations"), fieldRole{})
 		case key == "data" && kind == "Secret":
-			c.secretData(field)
+			c.collectSecretData(field)
 		default:
-			c.walk(field, role{freeForm: kind == ""}.below(key))
+			c.walk(field, fieldRole{freeForm: kind == ""}.child(key))
 		}
 	}
+
 	switch kind {
 	case "Cluster":
-		c.topology(root.Find("spec", "topology"))
+		c.collectTopology(root.Find("spec", "topology"))
 	case "ClusterClass":
 		for _, variable := range root.Find("spec", "variables").Items() {
-			c.defaults(variable.Find("name").Text(), variable.Find("schema", "openAPIV3Schema"))
+			c.collectDefaults(variable.Find("name").Text(), variable.Find("schema", "openAPIV3Schema"))
 		}
 	}
 }
 
-// secretData goes by the keys too, since Secrets also hold regions, versions and images.
-func (c *collector) secretData(data model.Value) {
+// collectSecretData takes only credential keys, since Secrets also hold regions, versions and images.
+func (c *collector) collectSecretData(data model.Value) {
 	for key, v := range data.Fields() {
-		if !roleOf(key).holdsCredential() || len(v.Text()) > 2*maxSecret {
+		if !roleOf(key).holdsCredential() || len(v.Text()) > 2*maxSecretLength {
 			continue
 		}
 		if plain, err := base64.StdEncoding.DecodeString(v.Text()); err == nil {
@@ -77,23 +78,24 @@ func (c *collector) secretData(data model.Value) {
 	}
 }
 
-func (c *collector) walk(v model.Value, r role) {
+// walk adds the secrets in a value at any depth. r is what the enclosing field names say about it.
+func (c *collector) walk(v model.Value, r fieldRole) {
 	switch {
 	case v.IsMap():
-		c.besideCredentialName(v, r)
+		c.collectBesideCredentialName(v, r)
 		if command := v.Find("command"); command.Exists() {
-			c.arguments(slices.Concat(itemsOrSelf(command), v.Find("args").Items()))
+			c.collectArguments(slices.Concat(itemsOrSelf(command), v.Find("args").Items()))
 		}
 		for key, field := range v.Fields() {
 			if isPairValue(key) {
-				c.pairValue(v, field, r)
+				c.collectPairValue(v, field, r)
 			} else {
-				c.walk(field, r.below(key))
+				c.walk(field, r.child(key))
 			}
 		}
 	case v.IsList():
 		items := v.Items()
-		c.arguments(items)
+		c.collectArguments(items)
 		for _, item := range items {
 			c.walk(item, r)
 		}
@@ -102,7 +104,7 @@ func (c *collector) walk(v model.Value, r role) {
 	case r.holdsCredential(), r.holdsLogin(v.Text()):
 		c.secrets.Add(v.Text())
 	case r.script && !r.reference:
-		c.script(v.Text())
+		c.collectScript(v.Text())
 	}
 }
 
@@ -113,30 +115,31 @@ func itemsOrSelf(v model.Value) []model.Value {
 	return []model.Value{v}
 }
 
-func (c *collector) arguments(items []model.Value) {
+func (c *collector) collectArguments(items []model.Value) {
 	for _, found := range secretsInCommand(lists.Map(items, model.Value.Text)) {
 		c.secrets.addCertain(found.value)
 		c.secrets.Add(found.argument)
 	}
 }
 
-func (c *collector) pairValue(pair, value model.Value, r role) {
-	named := r.asValue()
+// collectPairValue handles the value of a pair such as {name: DB_PASSWORD, value: x}.
+func (c *collector) collectPairValue(pair, value model.Value, r fieldRole) {
+	valueRole := r.asValue()
 	for _, key := range pairNames {
-		named = named.named(pair.Find(key).Text())
+		valueRole = valueRole.withName(pair.Find(key).Text())
 	}
 	// No rule sees that {key: startup-script, value: x} is a script, so all of it is hidden here.
-	if named.script && !named.reference && !r.script {
+	if valueRole.script && !valueRole.reference && !r.script {
 		c.secrets.Add(value.Text())
 	}
-	c.walk(value, named)
+	c.walk(value, valueRole)
 }
 
-func (c *collector) script(text string) {
-	if c.scripts[text] {
+func (c *collector) collectScript(text string) {
+	if c.seenScripts[text] {
 		return
 	}
-	c.scripts[text] = true
+	c.seenScripts[text] = true
 	for _, value := range markedSpans(text) {
 		c.secrets.addCertain(text[value.start:value.end])
 	}
@@ -160,64 +163,68 @@ func (c *collector) readPatches(patches model.Value) {
 	}
 }
 
+// readPatch records whether a JSON patch puts its variables into a secret field, going by its path and
+// by the field names in its template.
 func (c *collector) readPatch(op model.Value) {
 	template := op.Find("valueFrom", "template").Text()
-	target := role{}.named(op.Find("path").Text())
-	private := target.script || target.holdsCredential()
+	target := fieldRole{}.withName(op.Find("path").Text())
+	isSecretTarget := target.script || target.holdsCredential()
 	for _, name := range templateName.FindAllString(templateAction.ReplaceAllString(template, " "), -1) {
-		private = private || roleOf(name).script || roleOf(name).holdsCredential()
+		isSecretTarget = isSecretTarget || roleOf(name).script || roleOf(name).holdsCredential()
 	}
+
 	variables := []string{op.Find("valueFrom", "variable").Text()}
 	for _, action := range templateAction.FindAllString(template, -1) {
 		for _, match := range templateVariable.FindAllStringSubmatch(action, -1) {
 			variables = append(variables, match[1]+match[2])
 		}
 	}
+
 	for _, variable := range variables {
 		variable, _, _ = strings.Cut(variable, "[")
-		use := c.uses[variable]
-		c.uses[variable] = variableUse{private: use.private || private, open: use.open || !private}
+		use := c.variableUses[variable]
+		c.variableUses[variable] = variableUse{inSecretField: use.inSecretField || isSecretTarget, inOrdinaryField: use.inOrdinaryField || !isSecretTarget}
 	}
 }
 
-func (c *collector) topology(topology model.Value) {
-	c.variables(topology.Find("variables"))
-	c.variables(topology.Find("controlPlane", "variables", "overrides"))
+func (c *collector) collectTopology(topology model.Value) {
+	c.collectVariables(topology.Find("variables"))
+	c.collectVariables(topology.Find("controlPlane", "variables", "overrides"))
 	for _, pools := range topology.Find("workers").Fields() {
 		for _, pool := range pools.Items() {
-			c.variables(pool.Find("variables", "overrides"))
+			c.collectVariables(pool.Find("variables", "overrides"))
 		}
 	}
 }
 
-func (c *collector) variables(list model.Value) {
+func (c *collector) collectVariables(list model.Value) {
 	for _, variable := range list.Items() {
-		c.variable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
+		c.collectVariable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
 	}
 }
 
-// defaults takes the default values in the schema of a variable.
-func (c *collector) defaults(path string, schema model.Value) {
-	c.walk(schema.Find("default"), role{}.named(strings.ReplaceAll(path, ".", "/")))
+// collectDefaults handles the default values in the schema of a variable.
+func (c *collector) collectDefaults(path string, schema model.Value) {
+	c.walk(schema.Find("default"), fieldRole{}.withName(strings.ReplaceAll(path, ".", "/")))
 	top, _, _ := strings.Cut(path, ".")
-	c.variable(path, schema.Find("default"), c.uses[top])
+	c.collectVariable(path, schema.Find("default"), c.variableUses[top])
 	for name, property := range schema.Find("properties").Fields() {
-		c.defaults(path+"."+name, property)
+		c.collectDefaults(path+"."+name, property)
 	}
 }
 
-// variable takes the parts of a variable that end in a script. One that also sets another
-// field, as an instance type may, stays visible unless it looks generated.
-func (c *collector) variable(path string, v model.Value, use variableUse) {
-	own := c.uses[path]
-	use = variableUse{private: use.private || own.private, open: use.open || own.open}
+// collectVariable adds the parts of a variable that a patch puts into a script or credential. One that
+// also sets an ordinary field, as an instance type may, stays visible unless it looks generated.
+func (c *collector) collectVariable(path string, v model.Value, use variableUse) {
+	direct := c.variableUses[path]
+	use = variableUse{inSecretField: use.inSecretField || direct.inSecretField, inOrdinaryField: use.inOrdinaryField || direct.inOrdinaryField}
 	for key, field := range v.Fields() {
-		c.variable(path+"."+key, field, use)
+		c.collectVariable(path+"."+key, field, use)
 	}
 	for _, item := range v.Items() {
-		c.variable(path, item, use)
+		c.collectVariable(path, item, use)
 	}
-	if use.private && (!use.open || looksGenerated(v.Text())) {
+	if use.inSecretField && (!use.inOrdinaryField || looksGenerated(v.Text())) {
 		c.secrets.Add(v.Text())
 	}
 }

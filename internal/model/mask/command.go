@@ -5,24 +5,24 @@ import (
 	"strings"
 )
 
-// Providers that provision over SSH or through a VM extension quote the command that failed, and
-// others quote their requests. This file has the places of credentials that no name gives away.
+// Providers that provision over SSH or through a VM extension quote the command that failed, and others
+// quote their requests. This file finds the credentials there that no name identifies.
 
 // argument is one word of a command line. Its quotes may be escaped or cut off.
 const argument = `(\\+"(?:[^"\\]|\\+[^"\\])*|"[^"\n]*|'[^'\n]*|(?:[;|&]*[^\s"'\\;|&])+)`
 
-// anyArgument is one that is passed over, with its closing quote.
+// anyArgument is an argument to skip, with its closing quote.
 const anyArgument = `(?:"[^"\n]*"|'[^'\n]*'|[^\s;|&]+?)`
 
-// between separates two words. Python and JSON print a command as a list of quoted ones.
-const between = `(?:\\*["'],\s*\\*["']|\s+)`
+// wordGap separates two words. Python and JSON print a command as a list of quoted ones.
+const wordGap = `(?:\\*["'],\s*\\*["']|\s+)`
 
 // inCommand is a character of a command. A separator of the shell ends it, unless it is inside a word,
 // is an escaped line end, or begins a parameter of a header such as "; charset=".
 const inCommand = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
 
 // sameCommand is the text between a program and one of its options.
-const sameCommand = between + `(?:` + inCommand + `*?` + between + `)?`
+const sameCommand = wordGap + `(?:` + inCommand + `*?` + wordGap + `)?`
 
 // readsCredential is a word of a command or a file that gets a credential as its input.
 const readsCredential = `(?:passw|passphrase|token|secret|\blogin\b|\bkinit\b|\bcryptsetup\b|\brealm join\b|\bsudo -S\b)`
@@ -30,24 +30,24 @@ const readsCredential = `(?:passw|passphrase|token|secret|\blogin\b|\bkinit\b|\b
 // opensslCipher is a command of openssl that takes a key: enc, or the name of a cipher.
 const opensslCipher = `(?:enc|aes|aria|bf|camellia|cast|chacha|des|idea|rc[245]|seed|sm4)[\w-]*`
 
-// place is where a text has a credential.
-type place struct {
-	// hints are as plainWords writes them. Every match has one of them.
+// credentialPattern describes one position at which a text has a credential.
+type credentialPattern struct {
+	// hints are a cheap pre-check: the result of plainWords contains one of them for every match.
 	hints []string
 	// pattern has one group, which holds the credential.
 	pattern *regexp.Regexp
-	// secret finds the credential in the group. It is empty if there is none.
-	secret func(group string) span
+	// locateSecret finds the credential in the group. The span is empty if there is none.
+	locateSecret func(group string) span
 }
 
-// option is the place of a short option's argument, for the programs that begin with these names.
-func option(letters string, programs ...string) place {
-	pattern := `\b(?i:` + strings.Join(programs, "|") + `)\w*` + sameCommand + `-[` + letters + `]` + between + `?` + argument
-	return place{programs, regexp.MustCompile(pattern), wholeArgument}
+// optionPattern matches the argument of a short option, for the programs that begin with these names.
+func optionPattern(letters string, programs ...string) credentialPattern {
+	pattern := `\b(?i:` + strings.Join(programs, "|") + `)\w*` + sameCommand + `-[` + letters + `]` + wordGap + `?` + argument
+	return credentialPattern{programs, regexp.MustCompile(pattern), wholeArgument}
 }
 
-func matching(pattern string, secret func(string) span, hints ...string) place {
-	return place{hints, regexp.MustCompile(pattern), secret}
+func newPattern(pattern string, secret func(string) span, hints ...string) credentialPattern {
+	return credentialPattern{hints, regexp.MustCompile(pattern), secret}
 }
 
 // passwordOptions are the hints of -p and -w, before a space or an escaped quote.
@@ -63,63 +63,63 @@ var webhookPaths = []string{
 }
 
 // webhook allows for the escaped slashes of JSON.
-var webhook = matching(`(?:`+strings.ReplaceAll(strings.Join(webhookPaths, "|"), "/", `\\*/`)+`)([\w@-]+(?:\\*/[\w@-]+)*)`, all, "hook", "telegram")
+var webhook = newPattern(`(?:`+strings.ReplaceAll(strings.Join(webhookPaths, "|"), "/", `\\*/`)+`)([\w@-]+(?:\\*/[\w@-]+)*)`, wholeGroup, "hook", "telegram")
 
-// hostedWebhook is that of Mattermost or Rocket.Chat, on any host. Only its length tells it from a name.
-var hostedWebhook = matching(`://[^\s/]+/hooks/([a-z0-9]{26}|[A-Za-z0-9]{17,24}/[A-Za-z0-9]{48})\b`, all, "/hooks/")
+// hostedWebhook is that of Mattermost or Rocket.Chat, on any host. Only its length distinguishes it.
+var hostedWebhook = newPattern(`://[^\s/]+/hooks/([a-z0-9]{26}|[A-Za-z0-9]{17,24}/[A-Za-z0-9]{48})\b`, wholeGroup, "/hooks/")
 
-var places = []place{
-	// What stands beside a user is the password, for any program.
-	matching(between+`(?:-[uUD]|--user(?:name)?)(?:=|`+between+`)`+anyArgument+between+`-[pPw]`+between+argument, unlessPortOrPath, passwordOptions...),
-	matching(between+`-[pPw]`+between+argument+`\\*["']?`+between+`(?:-[uU]|--user(?:name)?)\b`, unlessPortOrPath, passwordOptions...),
-	matching(`(?:^|`+between+`)-[uU]`+between+argument, passwordAfterUser, " -u ", ` -u\`),
+var credentialPatterns = []credentialPattern{
+	// For any program, -p or -w next to a user option is the password.
+	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+anyArgument+wordGap+`-[pPw]`+wordGap+argument, unlessPortOrPath, passwordOptions...),
+	newPattern(wordGap+`-[pPw]`+wordGap+argument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, unlessPortOrPath, passwordOptions...),
+	newPattern(`(?:^|`+wordGap+`)-[uU]`+wordGap+argument, passwordAfterUser, " -u ", ` -u\`),
 	// A word that ends in a colon shows a sentence: "login failed: ssh -p 22".
-	matching(`\blogin`+between+`(?:[^\s;|&]*[^\s;|&:]`+between+`)*?-p(?:=|`+between+`)?`+argument, wholeArgument, "login"),
+	newPattern(`\blogin`+wordGap+`(?:[^\s;|&]*[^\s;|&:]`+wordGap+`)*?-p(?:=|`+wordGap+`)?`+argument, wholeArgument, "login"),
 
 	// Standard input.
-	matching(`\b(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?) `+argument+`\\*["']? ?(?:\||>>?) ?`+inCommand+`*?`+readsCredential, wholeArgument, "echo", "printf"),
-	matching(readsCredential+inCommand+`*?<<< ?`+argument, wholeArgument, "<<<"),
+	newPattern(`\b(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?) `+argument+`\\*["']? ?(?:\||>>?) ?`+inCommand+`*?`+readsCredential, wholeArgument, "echo", "printf"),
+	newPattern(readsCredential+inCommand+`*?<<< ?`+argument, wholeArgument, "<<<"),
 
 	// Programs with a syntax of their own.
-	matching(`\b(?:curl|etcdctl)`+sameCommand+`(?:-[a-zA-Z]*[uU]`+between+`?|--user(?:=|`+between+`))`+argument, passwordOrToken, "curl", "etcdctl"),
-	matching(`\bsshpass`+between+`-p`+between+`?`+argument, wholeArgument, "sshpass"),
-	matching(`\brhc`+between+`connect`+sameCommand+`-[ap]`+between+argument, wholeArgument, "rhc"),
-	matching(`\bmysql\w*`+sameCommand+`-p`+argument, wholeArgument, "mysql"),
-	matching(`\b(?:net ads|smbclient)`+sameCommand+`-U`+between+`?[^\s%]+%`+argument, wholeArgument, "net ads", "smbclient"),
-	option("P", "ipmitool", "sqlcmd", "unzip"),
-	option("p", "useradd", "usermod"),
-	option("t", "k3s agent", "k3s server", "rke2 agent", "rke2 server"),
-	option("a", "redis-cli"),
-	option("w", "ldap", "ipa-client-install"),
-	option("r", "suseconnect"),
-	option("cAX", "snmpget", "snmpwalk"),
-	matching(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, unlessPlainWord, "vault", "attach"),
-	matching(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
-	matching(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
-	matching(`\bopenssl`+between+opensslCipher+sameCommand+`--?[kK](?:=|`+between+`)`+argument, wholeArgument, "openssl"),
-	matching(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+between+argument, wholeArgument, "openssl"),
-	matching(`-(?:mac|kdf|pkey)opt`+between+`["']?(?:hex)?(?:key|pass|secret):`+argument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
-	matching(`\bopenssl`+between+`passwd(?:`+between+`(?:-salt`+between+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+between+argument, unlessOption, "openssl"),
+	newPattern(`\b(?:curl|etcdctl)`+sameCommand+`(?:-[a-zA-Z]*[uU]`+wordGap+`?|--user(?:=|`+wordGap+`))`+argument, passwordOrToken, "curl", "etcdctl"),
+	newPattern(`\bsshpass`+wordGap+`-p`+wordGap+`?`+argument, wholeArgument, "sshpass"),
+	newPattern(`\brhc`+wordGap+`connect`+sameCommand+`-[ap]`+wordGap+argument, wholeArgument, "rhc"),
+	newPattern(`\bmysql\w*`+sameCommand+`-p`+argument, wholeArgument, "mysql"),
+	newPattern(`\b(?:net ads|smbclient)`+sameCommand+`-U`+wordGap+`?[^\s%]+%`+argument, wholeArgument, "net ads", "smbclient"),
+	optionPattern("P", "ipmitool", "sqlcmd", "unzip"),
+	optionPattern("p", "useradd", "usermod"),
+	optionPattern("t", "k3s agent", "k3s server", "rke2 agent", "rke2 server"),
+	optionPattern("a", "redis-cli"),
+	optionPattern("w", "ldap", "ipa-client-install"),
+	optionPattern("r", "suseconnect"),
+	optionPattern("cAX", "snmpget", "snmpwalk"),
+	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, unlessPlainWord, "vault", "attach"),
+	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
+	newPattern(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
+	newPattern(`\bopenssl`+wordGap+opensslCipher+sameCommand+`--?[kK](?:=|`+wordGap+`)`+argument, wholeArgument, "openssl"),
+	newPattern(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+wordGap+argument, wholeArgument, "openssl"),
+	newPattern(`-(?:mac|kdf|pkey)opt`+wordGap+`["']?(?:hex)?(?:key|pass|secret):`+argument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
+	newPattern(`\bopenssl`+wordGap+`passwd(?:`+wordGap+`(?:-salt`+wordGap+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+wordGap+argument, unlessOption, "openssl"),
 
 	// Files: .netrc, and the list of cloud-init's chpasswd.
-	matching(`\bmachine \S+\s+login \S+\s+password `+argument, wholeArgument, "login"),
-	matching(`\bchpasswd:(?:\s|\\+n|expire: \w+)+list: ?[|>]?-?((?:(?:\s|\\+n)+(?:- )?[\w.-]+:[^\s\\][^\n\\]*)+)`, afterColon, "chpasswd"),
+	newPattern(`\bmachine \S+\s+login \S+\s+password `+argument, wholeArgument, "login"),
+	newPattern(`\bchpasswd:(?:\s|\\+n|expire: \w+)+list: ?[|>]?-?((?:(?:\s|\\+n)+(?:- )?[\w.-]+:[^\s\\][^\n\\]*)+)`, afterColon, "chpasswd"),
 
 	// user:password@host, without a scheme.
-	matching(`(?:^|[\s"'=(\[,])([\w.%+-]+:[^\s"'\\/][^\s"'\\]*@[\w\[][\w.-]*:?)`, passwordBeforeHost, "@"),
+	newPattern(`(?:^|[\s"'=(\[,])([\w.%+-]+:[^\s"'\\/][^\s"'\\]*@[\w\[][\w.-]*:?)`, passwordBeforeHost, "@"),
 	// The user of vSphere has a domain. Unlike in git@host:org/repo@ref, no path follows.
-	matching(`\b[\w.+-]+@[\w.-]+\.[A-Za-z]+:([^\s"'\\/]+)@[\w.-]+`, all, "@"),
+	newPattern(`\b[\w.+-]+@[\w.-]+\.[A-Za-z]+:([^\s"'\\/]+)@[\w.-]+`, wholeGroup, "@"),
 	// Parameters that are credentials only in a URL.
-	matching(`(?i)(?:[?&]|\\u0026|&amp;)(?:sig|key|code|hmac)=([\w%+/=.~!*$@-]+)`, all, "sig=", "key=", "code=", "hmac="),
+	newPattern(`(?i)(?:[?&]|\\u0026|&amp;)(?:sig|key|code|hmac)=([\w%+/=.~!*$@-]+)`, wholeGroup, "sig=", "key=", "code=", "hmac="),
 	webhook,
 	hostedWebhook,
 	// An element of XML, as in the SOAP requests of vSphere. JSON may have escaped it.
-	matching(`(?i)(?:<|\\u003c|&lt;)(?:\w+:)?\w*(?:password|passwd|passphrase|secret|token|apikey)(?:\s[^<>]*)?(?:>|\\u003e|&gt;)`+
-		`\s*((?:<!\[CDATA\[.*?\]\]>)|[^<\n]+?)\s*(?:</|\\u003c/|&lt;/)`, all, "</", `\u003c/`, "&lt;/"),
+	newPattern(`(?i)(?:<|\\u003c|&lt;)(?:\w+:)?\w*(?:password|passwd|passphrase|secret|token|apikey)(?:\s[^<>]*)?(?:>|\\u003e|&gt;)`+
+		`\s*((?:<!\[CDATA\[.*?\]\]>)|[^<\n]+?)\s*(?:</|\\u003c/|&lt;/)`, wholeGroup, "</", `\u003c/`, "&lt;/"),
 	// One whose end is cut off. Without a space it is no placeholder in a sentence.
-	matching(`(?i)<(?:\w+:)?\w*password>([^\s<>"'@:,.;)\]][^\s<]*)$`, all, "password>"),
+	newPattern(`(?i)<(?:\w+:)?\w*password>([^\s<>"'@:,.;)\]][^\s<]*)$`, wholeGroup, "password>"),
 	// The tokens of GitHub, GitLab, Slack, OpenShift, Vault and Tailscale, and the keys of age.
-	matching(`\b((?:gh[pousr]_|glpat-|xox[abprs]-|sha256~|hvs\.|tskey-|AGE-SECRET-KEY-1)[\w-]{20,})`, all,
+	newPattern(`\b((?:gh[pousr]_|glpat-|xox[abprs]-|sha256~|hvs\.|tskey-|AGE-SECRET-KEY-1)[\w-]{20,})`, wholeGroup,
 		"ghp_", "gho_", "ghu_", "ghs_", "ghr_", "glpat-", "xox", "sha256~", "hvs.", "tskey-", "age-secret-key-1"),
 }
 
@@ -137,8 +137,10 @@ func spaceForSeparator(r rune) rune {
 	return r
 }
 
-// mayBeIn takes the result of plainWords.
-func (p place) mayBeIn(words string) bool { return hasHint(words, p.hints, strings.Contains) }
+// mayBeIn reports whether the pattern can match. words is the result of plainWords.
+func (p credentialPattern) mayBeIn(words string) bool {
+	return hasHint(words, p.hints, strings.Contains)
+}
 
 // An item of a list is one argument, also if it has spaces.
 var (
@@ -146,24 +148,24 @@ var (
 	restOfItem  = regexp.MustCompile(`^[^"'\\\n]*`)
 )
 
-func (p place) find(text string) []span {
+func (p credentialPattern) find(text string) []span {
 	var spans []span
 	for _, match := range p.pattern.FindAllStringSubmatchIndex(text, -1) {
 		start, end := match[2], match[3]
 		if startOfItem.MatchString(text[max(0, start-lookBehind):start]) {
 			end += len(restOfItem.FindString(text[end:]))
 		}
-		found := p.secret(text[start:end])
+		found := p.locateSecret(text[start:end])
 		spans = append(spans, span{start + found.start, start + found.end})
 	}
 	return spans
 }
 
-func all(group string) span { return span{0, len(group)} }
+func wholeGroup(group string) span { return span{0, len(group)} }
 
 func unquoted(word string) string { return strings.TrimLeft(word, `\"'`) }
 
-// wholeArgument keeps the opening quote, a variable, and the next option of a flag without a value.
+// wholeArgument hides an argument without its opening quote, unless it is a variable or the next option.
 func wholeArgument(word string) span {
 	value := unquoted(word)
 	if strings.HasPrefix(word, "--") || isVariable(value) {
@@ -181,7 +183,7 @@ var ports = regexp.MustCompile(`^\d{1,5}(?::\d{1,5})?$`)
 // unlessPortOrPath is for an option that has other meanings too.
 func unlessPortOrPath(word string) span {
 	value := unquoted(word)
-	if len(value) < minValue || ports.MatchString(value) || filePath.MatchString(value) || flagWithoutValue.MatchString(value) {
+	if len(value) < minSecretLength || ports.MatchString(value) || filePath.MatchString(value) || flagWithoutValue.MatchString(value) {
 		return span{}
 	}
 	return wholeArgument(word)
@@ -215,13 +217,13 @@ func afterColon(word string) span {
 // passwordAfterUser is for a program that may also take user:group, or a URL.
 func passwordAfterUser(word string) span {
 	password := afterColon(word)
-	if password.end-password.start < minValue || userWithColons.MatchString(unquoted(word)) {
+	if password.end-password.start < minSecretLength || userWithColons.MatchString(unquoted(word)) {
 		return span{}
 	}
 	return password
 }
 
-// passwordOrToken takes the user for a token if the password is empty.
+// passwordOrToken hides the password of user:password or, if that is empty, the user, which is then a token.
 func passwordOrToken(word string) span {
 	if user, password, found := strings.Cut(word, ":"); found && password == "" {
 		return wholeArgument(user)

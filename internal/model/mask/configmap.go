@@ -12,7 +12,7 @@ import (
 // maxScalar is the length up to which a text without spaces is a setting rather than a file.
 const maxScalar = 160
 
-// isFileOfConfigMap reports whether the field is the text of a file, and not a short scalar.
+// isFileOfConfigMap reports whether the field is a file's content in a ConfigMap, and not a short setting.
 func (f Field) isFileOfConfigMap() bool {
 	if f.Kind != "ConfigMap" || len(f.Path) < 2 {
 		return false
@@ -25,10 +25,10 @@ func (f Field) isFileOfConfigMap() bool {
 	}
 
 	// A file can be one word, as .pgpass is, and can have any name.
-	return len(f.Text) >= minNamed && !hasFormOfSetting(f.Text) && !leadsToSetting(f.Path[1:])
+	return len(f.Text) >= minCredentialLength && !hasFormOfSetting(f.Text) && !innermostKeyNamesSetting(f.Path[1:])
 }
 
-// settingForm matches values that are neither chosen nor generated as a credential.
+// settingForm matches values whose format shows that they are not credentials.
 var settingForm = regexp.MustCompile(`^(?:` + strings.Join([]string{
 	`\d{1,6}(\.\d{1,3})?([KMGT]i?|%)`,                      // a quantity
 	`(\d{1,4}(h|m|s|ms))+`,                                 // a duration
@@ -70,10 +70,10 @@ func isIPAddress(text string) bool {
 	return err == nil
 }
 
-// leadsToSetting goes by the innermost key, which names the items of a list too.
-func leadsToSetting(path []string) bool {
+// innermostKeyNamesSetting skips list indexes, since a list's key names its items too.
+func innermostKeyNamesSetting(path []string) bool {
 	for _, key := range slices.Backward(path) {
-		if !isIndex(key) {
+		if !isDigits(key) {
 			return namesSetting(key)
 		}
 	}
@@ -98,6 +98,6 @@ func namesSetting(key string) bool {
 		return true
 	}
 
-	// A flag of one word, such as config, is also what files are called.
+	// A one-word flag name, such as config, is also a common file name.
 	return len(words) > 1 && kubeflags.IsFlag(strings.Join(words, "-"))
 }

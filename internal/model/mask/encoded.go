@@ -20,16 +20,16 @@ var (
 	gzipMagic     = []byte{0x1f, 0x8b, 0x08}
 )
 
-// scanner holds what one call may still spend on encoded data.
-type scanner struct{ depth, bytes int }
+// scanner looks for secrets in encoded data. It tracks how much nesting and unpacking is still allowed.
+type scanner struct{ depthLeft, bytesLeft int }
 
-func newScanner() *scanner { return &scanner{depth: maxDepth, bytes: maxUnpacked} }
+func newScanner() *scanner { return &scanner{depthLeft: maxDepth, bytesLeft: maxUnpacked} }
 
 // encodesSecret reports whether a text is unpadded base64 of a secret, gzipped or not.
 func (s *scanner) encodesSecret(text string) bool {
 	// Text that is glued to the front shifts the groups of four characters.
 	for offset := range 4 {
-		if len(text)-offset >= minRun && s.decodesToSecret(text[offset:]) {
+		if len(text)-offset >= minTokenLength && s.decodesToSecret(text[offset:]) {
 			return true
 		}
 	}
@@ -41,19 +41,19 @@ func (s *scanner) decodesToSecret(text string) bool {
 	data, _ := base64.RawStdEncoding.DecodeString(text)
 	if !bytes.HasPrefix(data, gzipMagic) {
 		// Paths and hashes are valid base64 too, but do not decode to text.
-		return (utf8.Valid(data) || bytes.Contains(data, []byte("PRIVATE KEY"))) && s.nested(string(data))
+		return (utf8.Valid(data) || bytes.Contains(data, []byte("PRIVATE KEY"))) && s.decodedHasSecret(string(data))
 	}
 	reader, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return true
 	}
-	data, err = io.ReadAll(io.LimitReader(reader, int64(s.bytes)))
-	s.bytes -= len(data)
-	return err != nil || s.bytes == 0 || s.nested(string(data))
+	data, err = io.ReadAll(io.LimitReader(reader, int64(s.bytesLeft)))
+	s.bytesLeft -= len(data)
+	return err != nil || s.bytesLeft == 0 || s.decodedHasSecret(string(data))
 }
 
-func (s *scanner) nested(decoded string) bool {
-	s.depth--
-	defer func() { s.depth++ }()
-	return s.depth < 0 || s.holdsSecret(decoded)
+func (s *scanner) decodedHasSecret(decoded string) bool {
+	s.depthLeft--
+	defer func() { s.depthLeft++ }()
+	return s.depthLeft < 0 || s.holdsSecret(decoded)
 }

@@ -12,22 +12,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Rules ask Printable, Bootstrap and Described before they put a value into a cause. The
-// fingerprints of baselines include the wording of causes, so these three must keep their
-// answers. What is recognized later goes into Credential, which Secrets applies afterwards.
+// Rules call IsPrintable, IsBootstrapPath and IsSensitiveField before they print a value in a rollout's
+// cause. Stored baseline fingerprints include that text, so these three must keep their answers. New
+// secret names go into IsCredentialPath, which Secrets applies afterwards.
 
 var (
 	// oneWord is what names, versions, instance types, images and resource ids look like.
-	oneWord = regexp.MustCompile(`^[\w.:/%+~-]{0,160}(@sha256:[0-9a-f]{64})?$`)
-	// telling are names of fields that hold scripts or keys.
-	telling   = regexp.MustCompile(`(?i)script|user_?data|custom_?data|cloud_?(init|config)|ignition|commands?$|keys?$`)
-	bootstrap = regexp.MustCompile(`kubeadmConfigSpec|(?i)commands|files|users|userData|ignition|cloudInit`)
-	// quotedByAdmission are fields in which bootstrap data or variables may stand.
-	quotedByAdmission = regexp.MustCompile(`(?i)\b(files|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig|variables|patches)\b`)
+	oneWord         = regexp.MustCompile(`^[\w.:/%+~-]{0,160}(@sha256:[0-9a-f]{64})?$`)
+	scriptOrKeyName = regexp.MustCompile(`(?i)script|user_?data|custom_?data|cloud_?(init|config)|ignition|commands?$|keys?$`)
+	bootstrap       = regexp.MustCompile(`kubeadmConfigSpec|(?i)commands|files|users|userData|ignition|cloudInit`)
+	// freeFormField matches the fields that may contain bootstrap data or variables.
+	freeFormField = regexp.MustCompile(`(?i)\b(files|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig|variables|patches)\b`)
 )
 
-// Printable reports whether the text of a field can be shown: it is one word, and no name
-// on the dotted path hints at a script or a secret.
+// IsPrintable reports whether the text of a field can be shown: it is one word, and no name on the
+// dotted path hints at a script or a secret.
 func Printable(path, text string) bool {
 	if !oneWord.MatchString(text) || Content(text) {
 		return false
@@ -39,59 +38,59 @@ var recentPaths memo.Cache[bool]
 
 func isPrintablePath(path string) bool {
 	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
-	return !slices.ContainsFunc(keys, func(key string) bool { return telling.MatchString(key) || Value(key, "") })
+	return !slices.ContainsFunc(keys, func(key string) bool { return scriptOrKeyName.MatchString(key) || Value(key, "") })
 }
 
-// Bootstrap reports whether a dotted path leads into the content of a machine's first boot.
+// IsBootstrapPath reports whether a dotted path leads into a machine's bootstrap data.
 func Bootstrap(path string) bool { return bootstrap.MatchString(path) }
 
-// Described reports whether a field may hold a secret by its kind: any of a bootstrap
-// provider, and those that the description of a provider lists.
+// IsSensitiveField reports whether a field may hold a secret: it belongs to a bootstrap provider, or
+// the provider's description lists it as sensitive.
 func Described(group, kind, path string) bool {
 	return strings.HasPrefix(group, "bootstrap.") || provider.Sensitive(group, kind, path)
 }
 
-// FreeForm reports whether a field holds scripts, arguments or variables, so that a message
-// about it must not quote its value.
-func FreeForm(path string) bool { return quotedByAdmission.MatchString(path) }
+// IsFreeFormPath reports whether a field holds scripts, arguments or variables, so that a message about
+// it must not quote its value.
+func FreeForm(path string) bool { return freeFormField.MatchString(path) }
 
-// role is what the name of a field says about its value.
-type role struct {
-	// secret holds for everything below the field, credential for its own text or list.
+// fieldRole is what the name of a field says about its value.
+type fieldRole struct {
+	// secret applies to everything below the field, credential only to its own text or list.
 	secret, credential bool
-	// script holds for everything below the field.
+	// script applies to everything below the field.
 	script bool
-	// freeForm holds for everything below a field that no schema describes, such as the value of a variable.
+	// freeForm applies below a field that no schema describes, such as the value of a variable.
 	freeForm bool
 	// reference is true if the field names a secret instead of holding it.
 	reference bool
 	// class is that of the field's own name.
-	class class
+	class nameClass
 }
 
 var (
 	// credentialEnding matches the last word of a name, such as registryAuth or DB_PASS.
-	credentialEnding = endingIn(`((^|[^A-Za-z])(?i:auth|pwd|pass|pw|creds?|sas|pat|jwt|otp)|[a-z0-9](Auth|Pwd|Pass|Pw|Creds?|SAS|PAT|JWT|OTP)|(?i:[a-z0-9][_-]?keys?|connection_?string))$`,
+	credentialEnding = regexpWithSuffixes(`((^|[^A-Za-z])(?i:auth|pwd|pass|pw|creds?|sas|pat|jwt|otp)|[a-z0-9](Auth|Pwd|Pass|Pw|Creds?|SAS|PAT|JWT|OTP)|(?i:[a-z0-9][_-]?keys?|connection_?string))$`,
 		"auth", "pwd", "pass", "pw", "cred", "creds", "sas", "pat", "jwt", "otp", "key", "keys", "string")
 	// selectorKey ends like a credential, but names a label or an entry of a map.
-	selectorKey = endingIn(`(?i)(topology|label|taint|tag|values|secret|configmap)[_-]?keys?$`, "key", "keys")
-	scriptName  = containing(`(?i)(^|[^e]|[^d]e)scripts?($|[^i])|user[_-]?data|custom[_-]?data|cloud[_-]?config|commands?($|to)|^(contents?|inline|additionalConfig|runcmd|bootcmd)$`,
+	selectorKey = regexpWithSuffixes(`(?i)(topology|label|taint|tag|values|secret|configmap)[_-]?keys?$`, "key", "keys")
+	scriptName  = regexpWithHints(`(?i)(^|[^e]|[^d]e)scripts?($|[^i])|user[_-]?data|custom[_-]?data|cloud[_-]?config|commands?($|to)|^(contents?|inline|additionalConfig|runcmd|bootcmd)$`,
 		"script", "data", "config", "command", "content", "inline", "cmd")
 
 	// roles caches roleOf, since a fleet repeats the same few names.
 	roles sync.Map
 )
 
-func roleOf(name string) role {
+func roleOf(name string) fieldRole {
 	if cached, found := roles.Load(name); found {
-		return cached.(role)
+		return cached.(fieldRole)
 	}
 	plain := normalize(name)
-	class := classOf(name)
-	r := role{
-		class:      class,
+	classOfName := classOf(name)
+	r := fieldRole{
+		class:      classOfName,
 		secret:     strings.Contains(plain, "protectedsettings") || slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(plain, word) }),
-		credential: class >= settingName || Key(name) || credentialEnding.matches(name) && !selectorKey.matches(name),
+		credential: classOfName >= credentialIfAssigned || IsSecretKey(name) || credentialEnding.matches(name) && !selectorKey.matches(name),
 		freeForm:   name == "default" || name == "valuesObject",
 		script:     scriptName.matches(name),
 		reference:  slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(plain, suffix) }),
@@ -100,34 +99,35 @@ func roleOf(name string) role {
 	return r
 }
 
-// below gives the role of a field within one that has the role r.
-func (r role) below(name string) role {
-	own := roleOf(name)
-	own.secret, own.script = own.secret || r.secret, own.script || r.script
-	own.freeForm = own.freeForm || r.freeForm
-	return own
+// child returns the role of a field within one that has the role r.
+func (r fieldRole) child(name string) fieldRole {
+	childRole := roleOf(name)
+	childRole.secret = childRole.secret || r.secret
+	childRole.script = childRole.script || r.script
+	childRole.freeForm = childRole.freeForm || r.freeForm
+	return childRole
 }
 
-// named gives the role of a value whose name stands beside it, as in {key: password, value: x}.
-// The name may be the JSON pointer of a patch.
-func (r role) named(name string) role {
+// withName returns the role of a value whose name is in a sibling field, as in {key: password, value:
+// x}. The name may be the JSON pointer of a patch.
+func (r fieldRole) withName(name string) fieldRole {
 	for part := range strings.SplitSeq(name, "/") {
-		if part != "" && part != "-" && !isIndex(part) {
-			r = r.below(part)
+		if part != "" && part != "-" && !isDigits(part) {
+			r = r.child(part)
 		}
 	}
 	return r
 }
 
-// asValue gives the role of a field named "value", which stands for the field around it.
-func (r role) asValue() role {
-	return role{secret: r.secret, credential: r.credential, script: r.script, class: r.class, freeForm: true}
+// asValue returns the role of a field named "value", which inherits that of its parent.
+func (r fieldRole) asValue() fieldRole {
+	return fieldRole{secret: r.secret, credential: r.credential, script: r.script, class: r.class, freeForm: true}
 }
 
-func (r role) holdsCredential() bool { return (r.secret || r.credential) && !r.reference }
+func (r fieldRole) holdsCredential() bool { return (r.secret || r.credential) && !r.reference }
 
-// holdsLogin reports whether the field is a user whose text has the password too.
-func (r role) holdsLogin(text string) bool {
+// holdsLogin reports whether a user field has the form user:password.
+func (r fieldRole) holdsLogin(text string) bool {
 	if r.class != userName || !userBeforeColon.MatchString(text) {
 		return false
 	}
@@ -139,21 +139,21 @@ var pairNames = []string{"name", "key", "path"}
 
 func isPairValue(key string) bool { return key == "value" || key == "values" }
 
-// Credential reports whether a path of keys, outermost first, leads to a credential. It
-// knows more names than Key.
+// IsCredentialPath reports whether a path of keys, outermost first, leads to a credential. It knows
+// more names than IsSecretKey.
 func Credential(path ...string) bool {
-	return role{}.named(strings.Join(path, "/")).holdsCredential() || Key(path...)
+	return fieldRole{}.withName(strings.Join(path, "/")).holdsCredential() || IsSecretKey(path...)
 }
 
 // CredentialNumber reports whether a number under a name, in the map named parent, is a
 // credential, and not a port or a number of seconds.
 func CredentialNumber(parent, name, number string) bool {
-	own := role{}.named(name)
-	if own.class == passwordName {
+	numberRole := fieldRole{}.withName(name)
+	if numberRole.class == passwordName {
 		return true
 	}
-	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !own.reference
-	return isLongNumber(number, minNamed) && (amongCredentials || Credential(name))
+	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !numberRole.reference
+	return isLongNumber(number, minCredentialLength) && (amongCredentials || Credential(name))
 }
 
 // Field is one scalar of a document.
@@ -162,28 +162,27 @@ type Field struct {
 	Group, Kind string
 	// Path holds the keys and list indexes, outermost first.
 	Path []string
-	// Names stand beside the value, as in {name: DB_PASSWORD, value: x}.
+	// Names come from sibling fields, such as DB_PASSWORD in {name: DB_PASSWORD, value: x}.
 	Names []string
 	// Text is empty unless the value is a string.
 	Text string
 }
 
-// Hidden reports whether a comparison of documents must not show the value. In the spec of
-// an object of Cluster API or HyperShift, it also hides what a cause of a rollout hides.
+// Hidden reports whether a diff of documents must not show the value. In the spec of a Cluster API or
+// HyperShift object, it also hides what the cause of a rollout hides.
 func (f Field) Hidden() bool {
 	if f.secretByName() || f.isFileOfConfigMap() || Content(f.Text) {
 		return true
 	}
-	if !f.inSpecOfMachines() {
+	if !f.inMachineRelatedSpec() {
 		return false
 	}
 	path := strings.Join(f.Path, ".")
 	return Described(f.Group, f.Kind, path) || Bootstrap(path) || !Printable(path, f.Text)
 }
 
-// Private reports whether a stored copy of a document must not hold the value. That is what
-// Hidden says, except for the ordinary text that rules need in order to judge the copy, such as
-// enumerations, flags and the templates of a ClusterClass.
+// Private reports whether a stored copy of a document must not contain the value. It is like Hidden,
+// but keeps the ordinary text that rules need, such as enumerations, flags and ClusterClass templates.
 func (f Field) Private() bool {
 	path := strings.Join(f.Path, ".")
 	switch {
@@ -204,26 +203,26 @@ func (f Field) Private() bool {
 }
 
 func (f Field) secretByName() bool {
-	r := role{}
+	r := fieldRole{}
 	for _, key := range f.Path {
 		if isPairValue(key) {
 			r = r.asValue()
 		} else {
-			r = r.named(key)
+			r = r.withName(key)
 		}
 	}
 	for _, name := range f.Names {
-		r = r.named(name)
+		r = r.withName(name)
 	}
-	return r.holdsCredential() || r.holdsLogin(f.Text) || r.script && !r.reference || Key(f.Path...)
+	return r.holdsCredential() || r.holdsLogin(f.Text) || r.script && !r.reference || IsSecretKey(f.Path...)
 }
 
-func (f Field) inSpecOfMachines() bool {
+func (f Field) inMachineRelatedSpec() bool {
 	ofMachines := strings.HasSuffix(f.Group, "cluster.x-k8s.io") || f.Group == "hypershift.openshift.io"
 	return ofMachines && len(f.Path) > 0 && f.Path[0] == "spec"
 }
 
-// isPathOfFile reports whether the field names a file of a bootstrap configuration, as causes do.
+// isPathOfFile reports whether the field is the path of a file in a bootstrap configuration.
 func (f Field) isPathOfFile() bool {
 	return len(f.Path) > 1 && slices.Equal(f.Path[len(f.Path)-2:], []string{"files", "path"})
 }
@@ -231,29 +230,31 @@ func (f Field) isPathOfFile() bool {
 // argumentFields hold the flags or the environment of a program.
 var argumentFields = regexp.MustCompile(`(?i)(args?|envs?|flags)$`)
 
-// isUnknownArgument reports whether the field is the value of a variable of the environment, or
-// of a flag that Kubernetes does not have. Nothing says that such a value is no password.
+// isUnknownArgument reports whether the field is the value of an environment variable, or of a flag
+// that Kubernetes does not have. Such a value could be a password.
 func (f Field) isUnknownArgument() bool {
 	keys := strings.Split(strings.Join(f.Path, "/"), "/") // one may be the JSON pointer of a patch
 	at := slices.IndexFunc(keys, argumentFields.MatchString)
-	if at < 0 || len(f.Text) < minValue {
+	if at < 0 || len(f.Text) < minSecretLength {
 		return false
 	}
 
-	below := slices.DeleteFunc(keys[at+1:], func(key string) bool { return key == "-" || isIndex(key) })
-	if len(below) > 0 && (below[len(below)-1] == "name" || slices.Contains(below, "valueFrom")) {
+	subPath := slices.DeleteFunc(keys[at+1:], func(key string) bool { return key == "-" || isDigits(key) })
+	// The variable's name, or a reference to its value, is not the value.
+	if len(subPath) > 0 && (subPath[len(subPath)-1] == "name" || slices.Contains(subPath, "valueFrom")) {
 		return false
 	}
-	names := slices.DeleteFunc(below, isPairValue)
+	names := slices.DeleteFunc(subPath, isPairValue)
 	if len(names) > 0 {
 		return !kubeflags.IsFlag(names[0])
 	}
 
+	// The text itself may be a flag, such as --name=value.
 	name, _, hasValue := strings.Cut(strings.TrimLeft(f.Text, "-"), "=")
 	return hasValue && !kubeflags.IsFlag(strings.TrimRight(name, "+-"))
 }
 
-// describesVariable reports whether the field is in the schema of a variable, and is no value of it.
+// describesVariable reports whether the field is part of a variable's schema, and not an example value.
 func (f Field) describesVariable() bool {
 	isValue := func(key string) bool { return key == "default" || key == "example" || key == "enum" }
 	return slices.Contains(f.Path, "openAPIV3Schema") && !slices.ContainsFunc(f.Path, isValue)
@@ -264,8 +265,8 @@ var (
 	lettersWithDigits = regexp.MustCompile(`[A-Za-z0-9]*(?:[A-Za-z]\d|\d[A-Za-z])[A-Za-z0-9]*`)
 	// placeholder is a variable without a default.
 	placeholder = regexp.MustCompile(`\$\{\w+\}`)
-	// measure is a quantity, a duration or the size of an instance.
-	measure = regexp.MustCompile(`^(?:\d+(?:[KMGT]i?|ms|[hms]|xlarge))+$`)
+	// quantity matches a resource quantity, a duration or an instance size.
+	quantity = regexp.MustCompile(`^(?:\d+(?:[KMGT]i?|ms|[hms]|xlarge))+$`)
 )
 
 // isOrdinary reports whether a text has only words, numbers and versions, and is one line.
@@ -274,7 +275,7 @@ func isOrdinary(text string) bool {
 		return false
 	}
 	for _, word := range lettersWithDigits.FindAllString(termWithDigit.ReplaceAllString(text, ""), -1) {
-		if len(word) >= minNamed && !measure.MatchString(word) {
+		if len(word) >= minCredentialLength && !quantity.MatchString(word) {
 			return false
 		}
 	}

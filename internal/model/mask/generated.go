@@ -8,12 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// No list of programs and options is ever complete, so a word in a command or a script is also
-// hidden for its looks.
+// No list of programs and options is ever complete, so a word in a command or a script is also hidden
+// if it looks like a password: randomly generated, or chosen by a person.
 
 // commandSigns show that a text quotes a command. None of them names a program.
 var commandSigns = regexp.MustCompile(strings.Join([]string{
-	// It says so.
+	// Words about running a command.
 	`(?i:\b(?:commands?|commandToExecute|cmd|cmdline|argv|exec|execut(?:e|es|ed|ing|ion)|scripts?|shell|sudo)\b)`,
 	`(?i:\b(?:run|ran|running)\b:?\s*\\*["'\[]|\b(?:to|not|cannot|error|failed|while|when) (?:run|running)\b)`,
 	`(?i:\bexit(?:ed)?(?: with)?(?: a)?(?: non-?zero)? ?(?:code|status)\b|\bexited with\b|\bstd(?:err|out)\b)`,
@@ -34,20 +34,20 @@ func redactGenerated(text string) string {
 	if len(words) == 0 {
 		return text
 	}
-	sign := commandSigns.FindStringIndex(text)
-	if sign == nil {
+	commandSign := commandSigns.FindStringIndex(text)
+	if commandSign == nil {
 		return text
 	}
-	line := strings.LastIndexByte(text[:sign[0]], '\n') + 1
+	lineStart := strings.LastIndexByte(text[:commandSign[0]], '\n') + 1
 
 	return redactSpans(text, slices.DeleteFunc(words, func(word span) bool {
 		found := text[word.start:word.end]
 		isObjectName := objectName.MatchString(found) && strings.ContainsAny(found, "./-")
-		return word.start < line || isObjectName && word.end <= sign[0] // it says whose command failed
+		return word.start < lineStart || isObjectName && word.end <= commandSign[0] // names the object whose command failed
 	}))
 }
 
-// chosenSymbols are those of passwords that versions, URLs and patterns do not have.
+// chosenSymbols occur in passwords that people choose, but not in versions, URLs or patterns.
 const chosenSymbols = "!#^"
 
 // chosenWords finds the words that somebody may have chosen as a password, such as Harbour_2026!.
@@ -58,10 +58,10 @@ func chosenWords(text string) []span {
 
 	var found []span
 	for _, at := range shellWord.FindAllStringIndex(text, -1) {
-		if at[1]-at[0] < minNamed {
+		if at[1]-at[0] < minCredentialLength {
 			continue
 		}
-		for _, part := range partsOf(text, span{at[0], at[1]}) {
+		for _, part := range splitWord(text, span{at[0], at[1]}) {
 			word := text[part.start:part.end]
 			if strings.ContainsAny(word, chosenSymbols) && word != strings.ToLower(word) && looksChosen(word) {
 				found = append(found, part)
@@ -88,14 +88,14 @@ func generatedWords(text string) []span {
 	var found []span
 	for _, at := range shellWord.FindAllStringIndex(text, -1) {
 		word := span{at[0], at[1]}
-		if word.end-word.start < minGenerated {
+		if word.end-word.start < minGeneratedLength {
 			continue
 		}
 		isDigest := digestLabel.MatchString(text[max(0, word.start-len(" sha256:")):word.start])
 		if isDigest && hexadecimal.MatchString(text[word.start:word.end]) {
 			continue
 		}
-		for _, part := range partsOf(text, word) {
+		for _, part := range splitWord(text, word) {
 			if isGeneratedWord(text[part.start:part.end]) {
 				found = append(found, part)
 			}
@@ -104,39 +104,39 @@ func generatedWords(text string) []span {
 	return found
 }
 
-// mayHaveGeneratedWord spares the conditions of a large fleet the regular expressions. It is true
-// for every text in which isGeneratedWord accepts a word.
+// mayHaveGeneratedWord is a cheap pre-check that avoids the regular expressions. It is true for every
+// text in which isGeneratedWord accepts a word.
 func mayHaveGeneratedWord(text string) bool {
 	isSeparator := func(r rune) bool { return r < utf8.RuneSelf && !passwordAlphabet[r] }
 	for run := range strings.FieldsFuncSeq(text, isSeparator) {
-		if len(run) < minGenerated {
+		if len(run) < minGeneratedLength {
 			continue
 		}
-		isLong := len(run) >= minRandomCase
+		isLong := len(run) >= minRandomCaseLength
 		hasDigit := strings.ContainsFunc(run, unicode.IsDigit)
 		if hasDigit && (isLong || strings.ContainsFunc(run, unicode.IsUpper)) {
 			return true
 		}
-		if isLong && 2*caseChanges(run) >= minRandomCase {
+		if isLong && 2*caseChanges(run) >= minRandomCaseLength {
 			return true
 		}
 	}
 	return false
 }
 
-// partsOf leaves out a short option that is joined to its argument, and the folders of a path.
-func partsOf(text string, word span) []span {
-	written := text[word.start:word.end]
-	if written[0] == '-' && written[1] != '-' {
+// splitWord drops a short option that is joined to its argument, and splits a path into its segments.
+func splitWord(text string, word span) []span {
+	wordText := text[word.start:word.end]
+	if wordText[0] == '-' && wordText[1] != '-' {
 		return []span{{word.start + len("-p"), word.end}}
 	}
-	if written[0] != '/' {
+	if wordText[0] != '/' {
 		return []span{word}
 	}
 
 	var parts []span
 	start := word.start
-	for segment := range strings.SplitSeq(written, "/") {
+	for segment := range strings.SplitSeq(wordText, "/") {
 		parts = append(parts, span{start, start + len(segment)})
 		start += len(segment) + len("/")
 	}
@@ -145,11 +145,11 @@ func partsOf(text string, word span) []span {
 
 // The lengths of the shortest words that looksGenerated and hasRandomCase accept.
 const (
-	minGenerated  = 8
-	minRandomCase = 16
+	minGeneratedLength  = 8
+	minRandomCaseLength = 16
 )
 
-// passwordSymbols stand within passwords, but not within names.
+// passwordSymbols occur in passwords, but not in names.
 const passwordSymbols = "!#$%^*+~?"
 
 var passwordAlphabet = alphanumericAnd(passwordSymbols)
@@ -162,6 +162,7 @@ var (
 	termWithDigit = regexp.MustCompile(`(?i:metal3|route53|base64|sha(?:256|512)|x509|oauth2|ipv[46]|v\d(?:alpha|beta)\d)|RKE2|EC2|^(?:Ec2|S3|K[038]s)([A-Z][a-z]{3})`)
 )
 
+// isGeneratedWord reports whether a word looks random, ignoring resource ids and known terms with digits.
 func isGeneratedWord(word string) bool {
 	word = resourceID.ReplaceAllString(word, "")
 	word = termWithDigit.ReplaceAllString(word, "${1}")
@@ -178,7 +179,7 @@ func dropSymbol(r rune) rune {
 // hasRandomCase reports whether a long run of letters changes its case more often than any name does.
 func hasRandomCase(word string) bool {
 	for _, run := range letterRun.FindAllString(word, -1) {
-		if len(run) >= minRandomCase && 2*caseChanges(run) >= len(run) {
+		if len(run) >= minRandomCaseLength && 2*caseChanges(run) >= len(run) {
 			return true
 		}
 	}

@@ -6,26 +6,30 @@ import (
 	"strings"
 )
 
-// hinted is an expression with hints, of which every text that it matches has one in some case.
-// A large input has too many names and values to try an expression on each.
-type hinted struct {
+// hintedRegexp is a regular expression with a cheap pre-check: every matching text has one of the
+// lower-case hints. A large input has too many names and values to run the expression on each.
+type hintedRegexp struct {
 	pattern *regexp.Regexp
 	hints   []string
-	// has says where in the text a hint is.
-	has func(text, hint string) bool
+	// matchHint is strings.Contains or strings.HasSuffix.
+	matchHint func(text, hint string) bool
 }
 
-func containing(pattern string, hints ...string) hinted {
-	return hinted{regexp.MustCompile(pattern), hints, strings.Contains}
+func regexpWithHints(pattern string, hints ...string) hintedRegexp {
+	return hintedRegexp{regexp.MustCompile(pattern), hints, strings.Contains}
 }
 
-func endingIn(pattern string, hints ...string) hinted {
-	return hinted{regexp.MustCompile(pattern), hints, strings.HasSuffix}
+func regexpWithSuffixes(pattern string, hints ...string) hintedRegexp {
+	return hintedRegexp{regexp.MustCompile(pattern), hints, strings.HasSuffix}
 }
 
-func (h hinted) matches(text string) bool { return h.mayMatch(text) && h.pattern.MatchString(text) }
+func (h hintedRegexp) matches(text string) bool {
+	return h.mayMatch(text) && h.pattern.MatchString(text)
+}
 
-func (h hinted) mayMatch(text string) bool { return hasHint(strings.ToLower(text), h.hints, h.has) }
+func (h hintedRegexp) mayMatch(text string) bool {
+	return hasHint(strings.ToLower(text), h.hints, h.matchHint)
+}
 
 // hasHint takes a text in lower case.
 func hasHint(lower string, hints []string, has func(text, hint string) bool) bool {

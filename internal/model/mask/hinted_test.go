@@ -59,8 +59,8 @@ func madeUpText(part *syntax.Regexp, random *rand.Rand) string {
 }
 
 func TestHintsMissNoMatch(t *testing.T) {
-	expressions := []hinted{assignment, kubeconfig, credentialEnding, selectorKey, scriptName, encoding, innerPassword, innerToken}
-	for _, ending := range endings {
+	expressions := []hintedRegexp{assignment, kubeconfig, credentialEnding, selectorKey, scriptName, neutralSuffix, innerPassword, innerToken}
+	for _, ending := range classesByEnding {
 		expressions = append(expressions, ending.names)
 	}
 
@@ -72,7 +72,7 @@ func TestHintsMissNoMatch(t *testing.T) {
 }
 
 func TestTheHintsOfAPlaceMissNoMatch(t *testing.T) {
-	for _, p := range places {
+	for _, p := range credentialPatterns {
 		for _, text := range matchesOf(t, p.pattern) {
 			require.True(t, p.mayBeIn(plainWords(text)), "%s matches %q", p.pattern, text)
 		}
@@ -80,23 +80,23 @@ func TestTheHintsOfAPlaceMissNoMatch(t *testing.T) {
 }
 
 func TestEverySignHasAKnownStart(t *testing.T) {
-	for _, sign := range []*regexp.Regexp{assignmentSign, colonSign, flagSign, sentenceSign} {
+	for _, sign := range []*regexp.Regexp{assignmentSeparator, colonSeparator, flagSeparator, sentenceSeparator} {
 		for _, text := range matchesOf(t, sign) {
-			require.True(t, mayBeginWithSign(text), "%s matches %q", sign, text)
+			require.True(t, mayBeginWithSeparator(text), "%s matches %q", sign, text)
 		}
 	}
 }
 
 func TestTheIndexOfNamesFindsWhatASearchFinds(t *testing.T) {
 	var s Secrets
-	require.False(t, s.inName("shop"))
+	require.False(t, s.isPartOfObjectName("shop"))
 
 	name := "shop-eu"
-	s.addPublic(name, "", "web")
+	s.addObjectNames(name, "", "web")
 	for _, part := range []string{"shop", "shop-eu", "p-eu", "euweb", "eu\nweb", "shop-us"} {
-		require.Equal(t, strings.Contains(name, part), s.inName(part), part)
+		require.Equal(t, strings.Contains(name, part), s.isPartOfObjectName(part), part)
 	}
 
-	s.addPublic("shop-us")
-	require.True(t, s.inName("shop-us"))
+	s.addObjectNames("shop-us")
+	require.True(t, s.isPartOfObjectName("shop-us"))
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Value reports whether the value stored under a key must not be printed.
-func Value(key, value string) bool { return Key(strings.Split(key, "/")...) || Content(value) }
+// IsSecretValue reports whether the value stored under a key must not be printed.
+func Value(key, value string) bool { return IsSecretKey(strings.Split(key, "/")...) || Content(value) }
 
 // secretWords are matched against keys after normalize.
 var secretWords = []string{
@@ -22,9 +22,9 @@ var referenceSuffixes = []string{"name", "names", "namespace", "ref", "reference
 // keyPairs are the maps in which a field named just "key" is a private key.
 var keyPairs = []string{"ca", "aggregatorca", "tls", "serviceaccount", "clientidentity"}
 
-// Key reports whether a path of keys and list indexes, outermost first, names a secret.
-func Key(path ...string) bool {
-	for len(path) > 0 && isIndex(path[len(path)-1]) {
+// IsSecretKey reports whether a path of keys and list indexes, outermost first, names a secret.
+func IsSecretKey(path ...string) bool {
+	for len(path) > 0 && isDigits(path[len(path)-1]) {
 		path = path[:len(path)-1]
 	}
 	if len(path) == 0 {
@@ -56,18 +56,17 @@ func normalize(key string) string {
 	}, strings.ToLower(key))
 }
 
-func isIndex(key string) bool { return key != "" && strings.Trim(key, "0123456789") == "" }
+func isDigits(key string) bool { return key != "" && strings.Trim(key, "0123456789") == "" }
 
 var (
 	// assignment is a secret that a script or an embedded file sets by name.
-	assignment = containing(`(?i)(token|passw(or)?d|passphrase|secret|api[_-]?key|bearer|authorization|key-data|certificate-key)[\w.-]*["']?\s*[:= ]\s*["']?\S`,
+	assignment = regexpWithHints(`(?i)(token|passw(or)?d|passphrase|secret|api[_-]?key|bearer|authorization|key-data|certificate-key)[\w.-]*["']?\s*[:= ]\s*["']?\S`,
 		"token", "pass", "secret", "key", "bearer", "authorization")
-	kubeconfig = containing(`current-context"?\s*:|(?s:kind"?\s*:\s*"?Config\b.*\busers"?\s*:)`, "current-context", "users")
+	kubeconfig = regexpWithHints(`current-context"?\s*:|(?s:kind"?\s*:\s*"?Config\b.*\busers"?\s*:)`, "current-context", "users")
 )
 
-// Content reports whether a value holds a secret, whatever its key: anything that Text
-// redacts, a kubeconfig, or an assignment such as password=x. It looks through base64,
-// gzip and data URLs.
+// ContainsSecret reports whether a value holds a secret, whatever its key: anything that Text redacts,
+// a kubeconfig, or an assignment such as password=x. It looks through base64, gzip and data URLs.
 func Content(value string) bool { return newScanner().holdsSecret(value) }
 
 func (s *scanner) holdsSecret(value string) bool {

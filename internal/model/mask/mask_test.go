@@ -82,6 +82,6 @@ func TestKey(t *testing.T) {
 		"cluster/ca/key": true, "data/tls.key": true, "tokens/0": true, "secrets/a": true, "DB_PASSWORD": true,
 		"taints/0/key": false, "pullSecret/name": false, "cluster/ca/crt": false, "0": false,
 	} {
-		assert.Equal(t, want, Key(strings.Split(path, "/")...), path)
+		assert.Equal(t, want, IsSecretKey(strings.Split(path, "/")...), path)
 	}
 }

@@ -5,22 +5,22 @@ import (
 	"strings"
 )
 
-// mention is a name such as "password" in a text, with the value that follows it.
+// mention is a name such as "password" in free text, with the value that follows it.
 type mention struct {
 	text, name string
-	class      class
-	form       form
+	class      nameClass
+	syntax     joinSyntax
 	// value is without its quotes.
 	value  span
 	quoted bool
 }
 
-// form is how a text joins a value to a name.
-type form int
+// joinSyntax is how a text joins a value to a name. A higher one makes a credential more certain.
+type joinSyntax int
 
 const (
 	// inSentence has only a space: "token expired".
-	inSentence form = iota
+	inSentence joinSyntax = iota
 	// labelled has a colon, as error chains have too: "get token: timeout".
 	labelled
 	// assigned leaves no doubt that a value follows: a flag, a variable, a header, a key of YAML or JSON.
@@ -28,8 +28,8 @@ const (
 )
 
 var (
-	// assignmentSign follows the name in the syntax of a program.
-	assignmentSign = regexp.MustCompile(`^(?:` + strings.Join([]string{
+	// assignmentSeparator follows the name in the syntax of a program.
+	assignmentSeparator = regexp.MustCompile(`^(?:` + strings.Join([]string{
 		`\\*["']\]?\s*=>?\s*`,
 		`[ \t]*:?=>?[ \t]*`,
 		// A block of YAML, a pair of a name and a value, and an error of the API server.
@@ -37,30 +37,30 @@ var (
 		`\\*["']?,?(?:\s|\\+n)*\\*["']?[vV]alue\\*["']?[:=] ?`,
 		`: (?:Invalid|Unsupported|Duplicate) value: `,
 	}, "|") + `)`)
-	colonSign    = regexp.MustCompile(`^(?:\\*["'] ?)?:[ \t]*`)
-	flagSign     = regexp.MustCompile(`^(?:\\*["'],\s*|(?:[ \t]|\\\n)+)`)
-	sentenceSign = regexp.MustCompile(`^[ \t]+(?:(?:is|was) |(?:provided|given|supplied|for \S+): )?`)
+	colonSeparator    = regexp.MustCompile(`^(?:\\*["'] ?)?:[ \t]*`)
+	flagSeparator     = regexp.MustCompile(`^(?:\\*["'],\s*|(?:[ \t]|\\\n)+)`)
+	sentenceSeparator = regexp.MustCompile(`^[ \t]+(?:(?:is|was) |(?:provided|given|supplied|for \S+): )?`)
 	// scheme begins the value of the header Authorization.
 	scheme = regexp.MustCompile(`^(?i:bearer|basic|token|digest|negotiate|ntlm|oauth|ssws|splunk|(?:api-?|shared)?key)\s+`)
 
-	// The next three end the text before a name.
+	// These match the text before a name: a YAML entry or header, a struct field, and `config set`.
 	startOfEntry  = regexp.MustCompile(`(?:\n[ \t]*(?:- )?|(?:-H|--header)[ =]\\*["'])$`)
 	startOfField  = regexp.MustCompile(`(?:[{\["']|, )$`)
 	configCommand = regexp.MustCompile(`\bconfig(?:ure)? set (?:\S*[:/])?$`)
 )
 
-// mayBeginWithSign spares the expressions for names that no value follows, such as those in a path.
-func mayBeginWithSign(rest string) bool {
+// mayBeginWithSeparator is a cheap pre-check for names that no value follows, as in a path.
+func mayBeginWithSeparator(rest string) bool {
 	return rest != "" && strings.ContainsAny(rest[:1], "\\\"',:= \t\n\r\fvV")
 }
 
-// lookBehind is how much of the text before a name says what the name is.
+// lookBehind is how many bytes before a name are examined.
 const lookBehind = 64
 
-// mentionAt reads what follows a word of a text, if the word has a class.
+// mentionAt parses the value after a word, if the word may name a credential.
 func mentionAt(text string, word span) (m mention, found bool) {
 	rest := text[word.end:]
-	if !mayBeginWithSign(rest) {
+	if !mayBeginWithSeparator(rest) {
 		return m, false
 	}
 
@@ -73,30 +73,31 @@ func mentionAt(text string, word span) (m mention, found bool) {
 	before = strings.ReplaceAll(before, `\n`, "\n")
 
 	m.class = classOf(m.name)
-	if m.class == ordinaryName || m.class == userName && !m.isFlag() && !isEnvironmentName(m.name) {
+	isUserInProse := m.class == userName && !m.isFlag() && !isEnvironmentName(m.name)
+	if m.class == ordinaryName || isUserInProse {
 		return m, false
 	}
 
-	if sign := assignmentSign.FindString(rest); sign != "" {
-		m.read(assigned, word.end+len(sign))
+	if separator := assignmentSeparator.FindString(rest); separator != "" {
+		m.readValue(assigned, word.end+len(separator))
 		return m, true
 	}
-	if sign := colonSign.FindString(rest); sign != "" {
-		m.readAfterColon(before, sign, word.end+len(sign))
+	if separator := colonSeparator.FindString(rest); separator != "" {
+		m.readAfterColon(before, separator, word.end+len(separator))
 		return m, !strings.HasPrefix(rest, ":?") // ${PASSWORD:?}
 	}
-	if sign := flagSign.FindString(rest); sign != "" && (m.isFlag() || configCommand.MatchString(before)) {
-		m.read(assigned, word.end+len(sign))
+	if separator := flagSeparator.FindString(rest); separator != "" && (m.isFlag() || configCommand.MatchString(before)) {
+		m.readValue(assigned, word.end+len(separator))
 		return m, m.isArgument()
 	}
 
-	sign := sentenceSign.FindString(rest)
-	m.read(inSentence, word.end+len(sign))
+	separator := sentenceSeparator.FindString(rest)
+	m.readValue(inSentence, word.end+len(separator))
 	if isQualifiedBy(before, m.name) { // "API key x" says as much as "key: x"
 		m.class = keyName
-		m.form = labelled
+		m.syntax = labelled
 	}
-	return m, sign != ""
+	return m, separator != ""
 }
 
 func (m mention) isFlag() bool { return strings.HasPrefix(m.name, "-") }
@@ -110,30 +111,30 @@ func (m mention) isArgument() bool {
 	return m.quoted || !connective.MatchString(word)
 }
 
-// goesOn reports whether more words follow the value.
-func (m mention) goesOn() bool { return strings.HasPrefix(m.text[m.value.end:], " ") }
+func (m mention) moreWordsFollow() bool { return strings.HasPrefix(m.text[m.value.end:], " ") }
 
-// isQualifiedBy reports whether the last word of a text makes a credential of "key" or "secret".
+// isQualifiedBy reports whether the preceding word makes "key" or "secret" a credential, as in "API key".
 func isQualifiedBy(before, name string) bool {
 	if !strings.EqualFold(name, "key") && !strings.EqualFold(name, "secret") {
 		return false
 	}
-	return qualified.matches(snakeCase(before + name))
+	return qualifiedCredential.matches(snakeCase(before + name))
 }
 
-func (m *mention) read(f form, at int) {
-	m.form = f
+// readValue reads the value that starts at an offset.
+func (m *mention) readValue(syntax joinSyntax, at int) {
+	m.syntax = syntax
 	m.value, m.quoted = valueAt(m.text, at)
-	if f == inSentence || !strings.HasSuffix(strings.ToLower(m.name), "authorization") {
+	if syntax == inSentence || !strings.HasSuffix(strings.ToLower(m.name), "authorization") {
 		return
 	}
 
-	// The scheme says what was tried, so it stays.
+	// Keep the scheme, such as Bearer, visible: it helps to diagnose the failure.
 	length := len(scheme.FindString(m.text[m.value.start:]))
 	if length == 0 {
 		return
 	}
-	m.form = assigned
+	m.syntax = assigned
 	if m.quoted {
 		m.value.start = min(m.value.start+length, m.value.end)
 		return
@@ -141,23 +142,25 @@ func (m *mention) read(f form, at int) {
 	m.value, m.quoted = valueAt(m.text, m.value.start+length)
 }
 
-// readAfterColon tells a key of YAML, a header or a field of Go from the label in a sentence.
-func (m *mention) readAfterColon(before, sign string, at int) {
-	m.read(labelled, at)
+// readAfterColon reads "name: value", and decides whether it is an assignment (a YAML key, a header or
+// a Go field) or only a label in a sentence.
+func (m *mention) readAfterColon(before, separator string, at int) {
+	m.readValue(labelled, at)
 	word := m.text[m.value.start:m.value.end]
 	switch {
-	case m.quoted, strings.HasSuffix(sign, ":"):
-		m.form = assigned
+	case m.quoted, strings.HasSuffix(separator, ":"):
+		m.syntax = assigned
 	case word == "", strings.HasSuffix(word, ":"):
-	case strings.ContainsAny(sign, `"'`): // JSON, or an error about a quoted name
-		if isIndex(word) && !m.goesOn() {
-			m.form = assigned
+		// No value follows, or the next part of an error chain does.
+	case strings.ContainsAny(separator, `"'`): // JSON, or an error about a quoted name
+		if isDigits(word) && !m.moreWordsFollow() {
+			m.syntax = assigned
 		}
 	case startOfEntry.MatchString(before):
-		m.form = assigned
+		m.syntax = assigned
 		m.extendOver(restOfEntry)
-	case strings.HasPrefix(strings.ToLower(m.name), "x-"), startOfField.MatchString(before) && !m.goesOn():
-		m.form = assigned
+	case strings.HasPrefix(strings.ToLower(m.name), "x-"), startOfField.MatchString(before) && !m.moreWordsFollow():
+		m.syntax = assigned
 	}
 	if strings.HasSuffix(strings.ToLower(m.name), "cookie") {
 		m.extendOver(moreCookies)
@@ -169,9 +172,9 @@ var (
 	moreCookies = regexp.MustCompile(`^(?:; [\w.-]+=[^\s"'\\;\]]*)*`)
 )
 
-// extendOver adds the following words to the value of a certain credential, such as a passphrase.
+// extendOver adds the following words to the value if it is certainly a credential, such as a passphrase.
 func (m *mention) extendOver(more *regexp.Regexp) {
-	if m.class >= settingName && !m.quoted {
+	if m.class >= credentialIfAssigned && !m.quoted {
 		m.value.end += len(more.FindString(m.text[m.value.end:]))
 	}
 }
@@ -184,10 +187,10 @@ var (
 	endOfValue = regexp.MustCompile(`[\s\x60]|\\+["'nrtu]|["'](?:\W|$)|[&,;]+(?:[\s"'\\]|$|(?:amp;)?[\w.-]+[=:])|[}\]]+(?:\W|$)|$`)
 )
 
-// longestBare bounds the search for the end of a value, which each name within it would repeat.
-const longestBare = 256
+// maxUnquotedLength bounds the search for a value's end, which is repeated for each name within it.
+const maxUnquotedLength = 256
 
-// valueAt finds the value that begins at a place of a text. It is empty for none.
+// valueAt returns the value that begins at an offset. The span is empty if there is none.
 func valueAt(text string, at int) (value span, quoted bool) {
 	if strings.HasPrefix(text[at:], "[") {
 		at++
@@ -204,15 +207,15 @@ func valueAt(text string, at int) (value span, quoted bool) {
 	if at == len(text) || strings.ContainsRune(`()<>{}[]&,;`, rune(text[at])) {
 		return span{at, at}, false
 	}
-	return span{at, endOfBare(text[:min(len(text), at+longestBare)], at)}, false
+	return span{at, endOfUnquoted(text[:min(len(text), at+maxUnquotedLength)], at)}, false
 }
 
-func endOfBare(text string, at int) int { return at + endOfValue.FindStringIndex(text[at:])[0] }
+func endOfUnquoted(text string, at int) int { return at + endOfValue.FindStringIndex(text[at:])[0] }
 
-// whole extends a value that valueAt may have cut.
-func whole(text string, value span) span {
-	if value.end-value.start == longestBare {
-		value.end = endOfBare(text, value.end)
+// untruncated extends a value that valueAt may have cut.
+func untruncated(text string, value span) span {
+	if value.end-value.start == maxUnquotedLength {
+		value.end = endOfUnquoted(text, value.end)
 	}
 	return value
 }

@@ -12,14 +12,14 @@ import (
 // generated. Pass it the raw text, before any escaping.
 func Message(text string) string { return redactGenerated(Report(text)) }
 
-// Report hides what Text hides, and the values that their place marks as credentials. It is for our
-// own messages, whose commands hold commits, digests and temporary folders that the reader needs.
+// Report hides what Text hides, and the values that their context marks as credentials. It is for this
+// plugin's own messages, whose commands have commits, digests and paths that the reader needs.
 func Report(text string) string {
 	text = Text(text)
 	return redactSpans(text, markedSpans(text))
 }
 
-// redactSpans takes them in any order, and joins those that overlap.
+// redactSpans replaces the spans, which may be unsorted and overlap.
 func redactSpans(text string, spans []span) string {
 	if len(spans) == 0 {
 		return text
@@ -43,11 +43,11 @@ func markedSpans(text string) []span {
 	return append(literalSpans(text), escapedSpans(text, maxDepth)...)
 }
 
-// literalSpans is markedSpans for the text as it is written.
+// literalSpans is markedSpans without percent-decoding.
 func literalSpans(text string) []span {
 	spans := namedSpans(text)
 	words := plainWords(text)
-	for _, p := range places {
+	for _, p := range credentialPatterns {
 		if p.mayBeIn(words) {
 			spans = append(spans, p.find(text)...)
 		}
@@ -74,7 +74,7 @@ func namedSpans(text string) []span {
 			continue
 		}
 		if value, found := valueOfName(text, span{start, at}); found {
-			value = whole(text, value)
+			value = untruncated(text, value)
 			spans = append(spans, value)
 			at = value.end
 		}
@@ -103,7 +103,7 @@ var (
 // takesUser reports whether the value may be user:password.
 func (m mention) takesUser() bool {
 	if m.class == userName {
-		return m.form == assigned
+		return m.syntax == assigned
 	}
 	return m.class == secretName && strings.Contains(strings.ToLower(m.name), "cred")
 }
@@ -114,9 +114,9 @@ func (m mention) passwordOfUser() (password span, found bool) {
 		return span{}, false
 	}
 
-	written := m.text[m.value.start:m.value.end]
-	user := userBeforeColon.FindString(written)
-	if user == "" || userWithColons.MatchString(written) {
+	value := m.text[m.value.start:m.value.end]
+	user := userBeforeColon.FindString(value)
+	if user == "" || userWithColons.MatchString(value) {
 		return span{}, false
 	}
 
@@ -125,7 +125,7 @@ func (m mention) passwordOfUser() (password span, found bool) {
 		password, _ = valueAt(m.text, password.start) // it may have quotes of its own
 	}
 	word := m.text[password.start:password.end]
-	return password, len(word) >= minValue && !isVariable(word)
+	return password, len(word) >= minSecretLength && !isVariable(word)
 }
 
 var (
@@ -133,17 +133,18 @@ var (
 	uuid       = regexp.MustCompile(`^(?i:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$`)
 	// filePath has no capitals, unlike base64 that begins with a slash.
 	filePath = regexp.MustCompile(`^[.~]{0,2}(?:/[a-z0-9._-]+)+$`)
-	// connective goes on with a sentence about a flag: "--password is required".
+	// connective matches a word that continues a sentence about a flag: "--password is required".
 	connective = regexp.MustCompile(`^(?:is|was|are|or|and|to|for|with|when|if|flag|option|must|cannot|requires|not|in|on|of|since|before)$`)
-	// lastLink ends an error chain: "failed to get the password: EOF".
-	lastLink = regexp.MustCompile(`^(?:EOF|Unauthorized|Forbidden|NotFound|timeout)$`)
+	// errorChainEnd ends an error chain: "failed to get the password: EOF".
+	errorChainEnd = regexp.MustCompile(`^(?:EOF|Unauthorized|Forbidden|NotFound|timeout)$`)
 )
 
-// isCredential tells `password=x` from `failed to get token: context canceled` and from
-// `secret "pull-secret" not found`.
+// isCredential reports whether the value after a name is a credential. The more certain the name and
+// the syntax are, the less the value's appearance matters. So `password=x` is one, but `failed to get
+// token: context canceled` and `secret "pull-secret" not found` are not.
 func (m mention) isCredential() bool {
-	written := m.text[m.value.start:m.value.end]
-	word := strings.TrimRight(written, ".)")
+	value := m.text[m.value.start:m.value.end]
+	word := strings.TrimRight(value, ".)")
 	switch {
 	case word == "", strings.TrimSuffix(word, ":") == Redacted, isVariable(word):
 		return false
@@ -152,69 +153,70 @@ func (m mention) isCredential() bool {
 	case m.class == userName:
 		return false
 	case m.class == keyName:
-		return m.form != inSentence && (isOpaque(word) || isLongNumber(word, minGenerated))
+		return m.syntax != inSentence && (looksRandom(word) || isLongNumber(word, minGeneratedLength))
 	case m.class == secretName:
 		return m.isSecretItself(word)
-	case m.form == assigned:
-		return m.class == passwordName || isLongNumber(word, minValue) || !neverSecret.MatchString(word)
-	case m.class == settingName:
+	case m.syntax == assigned:
+		return m.class == passwordName || isLongNumber(word, minSecretLength) || !neverSecret.MatchString(word)
+	case m.class == credentialIfAssigned:
 		return false
-	case m.form == labelled:
+	case m.syntax == labelled:
 		return m.isLabelledCredential(word)
 	}
 	return m.isCredentialInSentence(strings.TrimSuffix(word, ":"))
 }
 
-// isSecretItself tells the value of a secret from the name of a Secret.
+// isSecretItself distinguishes a secret value from the name of a Secret.
 func (m mention) isSecretItself(word string) bool {
-	if m.form == inSentence {
+	if m.syntax == inSentence {
 		word = strings.TrimSuffix(word, ":")
 		return !objectName.MatchString(word) && (looksGenerated(word) || looksChosen(word))
 	}
 	if objectName.MatchString(word) {
-		return isOpaque(word) || isLongNumber(word, minNamed)
+		return looksRandom(word) || isLongNumber(word, minCredentialLength)
 	}
-	if m.form == labelled {
-		return looksGenerated(word) || isOpaque(word)
+	if m.syntax == labelled {
+		return looksGenerated(word) || looksRandom(word)
 	}
 	return !isPlainWord(word) || m.quoted && strings.Contains(word, " ")
 }
 
-// isLabelledCredential tells `token: x` from the links of an error chain.
+// isLabelledCredential distinguishes `token: x` from a part of an error chain.
 func (m mention) isLabelledCredential(word string) bool {
 	switch {
-	case strings.HasSuffix(word, ":"), lastLink.MatchString(word):
+	case strings.HasSuffix(word, ":"), errorChainEnd.MatchString(word):
 		return false
-	case isPlainWord(word), isLongNumber(word, minValue):
-		return m.class == passwordName && !m.goesOn() || isLongNumber(word, minNamed)
+	case isPlainWord(word), isLongNumber(word, minSecretLength):
+		return m.class == passwordName && !m.moreWordsFollow() || isLongNumber(word, minCredentialLength)
 	}
 	return !neverSecret.MatchString(word)
 }
 
-// isCredentialInSentence tells "token 6f1c..." from "token expired".
+// isCredentialInSentence distinguishes "token 6f1c..." from "token expired".
 func (m mention) isCredentialInSentence(word string) bool {
 	switch {
 	case m.quoted && m.class == passwordName:
 		return true
-	case looksGenerated(word), isOpaque(word), isLongNumber(word, minNamed):
+	case looksGenerated(word), looksRandom(word), isLongNumber(word, minCredentialLength):
 		return true
-	case len(word) < minNamed, neverSecret.MatchString(word), isPlainWord(strings.TrimRight(word, "!?")):
+	case len(word) < minCredentialLength, neverSecret.MatchString(word), isPlainWord(strings.TrimRight(word, "!?")):
 		return false
 	case strings.EqualFold(m.name, "bearer"):
 		return true
 	case m.class == passwordName:
 		return !strings.HasPrefix(word, "-") && !strings.ContainsAny(word, "/=")
 	}
-	// The hash of a payload, and the id of a bootstrap token, are no longer than minGenerated.
-	return len(word) > minGenerated && !strings.ContainsAny(word, "./-:=") && strings.ContainsAny(word, digits)
+	// A payload's hash and a bootstrap token's id are not secret, and no longer than
+	// minGeneratedLength.
+	return len(word) > minGeneratedLength && !strings.ContainsAny(word, "./-:=") && strings.ContainsAny(word, digits)
 }
 
 const digits = "0123456789"
 
-func isLongNumber(word string, length int) bool { return len(word) >= length && isIndex(word) }
+func isLongNumber(word string, length int) bool { return len(word) >= length && isDigits(word) }
 
-// isOpaque reports whether a word is neither a word of the language nor a name that people gave.
-func isOpaque(word string) bool {
+// looksRandom reports whether a word is neither ordinary language nor an object's name.
+func looksRandom(word string) bool {
 	if uuid.MatchString(word) {
 		return true
 	}
@@ -227,7 +229,7 @@ func isOpaque(word string) bool {
 // looksChosen reports whether a word follows the usual rules for passwords: it has a letter, a
 // digit and a symbol that no name has.
 func looksChosen(word string) bool {
-	if len(word) < minNamed || strings.ContainsAny(word, " /") {
+	if len(word) < minCredentialLength || strings.ContainsAny(word, " /") {
 		return false
 	}
 	hasLetter := strings.ToLower(word) != strings.ToUpper(word)

@@ -6,10 +6,10 @@ import (
 )
 
 // A URL that is a parameter of another, or the body of a form, is percent-encoded. That hides the
-// signs by which a credential is recognized: password%3Dx.
+// syntax by which a credential is recognized: password%3Dx. This file decodes such words first.
 
-// endsEscaped are the characters that no percent-encoded word has.
-const endsEscaped = " \t\r\n\"'`<>\\&"
+// escapedWordDelimiters are the characters that no percent-encoded word has.
+const escapedWordDelimiters = " \t\r\n\"'`<>\\&"
 
 // escapedSpans finds the credentials in the words of a text that are percent-encoded, up to depth times.
 func escapedSpans(text string, depth int) []span {
@@ -30,7 +30,7 @@ func escapedSpans(text string, depth int) []span {
 			continue
 		}
 		values := unescapedSpans(plain, depth-1)
-		if spaced := asForm(text[word.start:word.end]); spaced != plain {
+		if spaced := unescapeForm(text[word.start:word.end]); spaced != plain {
 			values = append(values, unescapedSpans(spaced, 0)...)
 		}
 		for _, value := range values {
@@ -46,15 +46,15 @@ func nextEscaped(text string, from int) (word span, found bool) {
 		return span{}, false
 	}
 
-	word = span{from + strings.LastIndexAny(before, endsEscaped) + 1, len(text)}
-	if length := strings.IndexAny(after, endsEscaped); length >= 0 {
+	word = span{from + strings.LastIndexAny(before, escapedWordDelimiters) + 1, len(text)}
+	if length := strings.IndexAny(after, escapedWordDelimiters); length >= 0 {
 		word.end -= len(after) - length
 	}
 	return word, true
 }
 
-// unescape decodes a word. Origins has the place in the text of each byte, and of the end.
-// Unlike net/url, it accepts a stray percent sign, as in a message that is cut off.
+// unescape decodes a word. origins maps each decoded byte, and the end, to its offset in text. Unlike
+// net/url, it accepts a stray percent sign, as in a truncated message.
 func unescape(text string, word span) (plain string, origins []int) {
 	const escapeLength = len("%3D")
 
@@ -74,10 +74,10 @@ func unescape(text string, word span) (plain string, origins []int) {
 	return out.String(), append(origins, word.end)
 }
 
-// asForm decodes a word in which a plus is a space. Nothing tells a form from a path, where it
-// is a plus, so both readings are searched. Their bytes have the same origins.
-func asForm(word string) string {
-	plain, _ := unescape(strings.ReplaceAll(word, "+", " "), all(word))
+// unescapeForm decodes a word in which a plus is a space. In a path it is a plus, so the caller
+// searches both results. Their bytes have the same offsets.
+func unescapeForm(word string) string {
+	plain, _ := unescape(strings.ReplaceAll(word, "+", " "), wholeGroup(word))
 	return plain
 }
 
@@ -88,7 +88,7 @@ func unescapedSpans(plain string, depth int) []span {
 		spans = append(spans, wholeParameter(plain, value))
 	}
 
-	// Text gives no places, but keeps all before its first replacement and after its last.
+	// Text returns no offsets, so hide everything from its first replacement to its last.
 	if redacted := Text(plain); redacted != plain {
 		kept := len(redacted) - strings.LastIndex(redacted, Redacted) - len(Redacted)
 		spans = append(spans, span{strings.Index(redacted, Redacted), len(plain) - kept})
@@ -98,7 +98,7 @@ func unescapedSpans(plain string, depth int) []span {
 
 // wholeParameter extends an assigned value over its spaces, which need no quotes once they are encoded.
 func wholeParameter(plain string, value span) span {
-	rest := plain[value.end:min(len(plain), value.end+longestBare)]
+	rest := plain[value.end:min(len(plain), value.end+maxUnquotedLength)]
 	if !strings.HasSuffix(plain[:value.start], "=") || !strings.HasPrefix(rest, " ") {
 		return value
 	}

@@ -149,7 +149,7 @@ func TestAPrefixMarksACredential(t *testing.T) {
 }
 
 func TestALongCredentialIsHiddenWhole(t *testing.T) {
-	assert.Equal(t, "token="+Redacted+" sent", Report("token="+strings.Repeat("ab-", longestBare)+" sent"))
+	assert.Equal(t, "token="+Redacted+" sent", Report("token="+strings.Repeat("ab-", maxUnquotedLength)+" sent"))
 }
 
 var ordinaryMessages = []string{

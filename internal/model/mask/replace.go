@@ -16,19 +16,18 @@ import (
 const NotShown = "(not shown)"
 
 const (
-	// minValue is the length from which a text says something about a secret.
-	minValue = 4
-	// minWord is that length for one word of a longer text.
-	minWord = 12
+	// minSecretLength is the shortest text that can reveal something about a secret.
+	minSecretLength = 4
+	// minSecretWordLength is the same for one word of a longer value.
+	minSecretWordLength = 12
 )
 
 var letterRun = regexp.MustCompile(`[\pL\pN]+`)
 
 func longestFirst(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) }
 
-// Replace removes values from a message that foreign code wrote. It also finds them quoted,
-// in base64, and line by line.
-func Replace(message string, values []string, with string) string {
+// Replace removes values from a message that a library wrote. It also finds them quoted, in base64, and line by line.
+func Replace(message string, values []string, replacement string) string {
 	var forms []string
 	for _, value := range values {
 		quoted := strconv.Quote(value)
@@ -37,34 +36,36 @@ func Replace(message string, values []string, with string) string {
 			forms = append(forms, strings.TrimSpace(line))
 		}
 		for word := range strings.FieldsSeq(value) {
-			if len(word) >= minWord {
+			if len(word) >= minSecretWordLength {
 				forms = append(forms, word)
 			}
 		}
 	}
 	slices.SortFunc(forms, longestFirst)
+
 	var pairs []string
 	short := map[string]bool{}
 	for _, form := range forms {
-		if len(form) >= minValue {
-			pairs = append(pairs, form, with)
+		if len(form) >= minSecretLength {
+			pairs = append(pairs, form, replacement)
 		} else { // hiding "a" inside every word would garble the message and reveal the value
 			short[letterRun.FindString(form)] = true
 		}
 	}
+
 	return letterRun.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(message), func(word string) string {
 		if short[word] {
-			return with
+			return replacement
 		}
 		return word
 	})
 }
 
-// Variables puts ${NAME} in the place of each value of names. Very short values and booleans
-// stay: on their own they tell nothing. The digests of approvals depend on the result.
+// Variables replaces each key of names in the text by ${NAME}, where NAME is its value in the map. Very
+// short values and booleans stay. The digests of approvals depend on the result.
 func Variables(text string, names map[string]string) string {
 	for _, value := range slices.SortedFunc(maps.Keys(names), longestFirst) {
-		if len(value) >= minValue && value != "true" && value != "false" {
+		if len(value) >= minSecretLength && value != "true" && value != "false" {
 			text = strings.ReplaceAll(text, value, "${"+names[value]+"}")
 		}
 	}
@@ -74,12 +75,12 @@ func Variables(text string, names map[string]string) string {
 var (
 	// publicKeys are fields whose values are never secret.
 	publicKeys = []string{"apiGroup", "apiVersion", "arch", "class", "clusterName", "kind", "name", "namespace", "strategy", "type", "upgradeType", "version"}
-	// dump matches an object or a diff that a webhook prints.
-	dump = regexp.MustCompile(`(?s)[\w.&*\[\]]*\{.*\}|map\[.*\]|\n.*`)
+	// printedObject matches an object or a diff that a webhook prints.
+	printedObject = regexp.MustCompile(`(?s)[\w.&*\[\]]*\{.*\}|map\[.*\]|\n.*`)
 )
 
-// Objects removes the values of objects from a message that foreign code wrote. Any field of
-// a provider may hold a credential, so only those of a few known keys stay.
+// Objects removes the values of objects from a message that a library wrote. Any field of a provider
+// may hold a credential, so only those of a few known keys stay.
 func Objects(message string, objects ...*model.Object) string {
 	var values []string
 	for _, o := range objects {
@@ -88,7 +89,7 @@ func Objects(message string, objects ...*model.Object) string {
 			values = appendValues(values, "", o.Find("metadata", "annotations"))
 		}
 	}
-	return dump.ReplaceAllString(Replace(message, values, NotShown), NotShown)
+	return printedObject.ReplaceAllString(Replace(message, values, NotShown), NotShown)
 }
 
 func appendValues(values []string, key string, v model.Value) []string {
@@ -98,7 +99,7 @@ func appendValues(values []string, key string, v model.Value) []string {
 	for _, item := range v.Items() {
 		values = appendValues(values, key, item)
 	}
-	if text := v.Text(); len(text) >= minValue && v.Tag() != "!!bool" && !slices.Contains(publicKeys, key) {
+	if text := v.Text(); len(text) >= minSecretLength && v.Tag() != "!!bool" && !slices.Contains(publicKeys, key) {
 		values = append(values, text)
 	}
 	return values

@@ -16,26 +16,26 @@ import (
 // only where a report shows it as a value. Hiding it in sentences would give it away.
 type Secrets struct {
 	values map[string]bool
-	// lengths lists the lengths of the values, longest first, by their first bytes.
-	lengths map[[minValue]byte][]int
-	// public are the names of objects, which every report shows.
-	public []string
-	// publicIndex finds their parts. It is made when it is first needed.
-	publicIndex *suffixarray.Index
+	// lengths maps the first bytes of the values to their lengths, longest first, for a fast search.
+	lengths map[[minSecretLength]byte][]int
+	// objectNames are the names of objects, which every report shows.
+	objectNames []string
+	// objectNameIndex finds substrings of objectNames. It is built on first use.
+	objectNameIndex *suffixarray.Index
 }
 
-// maxSecret is more than any one-word value that a report shows.
-const maxSecret = 512
+// maxSecretLength is more than any one-word value that a report shows.
+const maxSecretLength = 512
 
 // neverSecret matches booleans, versions, quantities, placeholders and timestamps, such as
 // the expiry of a token.
 var neverSecret = regexp.MustCompile(`^((?i:true|false|null|none)|v?\d+\.\d+(\.\d+)?([+-][\w.+-]+)?|\d{1,5}[A-Za-z]{0,2}|\$\{\w+\}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d))$`)
 
-// Add takes in values, with the forms in which a template may copy them.
+// Add adds values, also in the forms in which a template may copy them: other case and base64.
 func (s *Secrets) Add(values ...string) {
 	for _, value := range values {
 		value = strings.TrimSpace(value)
-		if len(value) < minValue || len(value) > maxSecret || s.values[value] || neverSecret.MatchString(value) {
+		if len(value) < minSecretLength || len(value) > maxSecretLength || s.values[value] || neverSecret.MatchString(value) {
 			continue
 		}
 		s.add(value)
@@ -50,13 +50,13 @@ func (s *Secrets) Add(values ...string) {
 // addCertain is Add for a value that is a credential even if it is a short number.
 func (s *Secrets) addCertain(value string) {
 	s.Add(value)
-	if isIndex(value) && len(value) <= maxSecret {
+	if isDigits(value) && len(value) <= maxSecretLength {
 		s.add(value)
 	}
 }
 
-// AddGenerated takes in the words of a hidden text that look generated. The others may be
-// names and versions, which a report needs.
+// AddGenerated adds the words of a hidden text that look generated. The others may be names and
+// versions, which a report needs.
 func (s *Secrets) AddGenerated(text string) {
 	for _, word := range longWord.FindAllString(text, -1) {
 		if looksGenerated(word) {
@@ -68,14 +68,15 @@ func (s *Secrets) AddGenerated(text string) {
 var longWord = regexp.MustCompile(`[\w+/-]{8,}`)
 
 func (s *Secrets) add(value string) {
-	if len(value) < minValue { // changing the case can shorten a text
+	if len(value) < minSecretLength { // changing the case can shorten a text
 		return
 	}
 	if s.values == nil {
-		s.values, s.lengths = map[string]bool{}, map[[minValue]byte][]int{}
+		s.values = map[string]bool{}
+		s.lengths = map[[minSecretLength]byte][]int{}
 	}
 	s.values[value] = true
-	start := [minValue]byte([]byte(value[:minValue]))
+	start := [minSecretLength]byte([]byte(value[:minSecretLength]))
 	if lengths := s.lengths[start]; !slices.Contains(lengths, len(value)) {
 		lengths = append(lengths, len(value))
 		slices.SortFunc(lengths, func(a, b int) int { return b - a })
@@ -83,9 +84,9 @@ func (s *Secrets) add(value string) {
 	}
 }
 
-func (s *Secrets) addPublic(names ...string) {
-	s.public = append(s.public, names...)
-	s.publicIndex = nil
+func (s *Secrets) addObjectNames(names ...string) {
+	s.objectNames = append(s.objectNames, names...)
+	s.objectNameIndex = nil
 }
 
 // Empty reports whether there is nothing to hide.
@@ -93,21 +94,21 @@ func (s *Secrets) Empty() bool { return len(s.values) == 0 }
 
 // Hides reports whether the value of a field is a secret, or has one in it.
 func (s *Secrets) Hides(value string) bool {
-	const minPart = 8 // a shorter plain word is a part of other words by chance
+	const minSubstringLength = 8 // a shorter plain word is a part of other words by chance
 	_, length := s.find(value, func(secret string) bool {
-		return secret == value || !s.inName(secret) && (len(secret) >= minPart || s.unmistakable(secret))
+		return secret == value || !s.isPartOfObjectName(secret) && (len(secret) >= minSubstringLength || s.isUnambiguous(secret))
 	})
 	return length > 0
 }
 
-// Contains is Hides for a file that is read back, in which names and enumerations must stay.
+// Contains is like Hides, but for a file that is parsed again, so names and plain words must stay.
 func (s *Secrets) Contains(value string) bool {
-	_, length := s.find(value, s.unmistakable)
+	_, length := s.find(value, s.isUnambiguous)
 	return length > 0
 }
 
-// IsOneOf reports whether a whole value is a secret, be it a plain word, and no part of a name.
-func IsOneOf(s *Secrets, value string) bool { return s.values[value] && !s.inName(value) }
+// IsOneOf reports whether the whole value is a secret, even a plain word, and not part of an object's name.
+func IsOneOf(s *Secrets, value string) bool { return s.values[value] && !s.isPartOfObjectName(value) }
 
 // shownValues matches the ways in which a message shows values.
 var shownValues = regexp.MustCompile(`([^\s"(]+) -> ([^\s",;)]+)|set to ([^\s",;)]+)|"([^"\s]+)"`)
@@ -117,6 +118,8 @@ func (s *Secrets) Redact(text string) string {
 	if _, length := s.find(text, func(string) bool { return true }); length == 0 {
 		return text
 	}
+
+	// First hide the secrets that are shown as values, and then the unambiguous ones anywhere.
 	text = shownValues.ReplaceAllStringFunc(text, func(match string) string {
 		m := shownValues.FindStringSubmatch(match)
 		switch {
@@ -124,14 +127,15 @@ func (s *Secrets) Redact(text string) string {
 			return Redacted + " -> " + Redacted
 		case s.Hides(m[3]):
 			return "set to " + Redacted
-		case s.Hides(m[4]) && !s.inName(m[4]):
+		case s.Hides(m[4]) && !s.isPartOfObjectName(m[4]):
 			return `"` + Redacted + `"`
 		}
 		return match
 	})
+
 	var out strings.Builder
 	for {
-		start, length := s.find(text, s.unmistakable)
+		start, length := s.find(text, s.isUnambiguous)
 		if length == 0 {
 			return out.String() + text
 		}
@@ -140,13 +144,13 @@ func (s *Secrets) Redact(text string) string {
 	}
 }
 
-// find returns the first secret in a text that counts, with length 0 if there is none.
-func (s *Secrets) find(text string, counts func(secret string) bool) (start, length int) {
-	for start = 0; start+minValue <= len(text); start++ {
-		var first [minValue]byte
+// find returns the first accepted secret in a text, with length 0 if there is none.
+func (s *Secrets) find(text string, accept func(secret string) bool) (start, length int) {
+	for start = 0; start+minSecretLength <= len(text); start++ {
+		var first [minSecretLength]byte
 		copy(first[:], text[start:])
 		for _, length := range s.lengths[first] {
-			if end := start + length; end <= len(text) && s.values[text[start:end]] && counts(text[start:end]) {
+			if end := start + length; end <= len(text) && s.values[text[start:end]] && accept(text[start:end]) {
 				return start, length
 			}
 		}
@@ -154,16 +158,16 @@ func (s *Secrets) find(text string, counts func(secret string) bool) (start, len
 	return 0, 0
 }
 
-// unmistakable reports whether a secret can be nothing else, wherever it stands.
-func (s *Secrets) unmistakable(secret string) bool {
-	return len(secret) >= minNamed && !isPlainWord(secret) && !s.inName(secret)
+// isUnambiguous reports whether a secret cannot also be an ordinary word or name.
+func (s *Secrets) isUnambiguous(secret string) bool {
+	return len(secret) >= minCredentialLength && !isPlainWord(secret) && !s.isPartOfObjectName(secret)
 }
 
-func (s *Secrets) inName(secret string) bool {
-	if s.publicIndex == nil {
-		s.publicIndex = suffixarray.New([]byte(strings.Join(s.public, "\x00")))
+func (s *Secrets) isPartOfObjectName(secret string) bool {
+	if s.objectNameIndex == nil {
+		s.objectNameIndex = suffixarray.New([]byte(strings.Join(s.objectNames, "\x00")))
 	}
-	return len(s.publicIndex.Lookup([]byte(secret), 1)) > 0
+	return len(s.objectNameIndex.Lookup([]byte(secret), 1)) > 0
 }
 
 // plainWord is a word, a name of a kind or field, or a path, without digits.
@@ -171,8 +175,8 @@ var plainWord = regexp.MustCompile(`^(([A-Z]*[a-z]{2,})+|[A-Z]+|[a-z]|[ ./_-])+$
 
 func isPlainWord(text string) bool { return plainWord.MatchString(text) }
 
-// looksGenerated reports whether a text has a run of letters and digits that no name has:
-// 8 with both cases and a digit between letters, or 16 with any digit.
+// looksGenerated reports whether a text has a run of letters and digits that no name has: one with a
+// digit between letters, and at least 16 characters, or 8 in mixed case.
 func looksGenerated(text string) bool {
 	for _, run := range letterRun.FindAllString(text, -1) {
 		inner := strings.TrimFunc(run, unicode.IsDigit)

@@ -9,9 +9,9 @@ import (
 // Redacted replaces a secret in a text. It needs no escaping in any output format.
 const Redacted = "REDACTED"
 
-// Text replaces the secrets that their shape gives away: PEM private keys, credentials
-// in URLs, bootstrap tokens, JSON web tokens, and encoded data that holds a secret.
-// JSON and XML stay well-formed, so it can run over a finished report.
+// Text replaces the secrets that have a recognizable format: PEM private keys, credentials in URLs,
+// bootstrap tokens, JSON web tokens, and encoded data that holds a secret. JSON and XML stay
+// well-formed, so it can run over a finished report.
 func Text(text string) string { return newScanner().redact(text) }
 
 var (
@@ -21,7 +21,7 @@ var (
 	urlSpan = regexp.MustCompile(`^://[^\s"<>\\]*`)
 	// userinfo is a user with a password, or a token in the place of the user.
 	userinfo = regexp.MustCompile(`^://(?:[^/:@]*(?:@[^/:@]*)?:[^@]+(?:@[^/@]*)*|[\w-]{20,})@`)
-	// portOrDigest has the punctuation of credentials: host:5000/image@sha256:...
+	// portOrDigest matches what only looks like credentials: host:5000/image@sha256:...
 	portOrDigest = regexp.MustCompile(`^://(?:[^/:@]*@)?(?:[^/:@]*|\[[0-9a-fA-F:]*\])(?::\d{1,5})?/`)
 	secretQuery  = regexp.MustCompile(`(?i)([?&;][\w-]*(?:token|password|secret|signature|sig|api_?key)=)[\w%+/=.~-]+`)
 	dataURL      = regexp.MustCompile(`data:[\w/;=+.-]*,[^\s"<>\\]+`)
@@ -31,6 +31,7 @@ var (
 	webToken       = regexp.MustCompile(`^eyJ[\w-]+\.eyJ[\w-]+\.[\w-]*$`)
 )
 
+// redact implements Text.
 func (s *scanner) redact(text string) string {
 	if strings.Contains(text, "PRIVATE KEY") {
 		text = privateKey.ReplaceAllString(text, Redacted)
@@ -38,13 +39,14 @@ func (s *scanner) redact(text string) string {
 	if strings.Contains(text, "data:") && strings.Contains(text, "%") {
 		text = dataURL.ReplaceAllStringFunc(text, func(match string) string {
 			_, body, _ := strings.Cut(match, ",")
-			if plain, err := url.PathUnescape(body); err == nil && s.nested(plain) {
+			if plain, err := url.PathUnescape(body); err == nil && s.decodedHasSecret(plain) {
 				return Redacted
 			}
 			return match
 		})
 	}
-	return redactRuns(redactRuns(redactURLs(text), tokenAlphabet, isToken), base64Alphabet, s.encodesSecret)
+	text = redactRuns(redactURLs(text), tokenAlphabet, isToken)
+	return redactRuns(text, base64Alphabet, s.encodesSecret)
 }
 
 func redactURLs(text string) string {
@@ -80,7 +82,7 @@ func redactURL(rest string) string {
 	return rest
 }
 
-// isToken asks a bootstrap token for a digit, which tells it from a field path.
+// isToken recognizes a JSON web token or a bootstrap token. The latter needs a digit, unlike a field path.
 func isToken(word string) bool {
 	word = strings.TrimRight(word, ".")
 
@@ -88,7 +90,7 @@ func isToken(word string) bool {
 	if strings.HasPrefix(word, "eyJ") {
 		return webToken.MatchString(word)
 	}
-	return len(word) <= len("v")+minRun && bootstrapToken.MatchString(word) && strings.ContainsAny(word, "0123456789")
+	return len(word) <= len("v")+minTokenLength && bootstrapToken.MatchString(word) && strings.ContainsAny(word, "0123456789")
 }
 
 // alphabet is a set of bytes.
@@ -104,16 +106,16 @@ func alphanumericAnd(more string) *alphabet {
 	return &set
 }
 
-// minRun is the length of a bootstrap token, the shortest secret with a known shape.
-const minRun = 23
+// minTokenLength is the length of a bootstrap token, the shortest secret with a known shape.
+const minTokenLength = 23
 
-// redactRuns replaces the runs of an alphabet that are secret. A regular expression
+// redactRuns replaces each run of characters from the alphabet that is secret. A regular expression
 // would take seconds on the report of a large fleet.
-func redactRuns(text string, set *alphabet, secret func(string) bool) string {
+func redactRuns(text string, set *alphabet, isSecret func(string) bool) string {
 	var out strings.Builder
 	copied := 0
-	// A run that is long enough has one of every minRun bytes, so only those are tried.
-	for i := minRun - 1; i < len(text); i += minRun {
+	// Every run that is long enough covers one of these positions, so only those are tried.
+	for i := minTokenLength - 1; i < len(text); i += minTokenLength {
 		if !set[text[i]] {
 			continue
 		}
@@ -124,7 +126,7 @@ func redactRuns(text string, set *alphabet, secret func(string) bool) string {
 		for i < len(text) && set[text[i]] {
 			i++
 		}
-		if i-start < minRun {
+		if i-start < minTokenLength {
 			continue
 		}
 		if start > 0 && text[start-1] == '\\' { // the rest of an escape sequence
@@ -133,7 +135,7 @@ func redactRuns(text string, set *alphabet, secret func(string) bool) string {
 			}
 			start++
 		}
-		if secret(text[start:i]) {
+		if isSecret(text[start:i]) {
 			out.WriteString(text[copied:start] + Redacted)
 			copied = i
 		}

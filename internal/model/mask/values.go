@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// minNamed keeps words such as "none" under a key such as "tokenMode" readable.
-const minNamed = 6
+// minCredentialLength keeps words such as "none" under a key such as "tokenMode" readable.
+const minCredentialLength = 6
 
 // Credentials finds the texts in decoded YAML, such as the values of a chart, whose names
 // say that they are credentials.
 func Credentials(data any) []string {
 	var found []string
-	eachText(data, role{}, func(text string, r role) {
+	eachText(data, fieldRole{}, func(text string, r fieldRole) {
 		if r.holdsCredential() {
 			found = append(found, text)
 		}
@@ -22,31 +22,31 @@ func Credentials(data any) []string {
 	return found
 }
 
-// SecretTexts is Credentials with the texts that are secret by their content. It is slower.
+// SecretTexts is like Credentials, but also finds texts that are secret by their content. It is slower.
 func SecretTexts(data any) []string {
 	var found []string
-	eachText(data, role{}, func(text string, r role) {
-		if len(text) >= minNamed && (r.holdsCredential() || Content(text)) {
+	eachText(data, fieldRole{}, func(text string, r fieldRole) {
+		if len(text) >= minCredentialLength && (r.holdsCredential() || Content(text)) {
 			found = append(found, text)
 		}
 	})
 	return found
 }
 
-func eachText(data any, r role, visit func(string, role)) {
+func eachText(data any, r fieldRole, visit func(string, fieldRole)) {
 	switch data := data.(type) {
 	case map[string]any:
 		for key, field := range data {
 			if !isPairValue(key) {
-				eachText(field, r.below(key), visit)
+				eachText(field, r.child(key), visit)
 				continue
 			}
-			named := r.asValue()
+			valueRole := r.asValue()
 			for _, nameKey := range pairNames {
 				name, _ := data[nameKey].(string)
-				named = named.named(name)
+				valueRole = valueRole.withName(name)
 			}
-			eachText(field, named, visit)
+			eachText(field, valueRole, visit)
 		}
 	case []any:
 		for _, item := range data {
@@ -59,8 +59,8 @@ func eachText(data any, r role, visit func(string, role)) {
 	}
 }
 
-// holding are the paths below which the values of variables and bootstrap data stand.
-var holding = regexp.MustCompile(`(?i)\.(value|default|example|content|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig)\b`)
+// freeFormPath matches the paths that contain the values of variables and bootstrap data.
+var freeFormPath = regexp.MustCompile(`(?i)\.(value|default|example|content|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig)\b`)
 
 // FreeFormTexts lists the values of variables and the bootstrap data in decoded objects of
 // Cluster API, the longest first. Any of them may be secret.
@@ -85,7 +85,7 @@ func appendFreeForm(texts []string, path string, data any) []string {
 		}
 	case nil, bool:
 	default:
-		if text := strings.TrimSpace(fmt.Sprint(data)); len(text) >= minValue && holding.MatchString(path) {
+		if text := strings.TrimSpace(fmt.Sprint(data)); len(text) >= minSecretLength && freeFormPath.MatchString(path) {
 			texts = append(texts, text)
 		}
 	}

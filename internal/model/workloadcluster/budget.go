@@ -37,7 +37,7 @@ func trimBudget(budget *policyv1.PodDisruptionBudget) *Budget {
 	return b
 }
 
-// linkBudgets tells budgets and pods of each other.
+// linkBudgets fills in Budget.Pods and Pod.Budgets.
 func linkBudgets(budgets []*Budget, pods []*Pod) {
 	index := NewPodIndex(pods)
 	for _, budget := range budgets {

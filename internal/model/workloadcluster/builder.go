@@ -13,14 +13,15 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Builder trims objects as they are read. Of two objects with one name, the later counts.
+// Builder builds a Cluster, and keeps only the needed fields of each object. Of two objects with one
+// name, the later wins.
 type Builder struct {
-	cluster  *Cluster
-	pods     map[types.NamespacedName]*Pod
-	budgets  map[types.NamespacedName]*Budget
-	warnings map[string][]Event
-	named    map[Kind]bool
-	previous *Pod
+	cluster         *Cluster
+	pods            map[types.NamespacedName]*Pod
+	budgets         map[types.NamespacedName]*Budget
+	nodeWarnings    map[string][]Event
+	referencedKinds map[Kind]bool
+	previousPod     *Pod
 }
 
 // NewBuilder returns a builder of an empty cluster.
@@ -33,23 +34,23 @@ func NewBuilder() *Builder {
 			volumes:    map[string]*Volume{},
 			claims:     map[types.NamespacedName]string{},
 			warnings:   map[Ref]Event{},
-			read:       map[Kind]bool{},
+			readKinds:  map[Kind]bool{},
 		},
-		pods:     map[types.NamespacedName]*Pod{},
-		budgets:  map[types.NamespacedName]*Budget{},
-		warnings: map[string][]Event{},
-		named:    map[Kind]bool{},
-		previous: &Pod{},
+		pods:            map[types.NamespacedName]*Pod{},
+		budgets:         map[types.NamespacedName]*Budget{},
+		nodeWarnings:    map[string][]Event{},
+		referencedKinds: map[Kind]bool{},
+		previousPod:     &Pod{},
 	}
 }
 
 // MarkRead records that a kind was listed, even if it has no objects.
-func (b *Builder) MarkRead(kind Kind) { b.cluster.read[kind] = true }
+func (b *Builder) MarkRead(kind Kind) { b.cluster.readKinds[kind] = true }
 
-// PodsName reports whether a pod so far refers to an object of the kind.
-func (b *Builder) PodsName(kind Kind) bool { return b.named[kind] }
+// PodsReferTo reports whether any pod added so far refers to an object of the kind.
+func (b *Builder) PodsName(kind Kind) bool { return b.referencedKinds[kind] }
 
-// Add takes what matters of an object, and ignores other kinds. The caller must not change the object afterwards.
+// Add records an object of a known kind, and ignores others. The caller must not change the object afterwards.
 func (b *Builder) Add(object runtime.Object) {
 	c := b.cluster
 	switch o := object.(type) {
@@ -81,31 +82,31 @@ func (b *Builder) Add(object runtime.Object) {
 }
 
 func (b *Builder) addPod(pod *Pod) {
-	// Replicas are listed next to each other, and these fields are most of their memory.
-	if maps.Equal(pod.Labels, b.previous.Labels) {
-		pod.Labels = b.previous.Labels
+	// Share equal values with the previous pod to save memory: replicas are listed next to each other.
+	if maps.Equal(pod.Labels, b.previousPod.Labels) {
+		pod.Labels = b.previousPod.Labels
 	}
-	if maps.Equal(pod.NodeSelector, b.previous.NodeSelector) {
-		pod.NodeSelector = b.previous.NodeSelector
+	if maps.Equal(pod.NodeSelector, b.previousPod.NodeSelector) {
+		pod.NodeSelector = b.previousPod.NodeSelector
 	}
-	if reflect.DeepEqual(pod.Tolerations, b.previous.Tolerations) {
-		pod.Tolerations = b.previous.Tolerations
+	if reflect.DeepEqual(pod.Tolerations, b.previousPod.Tolerations) {
+		pod.Tolerations = b.previousPod.Tolerations
 	}
-	if reflect.DeepEqual(pod.AntiAffinity, b.previous.AntiAffinity) {
-		pod.AntiAffinity = b.previous.AntiAffinity
+	if reflect.DeepEqual(pod.AntiAffinity, b.previousPod.AntiAffinity) {
+		pod.AntiAffinity = b.previousPod.AntiAffinity
 	}
-	if reflect.DeepEqual(pod.Spread, b.previous.Spread) {
-		pod.Spread = b.previous.Spread
+	if reflect.DeepEqual(pod.Spread, b.previousPod.Spread) {
+		pod.Spread = b.previousPod.Spread
 	}
-	b.previous = pod
+	b.previousPod = pod
 
-	for _, kind := range pod.namedKinds() {
-		b.named[kind] = true
+	for _, kind := range pod.referencedKinds() {
+		b.referencedKinds[kind] = true
 	}
 	b.pods[types.NamespacedName{Namespace: pod.Namespace, Name: pod.Name}] = pod
 }
 
-// Cluster links the objects. The builder must not be used afterwards.
+// Cluster links the objects and returns the result. The builder must not be used afterwards.
 func (b *Builder) Cluster() *Cluster {
 	c := b.cluster
 	c.Pods = sortedByName(b.pods)
@@ -114,8 +115,8 @@ func (b *Builder) Cluster() *Cluster {
 
 	for _, name := range slices.Sorted(maps.Keys(c.nodes)) {
 		node := c.nodes[name]
-		node.Warnings = b.warnings[name]
-		slices.SortStableFunc(node.Warnings, func(x, y Event) int { return y.Last.Compare(x.Last) })
+		node.Warnings = b.nodeWarnings[name]
+		slices.SortStableFunc(node.Warnings, func(x, y Event) int { return y.LastSeen.Compare(x.LastSeen) })
 		c.Nodes = append(c.Nodes, node)
 	}
 

@@ -1,6 +1,6 @@
-// Package workloadcluster holds the trimmed objects of one workload cluster. They never enter
-// a Snapshot, because all clusters have the same names. Its types have no place for a Pod's
-// environment, commands or annotations, so no report can show those.
+// Package workloadcluster holds the objects of one workload cluster, trimmed to the needed fields. They
+// stay out of model.Snapshot, because names repeat between clusters. The types have no place for a
+// Pod's environment, commands or annotations, so no report can show those.
 package workloadcluster
 
 import (
@@ -23,7 +23,7 @@ const (
 	EventKind     Kind = "Event"
 )
 
-// DumpCommand prints everything that a forecast needs.
+// DumpCommand prints everything that a drain forecast needs.
 const DumpCommand = "kubectl get nodes,namespaces,pods,pdb,daemonsets,pv,pvc -A -o yaml"
 
 // Cluster is what was read from one workload cluster. It does not change once it is built.
@@ -41,12 +41,12 @@ type Cluster struct {
 	warnings   map[Ref]Event
 	volumes    map[string]*Volume
 	// claims has the name of each claim's volume, which is empty until it is bound.
-	claims map[types.NamespacedName]string
-	read   map[Kind]bool
+	claims    map[types.NamespacedName]string
+	readKinds map[Kind]bool
 }
 
-// Has reports whether the kind was read. A dump shows that only by an object of the kind.
-func (c *Cluster) Has(kind Kind) bool { return c.read[kind] }
+// HasRead reports whether the kind was read. For a dump, that takes at least one object of the kind.
+func (c *Cluster) HasRead(kind Kind) bool { return c.readKinds[kind] }
 
 // Node returns the Node of that name, or nil.
 func (c *Cluster) Node(name string) *Node { return c.nodes[name] }
@@ -57,7 +57,7 @@ func (c *Cluster) NamespaceLabels(name string) (labels map[string]string, found 
 	return labels, found
 }
 
-// SignOfPartialDump says what shows that a dump lacks objects, or is empty.
+// SignOfPartialDump returns a reason to believe that the dump is incomplete, or "".
 func (c *Cluster) SignOfPartialDump() string {
 	if !c.Dumped {
 		return ""
@@ -69,9 +69,9 @@ func (c *Cluster) SignOfPartialDump() string {
 	}
 
 	if _, listed := c.namespaces[metav1.NamespaceSystem]; !listed {
-		return "" // a sample, and no real cluster
+		return "" // an example, not the dump of a real cluster
 	}
-	switch c.systemPods() {
+	switch c.countSystemPods() {
 	case 0:
 		return "it has no pod of kube-system, as when it is made without -A"
 	case len(c.Pods):
@@ -80,7 +80,7 @@ func (c *Cluster) SignOfPartialDump() string {
 	return ""
 }
 
-func (c *Cluster) systemPods() int {
+func (c *Cluster) countSystemPods() int {
 	count := 0
 	for _, pod := range c.Pods {
 		if pod.Namespace == metav1.NamespaceSystem {
@@ -110,7 +110,7 @@ func (c *Cluster) Lacks(nodes []*Node) []Kind {
 	needed := map[Kind]bool{NodeKind: true, NamespaceKind: true, PodKind: true}
 	for _, node := range nodes {
 		for _, pod := range node.Pods {
-			for _, kind := range pod.namedKinds() {
+			for _, kind := range pod.referencedKinds() {
 				needed[kind] = true
 			}
 		}
@@ -118,7 +118,7 @@ func (c *Cluster) Lacks(nodes []*Node) []Kind {
 
 	var lacking []Kind
 	for _, kind := range []Kind{NodeKind, NamespaceKind, PodKind, DaemonSetKind, VolumeKind, ClaimKind} {
-		if needed[kind] && !c.read[kind] {
+		if needed[kind] && !c.readKinds[kind] {
 			lacking = append(lacking, kind)
 		}
 	}

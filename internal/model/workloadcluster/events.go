@@ -11,23 +11,23 @@ import (
 
 // Event is a Warning Event.
 type Event struct {
-	Reason  string
-	Message string
-	Last    time.Time
+	Reason   string
+	Message  string
+	LastSeen time.Time
 }
 
 // Ref names an object in a namespace.
 type Ref struct{ Kind, Namespace, Name string }
 
-// Warning is the latest Warning Event that says why a pod does not start or stop, or why a
+// LatestWarning returns the latest Warning Event that says why a pod does not start or stop, or why a
 // controller cannot create one.
-func (c *Cluster) Warning(about Ref) (Event, bool) {
+func (c *Cluster) LatestWarning(about Ref) (Event, bool) {
 	event, found := c.warnings[about]
 	return event, found
 }
 
-// RefusedControllers lists those that have failed to create a pod, sorted.
-func (c *Cluster) RefusedControllers() []Ref {
+// ControllersFailingToCreate returns the controllers that have a FailedCreate Event, sorted.
+func (c *Cluster) ControllersFailingToCreate() []Ref {
 	var refused []Ref
 	for about, event := range c.warnings {
 		if event.Reason == "FailedCreate" {
@@ -49,17 +49,17 @@ func (b *Builder) addEvent(o *corev1.Event) {
 	event := trimEvent(o)
 	about := Ref{Kind: o.InvolvedObject.Kind, Namespace: cmp.Or(o.InvolvedObject.Namespace, o.Namespace), Name: o.InvolvedObject.Name}
 	if about.Kind == string(NodeKind) {
-		b.warnings[about.Name] = append(b.warnings[about.Name], event)
+		b.nodeWarnings[about.Name] = append(b.nodeWarnings[about.Name], event)
 		return
 	}
 
-	if isQuotable(event) && !event.Last.Before(b.cluster.warnings[about].Last) {
+	if isQuotable(event) && !event.LastSeen.Before(b.cluster.warnings[about].LastSeen) {
 		b.cluster.warnings[about] = event
 	}
 }
 
-// isQuotable lists the Events that tell a cause. Those of probes, hooks and the start of a
-// container are left out, because they can quote a command or its output.
+// isQuotable reports whether an Event names a cause and is safe to print. Events of probes, hooks and
+// container starts can quote a command or its output.
 func isQuotable(event Event) bool {
 	switch event.Reason {
 	case "FailedCreate", "FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedKillPod":
@@ -80,5 +80,5 @@ func trimEvent(event *corev1.Event) Event {
 	case !event.EventTime.IsZero():
 		last = event.EventTime.Time
 	}
-	return Event{Reason: event.Reason, Message: event.Message, Last: last}
+	return Event{Reason: event.Reason, Message: event.Message, LastSeen: last}
 }

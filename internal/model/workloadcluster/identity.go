@@ -21,7 +21,7 @@ type ID struct {
 
 func (id ID) String() string { return path.Join(id.Namespace, id.Name) }
 
-// UnavailableError says why a cluster cannot be evaluated. It does not end a run.
+// UnavailableError says why a workload cluster cannot be evaluated. The command continues without it.
 type UnavailableError struct {
 	Because string
 	// How is the remedy.
@@ -30,7 +30,7 @@ type UnavailableError struct {
 
 func (e *UnavailableError) Error() string { return e.Because }
 
-// Verify fails if a Node says that it belongs to another cluster.
+// Verify fails if the annotations of a Node show that it belongs to another cluster than id.
 func (c *Cluster) Verify(id ID) error {
 	for _, node := range c.Nodes {
 		name := node.Annotations[clusterv1.ClusterNameAnnotation]

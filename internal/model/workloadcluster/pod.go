@@ -18,8 +18,8 @@ type Pod struct {
 	Controller Owner
 	Mirror     bool
 	Finalizers []string
-	// Deletion is the end of the grace period of a terminating pod, and otherwise zero.
-	Deletion time.Time
+	// GracePeriodEnd is the deletionTimestamp. It is zero unless the pod is terminating.
+	GracePeriodEnd time.Time
 
 	NodeName     string
 	NodeSelector map[string]string
@@ -30,14 +30,14 @@ type Pod struct {
 	Spread       []corev1.TopologySpreadConstraint
 	Tolerations  []corev1.Toleration
 	Claims       []string
-	// Completes is true if the restart policy lets the pod end by itself, as that of a Job does.
-	Completes bool
+	// RunsToCompletion is true if the restart policy is Never or OnFailure, as for a Job.
+	RunsToCompletion bool
 
 	Phase corev1.PodPhase
 	Ready bool
 	// Reason says in one word why the pod is not ready, such as Unschedulable or CrashLoopBackOff.
 	Reason string
-	// Failure says more about that. It is nil if the status reports none.
+	// Failure has the details of Reason, or is nil.
 	Failure *Failure
 
 	// Budgets are those that select the pod.
@@ -50,7 +50,7 @@ type Owner struct{ Kind, Name string }
 func (p *Pod) String() string { return p.Namespace + "/" + p.Name }
 
 // Terminating reports whether the pod is being deleted.
-func (p *Pod) Terminating() bool { return !p.Deletion.IsZero() }
+func (p *Pod) Terminating() bool { return !p.GracePeriodEnd.IsZero() }
 
 // Finished reports whether all containers have ended for good.
 func (p *Pod) Finished() bool { return p.Phase == corev1.PodSucceeded || p.Phase == corev1.PodFailed }
@@ -73,8 +73,8 @@ func (p *Pod) Workload() Owner {
 	return p.Controller
 }
 
-// namedKinds are the kinds that are needed only because the pod refers to them.
-func (p *Pod) namedKinds() []Kind {
+// referencedKinds returns the kinds of other objects that are needed to evaluate this pod.
+func (p *Pod) referencedKinds() []Kind {
 	var kinds []Kind
 	if p.Controller.Kind == string(DaemonSetKind) {
 		kinds = append(kinds, DaemonSetKind)
@@ -88,25 +88,25 @@ func (p *Pod) namedKinds() []Kind {
 func trimPod(pod *corev1.Pod) *Pod {
 	spec := &pod.Spec
 	p := &Pod{
-		Namespace:    pod.Namespace,
-		Name:         pod.Name,
-		Labels:       pod.Labels,
-		Mirror:       metav1.HasAnnotation(pod.ObjectMeta, corev1.MirrorPodAnnotationKey),
-		Finalizers:   pod.Finalizers,
-		NodeName:     spec.NodeName,
-		NodeSelector: spec.NodeSelector,
-		Tolerations:  spec.Tolerations,
-		Completes:    spec.RestartPolicy == corev1.RestartPolicyNever || spec.RestartPolicy == corev1.RestartPolicyOnFailure,
-		Phase:        pod.Status.Phase,
-		Reason:       waitingReason(&pod.Status),
-		Failure:      failureOf(&pod.Status),
+		Namespace:        pod.Namespace,
+		Name:             pod.Name,
+		Labels:           pod.Labels,
+		Mirror:           metav1.HasAnnotation(pod.ObjectMeta, corev1.MirrorPodAnnotationKey),
+		Finalizers:       pod.Finalizers,
+		NodeName:         spec.NodeName,
+		NodeSelector:     spec.NodeSelector,
+		Tolerations:      spec.Tolerations,
+		RunsToCompletion: spec.RestartPolicy == corev1.RestartPolicyNever || spec.RestartPolicy == corev1.RestartPolicyOnFailure,
+		Phase:            pod.Status.Phase,
+		Reason:           waitingReason(&pod.Status),
+		Failure:          failureOf(&pod.Status),
 	}
 
 	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
 		p.Controller = Owner{Kind: owner.Kind, Name: owner.Name}
 	}
 	if pod.DeletionTimestamp != nil {
-		p.Deletion = pod.DeletionTimestamp.Time
+		p.GracePeriodEnd = pod.DeletionTimestamp.Time
 	}
 
 	if spec.Affinity != nil && spec.Affinity.NodeAffinity != nil {

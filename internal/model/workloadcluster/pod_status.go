@@ -10,14 +10,14 @@ import (
 
 // Failure is what keeps a pod from running.
 type Failure struct {
-	// Container is set if one starts and then ends, so that it has a log.
+	// Container names the container that starts and then exits, and so has a log. It may be empty.
 	Container string
-	// Message comes from the scheduler or the kubelet. Those that can quote a command or its output are dropped.
+	// Message comes from the scheduler or the kubelet. It is dropped if it could quote a command or its output.
 	Message string
 }
 
 func waitingReason(status *corev1.PodStatus) string {
-	if condition := unscheduled(status); condition != nil {
+	if condition := unscheduledCondition(status); condition != nil {
 		return condition.Reason
 	}
 	if container := stoppedContainer(status); container != nil {
@@ -27,7 +27,7 @@ func waitingReason(status *corev1.PodStatus) string {
 }
 
 func failureOf(status *corev1.PodStatus) *Failure {
-	if condition := unscheduled(status); condition != nil {
+	if condition := unscheduledCondition(status); condition != nil {
 		// The rest is about preemption, and counts the same Nodes again.
 		message, _, _ := strings.Cut(condition.Message, " preemption: ")
 		return &Failure{Message: message}
@@ -38,19 +38,19 @@ func failureOf(status *corev1.PodStatus) *Failure {
 		return nil
 	}
 	if container.State.Waiting == nil {
-		return exited(container.Name, container.State.Terminated)
+		return exitFailure(container.Name, container.State.Terminated)
 	}
 
 	switch waiting := container.State.Waiting; waiting.Reason {
 	case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError":
 		return &Failure{Message: waiting.Message}
 	case "CrashLoopBackOff":
-		return exited(container.Name, container.LastTerminationState.Terminated)
+		return exitFailure(container.Name, container.LastTerminationState.Terminated)
 	}
 	return &Failure{}
 }
 
-func exited(container string, end *corev1.ContainerStateTerminated) *Failure {
+func exitFailure(container string, end *corev1.ContainerStateTerminated) *Failure {
 	failure := &Failure{Container: container}
 	if end == nil {
 		return failure
@@ -63,7 +63,7 @@ func exited(container string, end *corev1.ContainerStateTerminated) *Failure {
 	return failure
 }
 
-func unscheduled(status *corev1.PodStatus) *corev1.PodCondition {
+func unscheduledCondition(status *corev1.PodStatus) *corev1.PodCondition {
 	for i, condition := range status.Conditions {
 		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
 			return &status.Conditions[i]
@@ -72,7 +72,7 @@ func unscheduled(status *corev1.PodStatus) *corev1.PodCondition {
 	return nil
 }
 
-// stoppedContainer is the first that fails, else one that is starting, else nil.
+// stoppedContainer returns the first failing container, else the first starting one, else nil.
 func stoppedContainer(status *corev1.PodStatus) *corev1.ContainerStatus {
 	var starting *corev1.ContainerStatus
 	for _, containers := range [][]corev1.ContainerStatus{status.InitContainerStatuses, status.ContainerStatuses} {

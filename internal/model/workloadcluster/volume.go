@@ -12,7 +12,7 @@ type Volume struct {
 	Name string
 	// NodeAffinity is nil if every Node can use the volume.
 	NodeAffinity *corev1.NodeSelector
-	// handle ends the name under which a Node lists the volume as attached.
+	// handle is the suffix of the name under which a Node lists the volume as attached.
 	handle string
 }
 
@@ -34,7 +34,7 @@ func trimVolume(volume *corev1.PersistentVolume) *Volume {
 	return v
 }
 
-// handleOf also knows the in-tree disks, which CSI drivers attach today.
+// handleOf returns the handle of a CSI volume, or of an in-tree disk that a CSI driver attaches.
 func handleOf(source *corev1.PersistentVolumeSource) string {
 	switch {
 	case source.CSI != nil:

@@ -28,13 +28,15 @@ func (c *Client) Artifact(ctx context.Context, a Artifact) ([]byte, error) {
 	if err != nil || ref.repository.Scheme != "oci" {
 		return nil, request{kind: "artifact", version: a.Version}.wrap(errors.New("its URL is not a valid oci:// URL"))
 	}
-	ref.tags, ref.mediaType = fluxTags, a.MediaType
+	ref.tagRule = fluxTags
+	ref.mediaType = a.MediaType
 	if strings.HasPrefix(ref.version, semverPrefix) {
 		ref.tagFilter = a.TagFilter
 	}
 	if a.Chart {
 		return c.chart(ctx, ref)
 	}
+
 	r := ref.request()
 	r.kind = "artifact"
 	data, err := c.contents.get(r, func() ([]byte, error) {
@@ -46,7 +48,7 @@ func (c *Client) Artifact(ctx context.Context, a Artifact) ([]byte, error) {
 			if _, err := revision.Archive(data); err != nil {
 				return nil, "", fmt.Errorf("%w; name the layer with the manifests in spec.layerSelector", err)
 			}
-			return data, ref.resolution(resolved), nil
+			return data, ref.resolvedIfMutable(resolved), nil
 		})
 	})
 	return data, r.wrap(err)

@@ -11,27 +11,29 @@ import (
 	"regexp"
 )
 
-// cache is a folder that runs can share without locks, because everything enters it by a rename:
+// cache is a folder that concurrent runs can share without locks, as each file is renamed into place:
 //
 //	charts/SHA256    a chart, an artifact or a file
 //	git/COMMIT/      a bare repository with that commit
-//	requests/SHA256  the entry of a request
-//	releases/SHA256  what a release was found to hold
+//	requests/SHA256  the cacheEntry of a request
+//	releases/SHA256  the summary of a release's content
 //	tmp/             downloads in progress
 type cache struct{ dir string }
 
-// entry is the answer to a request.
-type entry struct {
+// cacheEntry is the result of a request.
+type cacheEntry struct {
 	// Digest is the SHA-256 of the content, or a commit.
 	Digest string `json:"digest"`
-	// Resolved is set if the request can have another answer tomorrow.
+	// Resolved is what a mutable reference, such as a branch or a version range, pointed to. It is
+	// otherwise empty.
 	Resolved string `json:"resolved,omitempty"`
 }
 
 var fullDigest = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
 
 func newCache(dir string) cache {
-	if dir = cmp.Or(dir, os.Getenv("ROLLOUT_PIN_CACHE")); dir == "" {
+	dir = cmp.Or(dir, os.Getenv("ROLLOUT_PIN_CACHE"))
+	if dir == "" {
 		user, err := os.UserCacheDir()
 		if err != nil {
 			return cache{}
@@ -52,8 +54,8 @@ func (c cache) requestPath(r request) string {
 
 func (c cache) gitDir(commit string) string { return filepath.Join(c.dir, "git", commit) }
 
-func (c cache) lookup(r request) (entry, bool) {
-	var e entry
+func (c cache) lookup(r request) (cacheEntry, bool) {
+	var e cacheEntry
 	if c.dir == "" {
 		return e, false
 	}
@@ -62,7 +64,7 @@ func (c cache) lookup(r request) (entry, bool) {
 	return e, ok
 }
 
-func (c cache) remember(r request, e entry) error {
+func (c cache) storeEntry(r request, e cacheEntry) error {
 	data, err := json.Marshal(e)
 	if err != nil {
 		return err
@@ -93,7 +95,7 @@ func (c cache) write(path string, data []byte) error {
 		if err := os.WriteFile(temp, data, 0o600); err != nil {
 			return cacheError(err)
 		}
-		return publish(temp, path)
+		return moveIntoPlace(temp, path)
 	})
 }
 
@@ -113,7 +115,7 @@ func (c cache) withTempDir(use func(dir string) error) error {
 	return use(dir)
 }
 
-func publish(temp, path string) error {
+func moveIntoPlace(temp, path string) error {
 	if err := cmp.Or(os.MkdirAll(filepath.Dir(path), 0o700), os.Rename(temp, path)); err != nil {
 		return cacheError(err)
 	}

@@ -26,6 +26,7 @@ func (c *Client) Chart(ctx context.Context, repoURL, name, version string) ([]by
 	return c.chart(ctx, ref)
 }
 
+// chart tries the local copy of --source first, and then the cache or the network.
 func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 	if c.options.Enabled && IsOffline(ctx) {
 		return c.offline().chart(ctx, ref)
@@ -34,17 +35,19 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 	helm.SilenceLog()
 	r := ref.request()
 	data, err := c.contents.get(r, func() ([]byte, error) {
-		local, ok := c.localChartPath(ref)
+		localPath, ok := c.localChartPath(ref)
 		if !ok {
 			return c.remoteChart(ctx, ref)
 		}
-		data, err := c.localChart(ctx, local, ref)
+
+		data, err := c.localChart(ctx, localPath, ref)
 		if !errors.Is(err, ErrNotInCopy) {
 			return data, err
 		}
+
 		data, remoteErr := c.remoteChart(ctx, ref)
 		if errors.Is(remoteErr, ErrDisabled) {
-			// Its text would recommend --source, which the user has given.
+			// Omit the remote error's text: it would recommend --source, which the user has already given.
 			return nil, &sourceError{err.Error(), errors.Join(err, remoteErr)}
 		}
 		if remoteErr != nil {
@@ -55,11 +58,12 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 	return data, r.wrap(err)
 }
 
+// chartRef identifies a version of a chart or artifact in a repository or registry.
 type chartRef struct {
 	repository    *url.URL
 	name, version string
 	// The rest applies to a registry.
-	tags                 tagRule
+	tagRule              tagRule
 	tagFilter, mediaType string
 }
 
@@ -75,29 +79,36 @@ func parseChartRef(repoURL, name, version string) (chartRef, error) {
 	if !ok || u.Scheme == "ssh" || u.Scheme == "git" {
 		return chartRef{}, errors.New("its repository is not a valid http://, https:// or oci:// URL")
 	}
+
 	tags := helmTags
-	if u.Path = strings.TrimRight(u.Path, "/"); name == "" || name == "." {
+	u.Path = strings.TrimRight(u.Path, "/")
+	if name == "" || name == "." {
+		// The URL's last segment names the chart.
 		tags = argoTags
 		u.Path, name = path.Split(u.Path)
 		u.Path = strings.TrimRight(u.Path, "/")
 	}
 	u.RawPath = strings.TrimRight(u.RawPath, "/")
+
 	if i := strings.IndexAny(name, ":@"); i >= 0 && u.Scheme == "oci" {
-		name, version = name[:i], cmp.Or(version, name[i+1:])
+		version = cmp.Or(version, name[i+1:])
+		name = name[:i]
 	}
 	// In TAG@DIGEST, the digest decides.
 	version = version[strings.LastIndex(version, "@")+1:]
-	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tags: tags}, nil
+	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tagRule: tags}, nil
 }
 
+// request returns the cache key. Its variant separates references whose filter or tag rule can give
+// another result for the same version.
 func (r chartRef) request() request {
 	out := request{kind: "chart", source: withoutCredentials(r.repository.String()) + "/" + r.name, version: r.version}
 	switch {
 	case r.tagFilter != "", r.mediaType != "" && r.mediaType != registry.ChartLayerMediaType:
 		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
-	case r.repository.Scheme == "oci" && r.tags == argoTags && r.resolution("range") != "":
+	case r.repository.Scheme == "oci" && r.tagRule == argoTags && r.resolvedIfMutable("range") != "":
 		out.variant = " any tags"
-	case r.mediaType == registry.ChartLayerMediaType && r.resolution("range") != "":
+	case r.mediaType == registry.ChartLayerMediaType && r.resolvedIfMutable("range") != "":
 		out.variant = " tags with build metadata"
 	}
 	return out
@@ -105,8 +116,8 @@ func (r chartRef) request() request {
 
 func (r chartRef) isDigest() bool { return strings.HasPrefix(r.version, "sha256:") }
 
-// resolution returns what the reference resolved to, or nothing if it always means the same.
-func (r chartRef) resolution(resolved string) string {
+// resolvedIfMutable returns resolved, or "" if the reference is an exact version or a digest.
+func (r chartRef) resolvedIfMutable(resolved string) string {
 	if _, err := semver.StrictNewVersion(strings.TrimPrefix(strings.ReplaceAll(r.version, "_", "+"), "v")); err == nil || r.isDigest() {
 		return ""
 	}
@@ -127,11 +138,13 @@ func (c *Client) remoteChart(ctx context.Context, ref chartRef) ([]byte, error) 
 		if _, err := archiveMetadata(data); err != nil {
 			return nil, "", fmt.Errorf("the download is not a chart archive: %w", err)
 		}
-		resolved := ref.resolution(version)
+		resolved := ref.resolvedIfMutable(version)
 		if resolved != "" {
+			// Also cache it under its exact version.
 			exact := ref
-			exact.version, exact.tagFilter = version, ""
-			err = c.cache.remember(exact.request(), entry{Digest: digestOf(data), Resolved: exact.resolution(version)})
+			exact.version = version
+			exact.tagFilter = ""
+			err = c.cache.storeEntry(exact.request(), cacheEntry{Digest: digestOf(data), Resolved: exact.resolvedIfMutable(version)})
 		}
 		return data, resolved, err
 	})

@@ -59,10 +59,10 @@ const (
 type Options struct {
 	// Enabled permits connections. Local copies and the cache are used without it.
 	Enabled bool
-	// Allowed is asked before every connection, with the result of Host and then with that
-	// without its port. Nil allows no host.
+	// Allowed is called before every connection, first with the host and port, then with the host
+	// alone. Nil allows no host.
 	Allowed func(host string) bool
-	// Strict refuses the other hosts to which an allowed one sends the client. Otherwise its
+	// Strict refuses the other hosts to which an allowed host sends the client. Otherwise its
 	// redirects, token service and index URLs are followed, over HTTPS and to public addresses.
 	Strict bool
 	// CacheDir defaults to $ROLLOUT_PIN_CACHE, then to rollout-pin/sources in the user's cache.
@@ -80,28 +80,28 @@ type Resolution struct {
 	Cached bool
 }
 
-// Client gives the same answer to the same request for as long as it lives.
-// It is safe for concurrent use.
+// Client fetches remote sources. It returns the same result for the same request for as long as it
+// lives, and is safe for concurrent use.
 type Client struct {
-	options Options
-	local   map[string]string
-	cache   cache
-	network network
-	slots   chan struct{}
-	offline func() *Client
+	options       Options
+	localCopies   map[string]string
+	cache         cache
+	network       network
+	downloadSlots chan struct{}
+	offline       func() *Client
 
-	contents  memo[request, []byte]
-	revisions memo[request, gitRevision]
-	indexes   memo[string, *repo.IndexFile]
-	copies    memo[string, *repo.IndexFile]
-	clones    memo[string, *clone]
-	chartTags memo[chartInClone, taggedVersions]
-	tags      memo[string, []string]
-	refs      memo[string, gitRefs]
+	contents     memo[request, []byte]
+	revisions    memo[request, gitRevision]
+	indexes      memo[string, *repo.IndexFile]
+	localIndexes memo[string, *repo.IndexFile]
+	clones       memo[string, *clone]
+	chartTags    memo[chartInClone, taggedVersions]
+	registryTags memo[string, []string]
+	refs         memo[string, gitRefs]
 
-	mu       sync.Mutex
-	resolved []Resolution
-	refused  []string
+	mu           sync.Mutex
+	resolved     []Resolution
+	refusedHosts []string
 }
 
 // request identifies a version of a source. It contains no credentials.
@@ -115,11 +115,11 @@ func (r request) String() string { return strings.TrimSpace(r.source + " " + r.v
 
 // New returns a client. It opens no file and no connection.
 func New(options Options) *Client {
-	c := &Client{options: options, local: map[string]string{}, cache: newCache(options.CacheDir), slots: make(chan struct{}, ParallelDownloads)}
+	c := &Client{options: options, localCopies: map[string]string{}, cache: newCache(options.CacheDir), downloadSlots: make(chan struct{}, ParallelDownloads)}
 	c.network = systemNetwork()
 	c.offline = sync.OnceValue(c.newOffline)
 	for url, path := range options.Local {
-		c.local[NormalizeURL(url)] = path
+		c.localCopies[NormalizeURL(url)] = path
 	}
 	return c
 }
@@ -133,22 +133,22 @@ func (c *Client) Resolved() []Resolution {
 	})
 }
 
-// Refused lists the hosts that kept a download from succeeding so far, sorted.
+// Refused lists the hosts that were not allowed so far, sorted.
 func (c *Client) Refused() []string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return slices.Compact(slices.Sorted(slices.Values(c.refused)))
+	return slices.Compact(slices.Sorted(slices.Values(c.refusedHosts)))
 }
 
 func (c *Client) noteRefusal(err error) {
 	if refusal, ok := errors.AsType[*hostError](err); ok {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		c.refused = append(c.refused, printable(refusal.host))
+		c.refusedHosts = append(c.refusedHosts, printable(refusal.host))
 	}
 }
 
-func (c *Client) record(r request, e entry, cached bool) {
+func (c *Client) recordResolution(r request, e cacheEntry, cached bool) {
 	if e.Resolved == "" {
 		return
 	}
@@ -169,7 +169,7 @@ func (c *Client) allows(host string) bool {
 	return err == nil && c.options.Allowed(name)
 }
 
-// checkHost decides about the host of a source.
+// checkHost returns an error unless downloads from the host are enabled and allowed.
 func (c *Client) checkHost(host string) error {
 	switch {
 	case !c.options.Enabled:
@@ -195,24 +195,28 @@ func (e *hostError) Error() string {
 	return fmt.Sprintf("the host %s %s; if you trust it, add --fetch-allow %[1]s", e.host, e.reason)
 }
 
-// obtain returns the digest of a request's content, which is in the cache afterwards.
-// intact tests the cached content; download stores it.
-func (c *Client) obtain(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (entry, error)) (_ string, err error) {
+// obtain returns the digest of a request's content, which is in the cache afterwards. intact verifies
+// cached content, and download stores new content. A mutable reference is resolved again if downloads are enabled.
+func (c *Client) obtain(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
 	defer func() { c.noteRefusal(err) }()
+
 	if e, ok := c.cache.lookup(r); ok && (e.Resolved == "" || !c.options.Enabled) && intact(e.Digest) {
-		c.record(r, e, true)
+		c.recordResolution(r, e, true)
 		return e.Digest, nil
 	}
+
 	if err := c.checkHost(Host(r.source)); err != nil {
 		return "", err
 	}
-	c.slots <- struct{}{}
-	defer func() { <-c.slots }()
+
+	c.downloadSlots <- struct{}{}
+	defer func() { <-c.downloadSlots }()
 	if c.options.Progress != nil {
 		c.mu.Lock()
 		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.String()))
 		c.mu.Unlock()
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
 	defer cancel()
 	e, err := download(ctx)
@@ -222,19 +226,19 @@ func (c *Client) obtain(ctx context.Context, r request, intact func(digest strin
 	if err != nil {
 		return "", err
 	}
-	c.record(r, e, false)
-	return e.Digest, c.cache.remember(r, e)
+	c.recordResolution(r, e, false)
+	return e.Digest, c.cache.storeEntry(r, e)
 }
 
-// obtainContent is obtain for content that is one file. download also returns what the request
-// resolved to, if it can have another answer tomorrow.
+// obtainContent is obtain for content that is one file. For a mutable reference, download also returns
+// what it resolved to.
 func (c *Client) obtainContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
 	var data []byte
 	intact := func(digest string) bool {
 		data = c.cache.content(digest)
 		return data != nil
 	}
-	_, err := c.obtain(ctx, r, intact, func(ctx context.Context) (e entry, err error) {
+	_, err := c.obtain(ctx, r, intact, func(ctx context.Context) (e cacheEntry, err error) {
 		if data, e.Resolved, err = download(ctx); err == nil {
 			e.Digest, err = c.cache.storeContent(data)
 		}
@@ -255,6 +259,7 @@ type sourceError struct {
 func (e *sourceError) Error() string { return e.message }
 func (e *sourceError) Unwrap() error { return e.cause }
 
+// wrap prefixes an error with the request, and removes credentials from its text.
 func (r request) wrap(err error) error {
 	if err == nil {
 		return nil

@@ -11,14 +11,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// clone is the git repository around a folder of --source. All of its charts share it.
+// clone is the git repository that contains a folder of --source. All of its charts share it.
 type clone struct {
-	// prefix is the path of that folder from the root.
+	// prefix is that folder's path from the repository's root.
 	prefix string
 	tags   []gitTag
 	// versionTags are those that end in a version.
 	versionTags func() []gitTag
-	// chartsOfHead are the folders with a Chart.yaml, from the prefix.
+	// chartsOfHead are the folders with a Chart.yaml at HEAD, relative to prefix.
 	chartsOfHead []string
 	folder       string
 

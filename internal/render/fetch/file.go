@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// releasePath matches the path of a file that stays as it is: one with a version or a commit.
-var releasePath = regexp.MustCompile(`\d+\.\d+\.\d+|/[0-9a-f]{40}/`)
+// immutablePath matches the path of a file that never changes: one with a version or a commit.
+var immutablePath = regexp.MustCompile(`\d+\.\d+\.\d+|/[0-9a-f]{40}/`)
 
 // File returns a file that a kustomization names by its URL. The caller must not modify the result.
 func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
@@ -29,13 +29,13 @@ func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
 		r.variant = digestOf([]byte(u.RawQuery))
 	}
 	data, err := c.contents.get(r, func() ([]byte, error) {
-		// The key of a local copy has no query, which may well name the version.
-		if local, ok := c.local[NormalizeURL(url)]; ok && u.RawQuery == "" {
+		// Local copies are matched without the query, which may name another version.
+		if local, ok := c.localCopies[NormalizeURL(url)]; ok && u.RawQuery == "" {
 			return os.ReadFile(local)
 		}
 		return c.obtainContent(ctx, r, func(ctx context.Context) ([]byte, string, error) {
 			data, err := c.downloadFile(ctx, u.String())
-			if err != nil || releasePath.MatchString(u.Path) {
+			if err != nil || immutablePath.MatchString(u.Path) {
 				return data, "", err
 			}
 			return data, "sha256:" + digestOf(data), nil
@@ -60,7 +60,7 @@ func (c *Client) downloadFile(ctx context.Context, url string) ([]byte, error) {
 		return nil, fmt.Errorf("the server answered %d %s", resp.StatusCode, http.StatusText(resp.StatusCode))
 	}
 	data, err := io.ReadAll(resp.Body)
-	// A login page would stay in the cache for good.
+	// Reject HTML, or a login page would stay in the cache forever.
 	if err == nil && strings.HasPrefix(strings.TrimSpace(string(data[:min(len(data), 512)])), "<") {
 		return nil, errors.New("the server answered with a web page; use the URL of the raw file")
 	}

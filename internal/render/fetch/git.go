@@ -26,7 +26,7 @@ func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit strin
 	url = strings.TrimSpace(url)
 	r := request{kind: "git repository", source: withoutCredentials(url), version: cmp.Or(ref, "HEAD")}
 	found, err := c.revisions.get(r, func() (gitRevision, error) {
-		if local, ok := c.local[NormalizeURL(url)]; ok {
+		if local, ok := c.localCopies[NormalizeURL(url)]; ok {
 			return c.localRevision(ctx, local, r)
 		}
 		if u, ok := parse(url); !ok || u.Scheme == "oci" || strings.ContainsAny(url, "?#") {
@@ -34,7 +34,7 @@ func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit strin
 		}
 		commit, err := c.obtain(ctx, r,
 			func(commit string) bool { return c.hasCommit(ctx, commit) },
-			func(ctx context.Context) (entry, error) { return c.downloadRevision(ctx, url, r.version) })
+			func(ctx context.Context) (cacheEntry, error) { return c.downloadRevision(ctx, url, r.version) })
 		return gitRevision{c.cache.gitDir(commit), commit}, err
 	})
 	if err != nil {
@@ -62,7 +62,7 @@ func (c *Client) localRevision(ctx context.Context, local string, r request) (gi
 	if err != nil {
 		return gitRevision{}, fmt.Errorf("%w in the local copy %s", err, local)
 	}
-	c.record(r, e, false)
+	c.recordResolution(r, e, false)
 	return gitRevision{gitDir, e.Digest}, nil
 }
 
@@ -71,7 +71,8 @@ func (c *Client) hasCommit(ctx context.Context, commit string) bool {
 	return err == nil
 }
 
-func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry, err error) {
+// downloadRevision resolves ref on the server, and fetches its commit unless the cache has it.
+func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e cacheEntry, err error) {
 	err = c.cache.withTempDir(func(temp string) error {
 		gitDir := filepath.Join(temp, "repository")
 		refs, err := c.refs.get(url, func() (gitRefs, error) {
@@ -81,25 +82,27 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry
 		if err != nil {
 			return err
 		}
+
 		if e, err = refs.resolve(ref); err != nil || c.hasCommit(ctx, e.Digest) {
 			return err
 		}
 		if e.Digest, err = c.fetchCommit(ctx, gitDir, url, e.Digest); err != nil {
 			return err
 		}
-		// If the place is taken, another run was faster or the cached copy is damaged.
+
+		// If the target exists, another run was faster, or the cached copy is damaged and is replaced.
 		target := c.cache.gitDir(e.Digest)
-		if publish(gitDir, target) == nil || c.hasCommit(ctx, e.Digest) || ctx.Err() != nil {
+		if moveIntoPlace(gitDir, target) == nil || c.hasCommit(ctx, e.Digest) || ctx.Err() != nil {
 			return ctx.Err()
 		}
-		return cmp.Or(publish(target, filepath.Join(temp, "damaged")), publish(gitDir, target))
+		return cmp.Or(moveIntoPlace(target, filepath.Join(temp, "damaged")), moveIntoPlace(gitDir, target))
 	})
 	return e, err
 }
 
 func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error) {
 	format := "sha1"
-	if len(commit) == 64 {
+	if len(commit) == 64 { // the length of a SHA-256 object id
 		format = "sha256"
 	}
 	if _, err := git.RunIn(ctx, gitDir, "init", "--bare", "--template=", "--object-format="+format); err != nil {
@@ -131,6 +134,7 @@ func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string,
 		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
 	}
 	out, err := run(url)
+	// git reports a redirect as an error with the HTTP status 30x.
 	if err == nil || !strings.Contains(err.Error(), "returned error: 30") {
 		return out, err
 	}
@@ -149,8 +153,8 @@ func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string,
 
 var errGitRedirect = errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
 
-// movedRepository follows the redirects of a repository that was renamed. git resolves names
-// itself, so the address rule cannot apply: every host must be allowed by name.
+// movedRepository follows the redirects of a renamed repository. git resolves host names itself, so
+// their addresses cannot be checked here: every host must be allowed by name.
 func (c *Client) movedRepository(ctx context.Context, url string) (string, error) {
 	const discovery = "/info/refs"
 	guarded := c.newTransport(ctx, Host(url), nil)
@@ -169,7 +173,8 @@ func (c *Client) movedRepository(ctx context.Context, url string) (string, error
 	defer resp.Body.Close()
 
 	target := *resp.Request.URL
-	target.User, target.RawQuery = nil, ""
+	target.User = nil
+	target.RawQuery = ""
 	if target.Scheme == req.URL.Scheme && hostOf(&target) == hostOf(req.URL) {
 		target.User = req.URL.User
 	}

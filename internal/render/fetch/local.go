@@ -30,25 +30,27 @@ import (
 var ErrNotInCopy = errors.New("that version is not in the local copy")
 
 func (c *Client) localChartPath(ref chartRef) (string, bool) {
-	if local, ok := c.local[NormalizeURL(ref.request().source)]; ok {
+	if local, ok := c.localCopies[NormalizeURL(ref.request().source)]; ok {
 		return local, true
 	}
-	local, ok := c.local[NormalizeURL(ref.repository.String())]
+	local, ok := c.localCopies[NormalizeURL(ref.repository.String())]
 	return local, ok
 }
 
-// localChart insists on the requested version: if one copy stood for both sides of a
-// version bump, the bump would seem to change nothing.
+// localChart returns a chart from a folder of --source. It requires the requested version: if one copy
+// stood for both sides of a version bump, the bump would seem to change nothing.
 func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]byte, error) {
-	all, err := c.copies.get(local, func() (*repo.IndexFile, error) {
+	inFiles, err := c.localIndexes.get(local, func() (*repo.IndexFile, error) {
 		index := repo.NewIndexFile()
-		err := indexCharts(index, local, 2)
+		const searchDepth = 2
+		err := indexCharts(index, local, searchDepth)
 		index.SortEntries()
 		return index, err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("--source: %w", err)
 	}
+
 	filter, err := regexp.Compile(ref.tagFilter)
 	if err != nil {
 		return nil, fmt.Errorf("invalid semverFilter: %w", err)
@@ -59,11 +61,11 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 		version = "*"
 	}
 
-	tagged, err := c.taggedVersions(ctx, chartInClone{local, name}, all.Entries[name], exactVersion(version, filter))
+	tagged, err := c.taggedVersions(ctx, chartInClone{local, name}, inFiles.Entries[name], exactVersion(version, filter))
 	if err != nil {
 		return nil, fmt.Errorf("--source: cannot read the tags of %s: %w", local, err)
 	}
-	available := tagged.join(all.Entries[name])
+	available := tagged.mergeWith(inFiles.Entries[name])
 	index := repo.NewIndexFile()
 	index.Entries[name] = slices.DeleteFunc(slices.Clone(available), func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
 	found, err := index.Get(name, version)
@@ -71,7 +73,8 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 		return nil, fmt.Errorf("%w %s, which has %s", ErrNotInCopy, local, describeVersions(name, version, available, tagged))
 	}
 
-	c.record(ref.request(), entry{Resolved: ref.resolution(found.Version)}, false)
+	c.recordResolution(ref.request(), cacheEntry{Resolved: ref.resolvedIfMutable(found.Version)}, false)
+	// A version without a URL comes from a git tag.
 	if len(found.URLs) == 0 {
 		return c.packageTag(ctx, local, tagged.charts[found.Version])
 	}
@@ -81,7 +84,7 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 	return os.ReadFile(found.URLs[0])
 }
 
-// exactVersion is empty for a range, and for a version that the filter excludes.
+// exactVersion returns the version, or "" if it is a range or the filter excludes it.
 func exactVersion(version string, filter *regexp.Regexp) string {
 	_, err := semver.StrictNewVersion(strings.TrimPrefix(version, "v"))
 	if err != nil || !filter.MatchString(version) {
@@ -98,8 +101,8 @@ func describeVersions(name, wanted string, available repo.ChartVersions, tagged 
 
 	versions := lists.Map(available, func(v *repo.ChartVersion) string { return v.Version })
 	text := name + " " + strings.Join(nearestVersions(versions, wanted), ", ")
-	if len(versions) > fewVersions {
-		text += fmt.Sprintf(" and %d more versions from %s to %s", len(versions)-fewVersions, versions[len(versions)-1], versions[0])
+	if len(versions) > maxVersionsInError {
+		text += fmt.Sprintf(" and %d more versions from %s to %s", len(versions)-maxVersionsInError, versions[len(versions)-1], versions[0])
 	}
 	if tagged.isClone && len(tagged.charts) == 0 {
 		text += ", and no tag of that chart"
@@ -107,9 +110,9 @@ func describeVersions(name, wanted string, available repo.ChartVersions, tagged 
 	return text
 }
 
-const fewVersions = 6
+const maxVersionsInError = 6
 
-// nearestVersions takes versions with the newest first, and returns some with the oldest first.
+// nearestVersions returns the versions around the wanted one, oldest first. Its input is newest first.
 func nearestVersions(versions []string, wanted string) []string {
 	newer := 0
 	if target, err := semver.NewVersion(wanted); err == nil {
@@ -120,8 +123,8 @@ func nearestVersions(versions []string, wanted string) []string {
 		}
 	}
 
-	start := max(0, min(newer-fewVersions/2, len(versions)-fewVersions))
-	nearest := slices.Clone(versions[start:min(start+fewVersions, len(versions))])
+	start := max(0, min(newer-maxVersionsInError/2, len(versions)-maxVersionsInError))
+	nearest := slices.Clone(versions[start:min(start+maxVersionsInError, len(versions))])
 	slices.Reverse(nearest)
 	return nearest
 }
@@ -170,8 +173,8 @@ func readMetadata(name string) (*chart.Metadata, error) {
 // maxMetadataBytes bounds what leadingMetadata unpacks.
 const maxMetadataBytes = 1 << 20
 
-// leadingMetadata reads Chart.yaml without unpacking the rest, if it is the first file, as it
-// is in what Helm packages. Otherwise it returns nil.
+// leadingMetadata reads Chart.yaml without unpacking the rest, if it is the first file, as in the
+// archives that Helm creates. Otherwise it returns nil.
 func leadingMetadata(data []byte) *chart.Metadata {
 	unzipped, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
@@ -207,7 +210,7 @@ func archiveMetadata(data []byte) (*chart.Metadata, error) {
 	return nil, errors.New("it has no Chart.yaml")
 }
 
-// packageFolder lets file:// dependencies lie outside the folder, which the user chose.
+// packageFolder archives a chart folder. Its file:// dependencies may lie outside, since the user chose it.
 func packageFolder(ctx context.Context, dir string) ([]byte, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

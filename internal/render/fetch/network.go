@@ -51,19 +51,18 @@ func (n network) publicAddresses(ctx context.Context, u *url.URL) ([]netip.Addr,
 // addressTimeout leaves time for a host's other addresses if one does not answer.
 const addressTimeout = 10 * time.Second
 
-// dialPublic connects to the very addresses that it checked, so a second answer of the
-// name server cannot lead elsewhere.
+// dialPublic connects to exactly the addresses that it checked, to prevent DNS rebinding.
 func (n network) dialPublic(ctx context.Context, protocol, address string) (net.Conn, error) {
 	target := &url.URL{Scheme: "https", Host: address}
 	addresses, err := n.publicAddresses(ctx, target)
 	for _, ip := range addresses {
 		attempt, cancel := context.WithTimeout(ctx, addressTimeout)
-		conn, failed := n.dial(attempt, protocol, net.JoinHostPort(ip.Unmap().String(), target.Port()))
+		conn, dialErr := n.dial(attempt, protocol, net.JoinHostPort(ip.Unmap().String(), target.Port()))
 		cancel()
-		if failed == nil {
+		if dialErr == nil {
 			return conn, nil
 		}
-		err = errors.Join(err, failed)
+		err = errors.Join(err, dialErr)
 	}
 	return nil, err
 }

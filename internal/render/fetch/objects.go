@@ -15,14 +15,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// gitObject is zero for a name that stands for nothing.
+// gitObject is a git tree or blob. It is zero for an object that does not exist.
 type gitObject struct {
 	id     string
 	isTree bool
 	data   []byte
 }
 
-// child is the id of a file or folder in a tree, "" if there is none.
+// child returns the id of a file or folder in a tree, or "".
 func (o gitObject) child(name string) string {
 	if !o.isTree {
 		return ""
@@ -45,8 +45,8 @@ func (o gitObject) child(name string) string {
 	}
 }
 
-// objectReader asks one git process for the objects that are not known yet. Thousands of tags
-// have the same few trees and files of a chart, which git would unpack again for every TAG:PATH.
+// objectReader reads objects through one `git cat-file` process, and caches them. Thousands of tags
+// share the same few trees and files of a chart, which git would unpack again for every TAG:PATH.
 type objectReader struct {
 	known    map[string]gitObject
 	requests io.Writer
@@ -72,16 +72,16 @@ func startReader(ctx context.Context, folder string, known map[string]gitObject)
 	return &objectReader{known: known, requests: in, replies: bufio.NewReader(out), stop: stop}, nil
 }
 
-// below finds the same path in each of some trees.
-func (r *objectReader) below(trees []gitObject, name string) ([]gitObject, error) {
+// readPath returns the object at the same path in each of the trees.
+func (r *objectReader) readPath(trees []gitObject, name string) ([]gitObject, error) {
 	if name == "." {
 		return trees, nil
 	}
 
 	objects := trees
-	for step := range strings.SplitSeq(name, "/") {
+	for segment := range strings.SplitSeq(name, "/") {
 		var err error
-		objects, err = r.read(lists.Map(objects, func(tree gitObject) string { return tree.child(step) }))
+		objects, err = r.read(lists.Map(objects, func(tree gitObject) string { return tree.child(segment) }))
 		if err != nil {
 			return nil, err
 		}
@@ -89,14 +89,14 @@ func (r *objectReader) below(trees []gitObject, name string) ([]gitObject, error
 	return objects, nil
 }
 
-// read returns the object of each name. An empty name stands for nothing.
+// read returns the object of each name. An empty name gives a zero object.
 func (r *objectReader) read(names []string) ([]gitObject, error) {
 	unread := lists.Distinct(lists.Filter(names, func(name string) bool {
 		_, isKnown := r.known[name]
 		return !isKnown && name != ""
 	}))
 	if len(unread) > 0 {
-		// Git replies before it has read all, and stops reading while nobody takes its replies.
+		// Write concurrently, because git stops reading while nobody reads its replies.
 		go func() { _, _ = io.WriteString(r.requests, strings.Join(unread, "\n")+"\n") }() // a failure ends the replies
 	}
 

@@ -4,13 +4,13 @@ import "context"
 
 type offlineKey struct{}
 
-// Offline makes a request for a chart, a commit or a file use only local copies and the cache.
+// Offline returns a context in which requests use only local copies and the cache.
 func Offline(ctx context.Context) context.Context { return context.WithValue(ctx, offlineKey{}, true) }
 
 // IsOffline reports whether a context comes from Offline.
 func IsOffline(ctx context.Context) bool { return ctx.Value(offlineKey{}) != nil }
 
-// newOffline keeps its answers apart, since another unit may download what it lacks.
+// newOffline returns a separate client, so that its failures are not memoized for requests that may download.
 func (c *Client) newOffline() *Client {
 	options := c.options
 	options.Enabled = false

@@ -32,9 +32,9 @@ func parseRefs(listing string) gitRefs {
 }
 
 // resolve returns the commit of ref. If ref is an abbreviated commit, so is the result.
-func (refs gitRefs) resolve(ref string) (entry, error) {
+func (refs gitRefs) resolve(ref string) (cacheEntry, error) {
 	if fullDigest.MatchString(ref) {
-		return entry{Digest: ref}, nil
+		return cacheEntry{Digest: ref}, nil
 	}
 	if versions, ok := strings.CutPrefix(ref, semverPrefix); ok {
 		return refs.highestTag(versions)
@@ -42,13 +42,13 @@ func (refs gitRefs) resolve(ref string) (entry, error) {
 	for _, name := range []string{ref, "refs/tags/" + ref, "refs/heads/" + ref, "refs/remotes/origin/" + strings.TrimPrefix(ref, "refs/heads/")} {
 		if commit, ok := refs[name]; ok {
 			if isReleaseTag(name) {
-				return entry{Digest: commit}, nil
+				return cacheEntry{Digest: commit}, nil
 			}
-			return entry{Digest: commit, Resolved: commit}, nil
+			return cacheEntry{Digest: commit, Resolved: commit}, nil
 		}
 	}
 	if commitID.MatchString(ref) {
-		return entry{Digest: strings.ToLower(ref)}, nil
+		return cacheEntry{Digest: strings.ToLower(ref)}, nil
 	}
 	// Argo CD writes a range where a tag or branch would be.
 	if _, err := semver.NewVersion(ref); err != nil {
@@ -56,16 +56,16 @@ func (refs gitRefs) resolve(ref string) (entry, error) {
 			return e, nil
 		}
 	}
-	return entry{}, errNoSuchRef
+	return cacheEntry{}, errNoSuchRef
 }
 
-// isReleaseTag tells tags like v1.2.3, which stay, from those like "stable" or v1, which move.
+// isReleaseTag distinguishes immutable tags such as v1.2.3 from moving ones such as "stable" or v1.
 var isReleaseTag = regexp.MustCompile(`^refs/tags/.*\d+\.\d+\.\d+`).MatchString
 
-func (refs gitRefs) highestTag(versions string) (entry, error) {
+func (refs gitRefs) highestTag(versions string) (cacheEntry, error) {
 	constraint, err := semver.NewConstraint(versions)
 	if err != nil {
-		return entry{}, fmt.Errorf("invalid version range: %w", err)
+		return cacheEntry{}, fmt.Errorf("invalid version range: %w", err)
 	}
 	var highest *semver.Version
 	for _, name := range slices.Sorted(maps.Keys(refs)) {
@@ -76,7 +76,7 @@ func (refs gitRefs) highestTag(versions string) (entry, error) {
 		}
 	}
 	if highest == nil {
-		return entry{}, errors.New("no tag is in that range")
+		return cacheEntry{}, errors.New("no tag is in that range")
 	}
-	return entry{Digest: refs["refs/tags/"+highest.Original()], Resolved: highest.Original()}, nil
+	return cacheEntry{Digest: refs["refs/tags/"+highest.Original()], Resolved: highest.Original()}, nil
 }

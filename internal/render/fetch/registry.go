@@ -38,9 +38,9 @@ func (c *Client) pull(ctx context.Context, ref chartRef) (data []byte, resolved 
 	}
 	client := &auth.Client{Client: &http.Client{Transport: guarded}, Cache: auth.NewCache()}
 	repository.Client = client
-	// A registry that only an index names gets no login.
-	named := c.allows(host)
-	if named {
+	// A registry that is not explicitly allowed, but that an index refers to, gets no credentials.
+	hostAllowed := c.allows(host)
+	if hostAllowed {
 		if client.Credential, err = registryLogins(); err != nil {
 			return nil, "", err
 		}
@@ -51,7 +51,7 @@ func (c *Client) pull(ctx context.Context, ref chartRef) (data []byte, resolved 
 		repository.PlainHTTP = true
 		data, resolved, err = c.pullFrom(ctx, repository, ref)
 	}
-	return data, resolved, registryError(err, ref.repository.Host, named)
+	return data, resolved, registryError(err, ref.repository.Host, hostAllowed)
 }
 
 func speaksPlainHTTP(err error) bool {
@@ -79,24 +79,26 @@ func registryLogins() (auth.CredentialFunc, error) {
 
 var validTag = regexp.MustCompile(`^\w[\w.+-]*$`)
 
+// pullFrom downloads the layer of a tag or digest, or of the highest tag in a version range.
 func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, ref chartRef) (data []byte, resolved string, err error) {
 	versions, isRange := strings.CutPrefix(ref.version, semverPrefix)
-	constraint, invalid := semver.NewConstraint(versions)
+	constraint, rangeErr := semver.NewConstraint(versions)
 	switch {
-	case isRange && invalid != nil:
-		return nil, "", fmt.Errorf("invalid version range: %w", invalid)
+	case isRange && rangeErr != nil:
+		return nil, "", fmt.Errorf("invalid version range: %w", rangeErr)
 	case isRange:
-	case invalid != nil: // a digest, or a tag such as "latest"
+		// Search the tags below.
+	case rangeErr != nil: // a digest, or a tag such as "latest"
 		return pullLayer(ctx, repository, ref.version, ref.mediaType)
 	case validTag.MatchString(ref.version):
 		// "1.2" and "1.x" can be a tag or a range. The tag wins.
 		data, resolved, err = pullLayer(ctx, repository, ref.version, ref.mediaType)
-		if !errors.Is(err, errdef.ErrNotFound) || ref.tags == fluxTags {
+		if !errors.Is(err, errdef.ErrNotFound) || ref.tagRule == fluxTags {
 			return data, resolved, err
 		}
 	}
 
-	tags, err := c.tags.get(fmt.Sprint(repository.Reference, repository.PlainHTTP), func() (all []string, err error) {
+	tags, err := c.registryTags.get(fmt.Sprint(repository.Reference, repository.PlainHTTP), func() (all []string, err error) {
 		err = repository.Tags(ctx, "", func(page []string) error {
 			all = append(all, page...)
 			return nil
@@ -142,7 +144,7 @@ func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (str
 	if err != nil {
 		return "", fmt.Errorf("invalid semverFilter: %w", err)
 	}
-	rule := r.tags
+	rule := r.tagRule
 	if rule == fluxTags && r.mediaType == registry.ChartLayerMediaType {
 		rule = argoTags
 	}
@@ -154,7 +156,8 @@ func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (str
 			continue
 		}
 		if highest == nil || v.GreaterThan(highest) {
-			best, highest = tag, v
+			best = tag
+			highest = v
 		}
 	}
 	if highest == nil {
@@ -188,7 +191,7 @@ func pullLayer(ctx context.Context, repository *remote.Repository, reference, me
 	return data, descriptor.Digest.String(), err
 }
 
-// selectLayer takes the layer of a media type. Without one it takes a Helm chart, which may
+// selectLayer returns the layer of a media type. Without one it returns the Helm chart, which may
 // follow its provenance file, or else the first layer, as Flux does.
 func selectLayer(layers []ocispec.Descriptor, mediaType string) (ocispec.Descriptor, error) {
 	wanted := cmp.Or(mediaType, registry.ChartLayerMediaType)
@@ -210,15 +213,15 @@ func readVerified(body io.ReadCloser, descriptor ocispec.Descriptor) ([]byte, er
 	return data, verified.Verify()
 }
 
-// registryError leaves out the body of a response, which may echo the request's credentials.
-func registryError(err error, host string, named bool) error {
+// registryError describes a failed pull without the response's body, which may echo credentials.
+func registryError(err error, host string, hostAllowed bool) error {
 	status := 0
 	if response, ok := errors.AsType[*errcode.ErrorResponse](err); ok {
 		status = response.StatusCode
 	}
 	denied := status == http.StatusUnauthorized || status == http.StatusForbidden || errors.Is(err, auth.ErrBasicCredentialNotFound)
 	switch {
-	case denied && !named:
+	case denied && !hostAllowed:
 		return &hostError{host, "needs a login, which only an allowed host gets"}
 	case denied:
 		return fmt.Errorf("the registry denied access; check the chart's name, and log in with `helm registry login %s`", host)

@@ -29,6 +29,7 @@ func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, 
 		data, err := c.get(ctx, settings, ref.repository.JoinPath(ref.name).String())
 		return data, "sha256:" + digestOf(data), err
 	}
+
 	index, err := c.indexes.get(settings.URL, func() (*repo.IndexFile, error) { return c.downloadIndex(ctx, settings) })
 	if err != nil {
 		return nil, "", err
@@ -41,6 +42,7 @@ func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, 
 	if err != nil {
 		return nil, "", err
 	}
+
 	if strings.HasPrefix(location, "oci://") {
 		pulled, err := parseChartRef(location, "", chart.Version)
 		if err == nil {
@@ -48,15 +50,16 @@ func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, 
 		}
 		return data, chart.Version, err
 	}
-	want := indexDigest(chart)
-	if data = c.cache.content(want); data != nil {
+
+	wantDigest := indexDigest(chart)
+	if data = c.cache.content(wantDigest); data != nil {
 		return data, chart.Version, nil
 	}
 	if data, err = c.get(ctx, settings, location); err != nil {
 		return nil, "", err
 	}
-	if got := digestOf(data); want != "" && got != want {
-		return nil, "", fmt.Errorf("the archive has the digest %s, but the repository's index says %s; tell the chart's publisher", got, want)
+	if got := digestOf(data); wantDigest != "" && got != wantDigest {
+		return nil, "", fmt.Errorf("the archive has the digest %s, but the repository's index says %s; tell the chart's publisher", got, wantDigest)
 	}
 	return data, chart.Version, nil
 }
@@ -106,6 +109,7 @@ func (c *Client) downloadIndex(ctx context.Context, settings repo.Entry) (index 
 	return index, err
 }
 
+// get downloads a URL with the credentials and TLS settings of a Helm repository.
 func (c *Client) get(ctx context.Context, settings repo.Entry, location string) ([]byte, error) {
 	config, err := tlsConfig(settings)
 	if err != nil {
@@ -113,7 +117,7 @@ func (c *Client) get(ctx context.Context, settings repo.Entry, location string) 
 	}
 	guarded := c.newTransport(ctx, Host(settings.URL), config)
 	defer guarded.close()
-	// Helm accepts only an *http.Transport, so this one hands every request on.
+	// Helm accepts only an *http.Transport, so this one forwards every request to the guarded one.
 	adapter := &http.Transport{TLSNextProto: map[string]func(string, *tls.Conn) http.RoundTripper{}}
 	adapter.RegisterProtocol("http", guarded)
 	adapter.RegisterProtocol("https", guarded)
@@ -142,8 +146,8 @@ func helmRepositories() ([]*repo.Entry, error) {
 	return slices.DeleteFunc(file.Repositories, func(e *repo.Entry) bool { return e == nil }), nil
 }
 
-// repositorySettings matches the scheme too, so that changing a URL to http:// does not
-// send a password in clear text.
+// repositorySettings returns what `helm repo add` stored for the repository. The scheme must match too,
+// so that changing a URL to http:// does not send a password in clear text.
 func repositorySettings(ref chartRef) (repo.Entry, error) {
 	settings := repo.Entry{}
 	known, err := helmRepositories()

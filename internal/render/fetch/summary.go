@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 )
 
-// Summary returns what StoreSummary was given for a key, nil if that is missing or damaged.
+// Summary returns the data that StoreSummary cached under a key, or nil if it is missing or damaged.
 func (c *Client) Summary(key string) []byte {
 	if c.cache.dir == "" {
 		return nil
@@ -22,7 +22,7 @@ func (c *Client) Summary(key string) []byte {
 	return entry
 }
 
-// StoreSummary keeps what a release was found to hold. A cache that cannot be written only costs time.
+// StoreSummary caches a summary of a release's content. A write error is ignored, as it only costs time.
 func (c *Client) StoreSummary(key string, entry []byte) {
 	_ = c.cache.write(c.cache.summaryPath(key), append([]byte(checksum(key, entry)+"\n"), entry...))
 }

@@ -22,8 +22,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// A clone of a chart's own repository has the published versions in its tags. This file finds
-// out which tag a version was packaged from.
+// A git clone of a chart's repository has the published versions in its tags. This file finds the tag
+// from which a version was packaged. Many projects keep a placeholder version in Chart.yaml, and set
+// the real one only when packaging.
 
 // chartInClone is a chart's name, and the folder of --source.
 type chartInClone struct{ folder, name string }
@@ -31,10 +32,10 @@ type chartInClone struct{ folder, name string }
 // taggedChart is a chart as one tag has it.
 type taggedChart struct {
 	tag string
-	// dir is the chart's folder from the root of the clone, and content the id of that folder.
-	dir, content string
-	// written is Chart.yaml at that tag.
-	written *chart.Metadata
+	// dir is the chart's folder from the root of the clone, and treeID the git id of that folder.
+	dir, treeID string
+	// metadata is Chart.yaml at that tag.
+	metadata *chart.Metadata
 	// stamp is what the publisher sets when packaging. It is zero if Chart.yaml has the real version.
 	stamp helm.Stamp
 }
@@ -43,18 +44,18 @@ type taggedChart struct {
 type taggedVersions struct {
 	isClone bool
 	charts  map[string]taggedChart
-	// placeholder, if set, is the version that Chart.yaml has whatever is published.
+	// placeholder, if set, is the version that Chart.yaml has at every tag.
 	placeholder string
 }
 
-// join adds them to the versions in the folder's files, the newest first. Those from tags have no URL.
-func (t taggedVersions) join(inFiles repo.ChartVersions) repo.ChartVersions {
+// mergeWith adds the tagged versions to those in the folder's files, newest first. The former have no URL.
+func (t taggedVersions) mergeWith(inFiles repo.ChartVersions) repo.ChartVersions {
 	tagged := maps.Clone(t.charts)
 	var all repo.ChartVersions
 	for _, v := range inFiles {
 		_, hasTag := tagged[v.Version]
 		if hasTag && v.Version == t.placeholder {
-			continue // the work tree has that number without being that release
+			continue // the work tree only has the placeholder, and is not that release
 		}
 		delete(tagged, v.Version)
 		all = append(all, v)
@@ -66,39 +67,39 @@ func (t taggedVersions) join(inFiles repo.ChartVersions) repo.ChartVersions {
 	return all
 }
 
-// taggedVersions lists enough versions of a chart to choose from, beside those in the folder's files.
-// Exact is the wanted one, or empty for a range. A folder that is not in a clone has none.
+// taggedVersions returns the versions of a chart that a clone's tags supply, as far as needed to choose
+// one. exact is the wanted version, or empty for a range.
 func (c *Client) taggedVersions(ctx context.Context, wanted chartInClone, inFiles repo.ChartVersions, exact string) (taggedVersions, error) {
-	plain := isPlainRelease(exact)
-	if plain && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
+	isDefinite := isDefiniteVersion(exact)
+	if isDefinite && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
 		return taggedVersions{}, nil
 	}
 
-	source, err := c.clones.get(wanted.folder, func() (*clone, error) { return openClone(ctx, wanted.folder) })
-	if err != nil || source == nil {
+	repository, err := c.clones.get(wanted.folder, func() (*clone, error) { return openClone(ctx, wanted.folder) })
+	if err != nil || repository == nil {
 		return taggedVersions{}, err
 	}
 
-	if plain {
-		named, err := source.namedAfter(ctx, wanted.name, exact)
+	if isDefinite {
+		named, err := repository.versionFromOwnTag(ctx, wanted.name, exact)
 		if err != nil || len(named.charts) > 0 {
 			return named, err
 		}
 	}
-	return c.chartTags.get(wanted, func() (taggedVersions, error) { return source.allVersions(ctx, wanted.name) })
+	return c.chartTags.get(wanted, func() (taggedVersions, error) { return repository.allVersions(ctx, wanted.name) })
 }
 
-// isPlainRelease lists the versions that are no placeholder, whatever the tags hold. For those, a chart
-// in the folder's files takes precedence over all tags, and a tag that is named after it over all others.
-func isPlainRelease(exact string) bool {
+// isDefiniteVersion reports whether a version cannot be a placeholder. A chart in the folder's files,
+// or else a tag named after the version, then decides without reading all tags.
+func isDefiniteVersion(exact string) bool {
 	if exact == "" || !shortcut.Allowed() {
 		return false
 	}
 	return !mayBePlaceholder(exact) && !isZeroVersion(exact)
 }
 
-// namedAfter reads only the tags that end in a version, and supplies no other.
-func (c *clone) namedAfter(ctx context.Context, name, version string) (taggedVersions, error) {
+// versionFromOwnTag looks for the version only in the tags that are named after it.
+func (c *clone) versionFromOwnTag(ctx context.Context, name, version string) (taggedVersions, error) {
 	tags := lists.Filter(c.tags, func(t gitTag) bool {
 		return strings.HasSuffix(t.name, strings.TrimPrefix(version, "v")) && versionTag.MatchString(t.name)
 	})
@@ -107,7 +108,7 @@ func (c *clone) namedAfter(ctx context.Context, name, version string) (taggedVer
 		return taggedVersions{}, err
 	}
 
-	named := lists.Filter(charts, func(c taggedChart) bool { return c.written.Version == version && c.hasOwnVersion() })
+	named := lists.Filter(charts, func(c taggedChart) bool { return c.metadata.Version == version && c.tagMatchesChartVersion() })
 	return versionsOf(named), nil
 }
 
@@ -126,10 +127,10 @@ func (c *clone) allVersions(ctx context.Context, name string) (taggedVersions, e
 	return out, nil
 }
 
-// chartFolders lists where a chart may be: where HEAD has it, and the usual places, from which it may have moved.
+// chartFolders lists where a chart may be: where HEAD has it, and the usual places where it may have been.
 func (c *clone) chartFolders(name string) []string {
 	dirs := slices.Clone(c.chartsOfHead)
-	// A repository of many charts names their folders after them. Asking every tag for all would be slow.
+	// A repository of many charts names their folders after them. Searching all at every tag would be slow.
 	if named := lists.Filter(dirs, func(dir string) bool { return path.Base(dir) == name }); len(named) > 0 {
 		dirs = named
 	}
@@ -161,11 +162,11 @@ func (c *clone) chartsAt(ctx context.Context, name string, tags []gitTag) ([]tag
 	charts := make([]taggedChart, len(tags))
 	parsed := map[string]*chart.Metadata{}
 	for _, dir := range c.chartFolders(name) {
-		folders, err := objects.below(roots, dir)
+		folders, err := objects.readPath(roots, dir)
 		if err != nil {
 			return nil, err
 		}
-		files, err := objects.below(folders, chartFile)
+		files, err := objects.readPath(folders, chartFile)
 		if err != nil {
 			return nil, err
 		}
@@ -174,57 +175,56 @@ func (c *clone) chartsAt(ctx context.Context, name string, tags []gitTag) ([]tag
 			if parsed[file.id] == nil {
 				parsed[file.id] = parseChartFile(file.data)
 			}
-			if written := parsed[file.id]; written.Name == name {
-				charts[i] = taggedChart{tag: tags[i].name, dir: dir, content: folders[i].id, written: written}
+			if metadata := parsed[file.id]; metadata.Name == name {
+				charts[i] = taggedChart{tag: tags[i].name, dir: dir, treeID: folders[i].id, metadata: metadata}
 				roots[i] = gitObject{} // the other folders are not searched
 			}
 		}
 	}
-	return lists.Filter(charts, func(c taggedChart) bool { return c.written != nil }), nil
+	return lists.Filter(charts, func(c taggedChart) bool { return c.metadata != nil }), nil
 }
 
-// parseChartFile gives no name for a text that is not valid.
+// parseChartFile returns empty metadata for invalid YAML.
 func parseChartFile(text []byte) *chart.Metadata {
-	written := new(chart.Metadata)
-	if yaml.Unmarshal(text, written) != nil {
+	metadata := new(chart.Metadata)
+	if yaml.Unmarshal(text, metadata) != nil {
 		return new(chart.Metadata)
 	}
-	return written
+	return metadata
 }
 
 // versionTag is a version after an optional label, as in v1.2.3, pool-1.2.3 and charts/pool/v1.2.3.
 var versionTag = regexp.MustCompile(`^(?:(.*?)[-_/@])??v?(\d+\.\d+\.\d+(?:[-+][\w.+-]+)?)$`)
 
-// tagVersion is the version in the name of the tag. It is empty if the label names something else than this chart.
+// tagVersion returns the version in the tag's name, or "" if the tag's prefix names another chart.
 func (c taggedChart) tagVersion() string {
 	parts := versionTag.FindStringSubmatch(c.tag)
 	label := parts[1]
-	if label == "" || slices.Contains([]string{c.written.Name, c.written.Name + "-chart", "chart", "helm", "helm-chart", "release"}, path.Base(label)) {
+	if label == "" || slices.Contains([]string{c.metadata.Name, c.metadata.Name + "-chart", "chart", "helm", "helm-chart", "release"}, path.Base(label)) {
 		return parts[2]
 	}
 	return ""
 }
 
-// hasOwnVersion reports whether the tag is named after the version in Chart.yaml.
-func (c taggedChart) hasOwnVersion() bool {
-	return c.tagVersion() == strings.TrimPrefix(c.written.Version, "v")
+func (c taggedChart) tagMatchesChartVersion() bool {
+	return c.tagVersion() == strings.TrimPrefix(c.metadata.Version, "v")
 }
 
 // versionsOf decides which version each tag supplies. A wrong guess would compare charts that nobody
 // installs, so a version that several different charts claim is left out.
 func versionsOf(charts []taggedChart) taggedVersions {
 	out := taggedVersions{charts: map[string]taggedChart{}}
-	isOwn := isDevelopedHere(charts)
-	if isOwn {
+	developedHere := isDevelopedHere(charts)
+	if developedHere {
 		out.placeholder = placeholderOf(charts)
 	}
 
 	claims := map[string][]taggedChart{}
 	for _, c := range charts {
-		version := c.written.Version
-		if isOwn && (version == out.placeholder || isZeroVersion(version)) {
+		version := c.metadata.Version
+		if developedHere && (version == out.placeholder || isZeroVersion(version)) {
 			version = c.tagVersion()
-			c.stamp = helm.Stamp{Version: version, AppVersion: stampsAppVersion(c.written)}
+			c.stamp = helm.Stamp{Version: version, AppVersion: appVersionIsPlaceholder(c.metadata)}
 		}
 		if version != "" {
 			claims[version] = append(claims[version], c)
@@ -232,18 +232,18 @@ func versionsOf(charts []taggedChart) taggedVersions {
 	}
 
 	for version, claiming := range claims {
-		if named := lists.Filter(claiming, taggedChart.hasOwnVersion); len(named) > 0 {
+		if named := lists.Filter(claiming, taggedChart.tagMatchesChartVersion); len(named) > 0 {
 			claiming = named
 		}
 		first := claiming[0]
-		if !slices.ContainsFunc(claiming, func(c taggedChart) bool { return c.content != first.content }) {
+		if !slices.ContainsFunc(claiming, func(c taggedChart) bool { return c.treeID != first.treeID }) {
 			out.charts[version] = first
 		}
 	}
 	return out
 }
 
-// vendorFolder matches where people keep the code of others.
+// vendorFolder matches folders of third-party code.
 var vendorFolder = regexp.MustCompile(`(?i)(^|/)(vendor(ed)?|third[_-]?party|external|upstream)(/|$)`)
 
 // isDevelopedHere reports whether the tags are evidently releases of the chart. A vendored copy
@@ -251,10 +251,10 @@ var vendorFolder = regexp.MustCompile(`(?i)(^|/)(vendor(ed)?|third[_-]?party|ext
 func isDevelopedHere(charts []taggedChart) bool {
 	for _, c := range charts {
 		label := versionTag.FindStringSubmatch(c.tag)[1]
-		if c.dir == "." || path.Base(label) == c.written.Name {
+		if c.dir == "." || path.Base(label) == c.metadata.Name {
 			return true
 		}
-		if c.content != charts[0].content && !vendorFolder.MatchString(c.dir) {
+		if c.treeID != charts[0].treeID && !vendorFolder.MatchString(c.dir) {
 			return true
 		}
 	}
@@ -264,27 +264,27 @@ func isDevelopedHere(charts []taggedChart) bool {
 // helmCreateVersion is the version that `helm create` writes.
 const helmCreateVersion = "0.1.0"
 
-// placeholderOf is the version in Chart.yaml if the publisher replaces it by that of the tag: it is
-// the same at every tag, although their own versions differ.
+// placeholderOf returns the version in Chart.yaml if it is a placeholder: it is the same at every tag,
+// although a tag names another version.
 func placeholderOf(charts []taggedChart) string {
-	written := lists.Distinct(lists.Map(charts, func(c taggedChart) string { return c.written.Version }))
-	if len(written) != 1 {
+	chartVersions := lists.Distinct(lists.Map(charts, func(c taggedChart) string { return c.metadata.Version }))
+	if len(chartVersions) != 1 {
 		return ""
 	}
-	if !mayBePlaceholder(written[0]) {
+	if !mayBePlaceholder(chartVersions[0]) {
 		return ""
 	}
 
 	for _, c := range charts {
-		if c.tagVersion() != "" && !c.hasOwnVersion() {
-			return written[0]
+		if c.tagVersion() != "" && !c.tagMatchesChartVersion() {
+			return chartVersions[0]
 		}
 	}
 	return ""
 }
 
-// mayBePlaceholder is false for a version that someone has chosen. A chart may keep that over several
-// releases of its application.
+// mayBePlaceholder reports whether a version looks like a default. Any other one may really stay the
+// same over several releases of the application.
 func mayBePlaceholder(version string) bool {
 	return version == helmCreateVersion || strings.HasPrefix(version, "0.0.")
 }
@@ -293,16 +293,16 @@ func isZeroVersion(version string) bool {
 	return strings.HasPrefix(strings.TrimPrefix(version, "v"), "0.0.0")
 }
 
-// stampsAppVersion reports whether appVersion is a placeholder too, such as "main".
-func stampsAppVersion(written *chart.Metadata) bool {
-	if written.AppVersion == "" {
+// appVersionIsPlaceholder reports whether appVersion, such as "main", is also set when packaging.
+func appVersionIsPlaceholder(metadata *chart.Metadata) bool {
+	if metadata.AppVersion == "" {
 		return false
 	}
-	_, err := semver.NewVersion(written.AppVersion)
-	return err != nil || written.AppVersion == written.Version || isZeroVersion(written.AppVersion)
+	_, err := semver.NewVersion(metadata.AppVersion)
+	return err != nil || metadata.AppVersion == metadata.Version || isZeroVersion(metadata.AppVersion)
 }
 
-// packageTag does what the publisher did: it adds the dependencies, and sets the version.
+// packageTag archives a chart as its publisher did: it adds the dependencies, and sets the version.
 func (c *Client) packageTag(ctx context.Context, folder string, tagged taggedChart) ([]byte, error) {
 	ctx, done := context.WithCancel(ctx) // ends the git process
 	defer done()
@@ -312,7 +312,7 @@ func (c *Client) packageTag(ctx context.Context, folder string, tagged taggedCha
 	}
 
 	dependency := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
-		return c.dependencyOfTag(ctx, tagged.written.Name, d)
+		return c.dependencyOfTag(ctx, tagged.metadata.Name, d)
 	}
 	loaded, err := helm.Load(ctx, files, tagged.dir, dependency)
 	if missing, ok := errors.AsType[*DependencyError](err); ok {

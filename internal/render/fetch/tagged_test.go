@@ -127,7 +127,7 @@ func TestNearestVersions(t *testing.T) {
 	versions := []string{"9.0.0", "8.0.0", "7.0.0", "6.0.0", "5.0.0", "4.0.0", "3.0.0", "2.0.0"}
 	assert.Equal(t, []string{"3.0.0", "4.0.0", "5.0.0", "6.0.0", "7.0.0", "8.0.0"}, nearestVersions(versions, "5.5.0"))
 	assert.Equal(t, "2.0.0", nearestVersions(versions, "1.0.0")[0])
-	assert.Equal(t, "9.0.0", nearestVersions(versions, "10.x")[fewVersions-1])
+	assert.Equal(t, "9.0.0", nearestVersions(versions, "10.x")[maxVersionsInError-1])
 }
 
 func TestAVendoredChartWithTheVersionOfAPlaceholder(t *testing.T) {

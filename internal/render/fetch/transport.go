@@ -20,51 +20,55 @@ const (
 
 var errTooLarge = fmt.Errorf("the download exceeds the limit of %d MiB", maxDownloadBytes>>20)
 
-// transport carries every HTTP request. The clients of Helm and ORAS follow redirects, token
-// services and index entries to any host, and Helm's takes no context.
+// transport applies the host rules and size limits to every HTTP request. The clients of Helm and ORAS
+// follow redirects, token services and index entries to any host, and Helm's takes no context.
 type transport struct {
 	ctx    context.Context
 	client *Client
 	strict bool
 	// host is the source's own. Only it gets the source's TLS settings.
 	host string
-	// public connects to public addresses only.
-	own, other, public *http.Transport
+	// sourceHost has those TLS settings, and publicOnly connects only to public addresses.
+	sourceHost, anyAddress, publicOnly *http.Transport
 }
 
 func (c *Client) newTransport(ctx context.Context, host string, config *tls.Config) *transport {
-	other := http.DefaultTransport.(*http.Transport).Clone()
-	other.DialContext, other.Proxy = c.network.dial, c.network.proxy
-	other.TLSClientConfig = &tls.Config{RootCAs: c.network.roots}
+	anyAddress := http.DefaultTransport.(*http.Transport).Clone()
+	anyAddress.DialContext = c.network.dial
+	anyAddress.Proxy = c.network.proxy
+	anyAddress.TLSClientConfig = &tls.Config{RootCAs: c.network.roots}
 	// Some servers label an archive as gzip-encoded, and decoding it would change its digest.
-	other.DisableCompression = true
-	other.ResponseHeaderTimeout = 30 * time.Second
-	own, public := other.Clone(), other.Clone()
+	anyAddress.DisableCompression = true
+	anyAddress.ResponseHeaderTimeout = 30 * time.Second
+
+	sourceHost := anyAddress.Clone()
+	publicOnly := anyAddress.Clone()
 	if config != nil {
 		config.RootCAs = cmp.Or(config.RootCAs, c.network.roots)
-		own.TLSClientConfig = config
+		sourceHost.TLSClientConfig = config
 	}
-	public.DialContext, public.Proxy = c.network.dialPublic, nil
-	return &transport{ctx: ctx, client: c, strict: c.options.Strict, host: host, own: own, other: other, public: public}
+	publicOnly.DialContext = c.network.dialPublic
+	publicOnly.Proxy = nil
+	return &transport{ctx: ctx, client: c, strict: c.options.Strict, host: host, sourceHost: sourceHost, anyAddress: anyAddress, publicOnly: publicOnly}
 }
 
 func (t *transport) close() {
-	t.own.CloseIdleConnections()
-	t.other.CloseIdleConnections()
-	t.public.CloseIdleConnections()
+	t.sourceHost.CloseIdleConnections()
+	t.anyAddress.CloseIdleConnections()
+	t.publicOnly.CloseIdleConnections()
 }
 
-// route decides whether a request is sent, and how. The source's host was checked before the
-// download began, so an allowed host has sent the client to any other.
+// route picks the transport for a request, or refuses it. The source's host was checked before the
+// download, so any other host is one to which an allowed host has sent the client.
 func (t *transport) route(req *http.Request) (*http.Transport, error) {
 	host := hostOf(req.URL)
-	switch named := t.client.allows(host); {
+	switch allowed := t.client.allows(host); {
 	case host == "":
 		return nil, errNoHost
-	case named && host == t.host:
-		return t.own, nil
-	case named:
-		return t.other, nil
+	case allowed && host == t.host:
+		return t.sourceHost, nil
+	case allowed:
+		return t.anyAddress, nil
 	case t.strict:
 		return nil, &hostError{host, notAllowed}
 	case req.URL.Scheme != "https":
@@ -75,11 +79,11 @@ func (t *transport) route(req *http.Request) (*http.Transport, error) {
 		return nil, errors.New("HTTPS_PROXY is not a valid URL") // the cause quotes it
 	}
 	if proxy == nil {
-		return t.public, nil
+		return t.publicOnly, nil
 	}
 	// The proxy dials, so the addresses can only be checked beforehand.
 	_, err = t.client.network.publicAddresses(t.ctx, req.URL)
-	return t.other, err
+	return t.anyAddress, err
 }
 
 func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
@@ -103,7 +107,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 		resp.Body.Close()
 		return nil, errTooLarge
 	}
-	if leftItsHost(req) {
+	if wasRedirectedAcrossHosts(req) {
 		// The challenge would be answered with the login of the first host.
 		resp.Header.Del("WWW-Authenticate")
 	}
@@ -124,7 +128,7 @@ func guardRedirect(req *http.Request) error {
 		}
 	}
 	// net/http would keep credentials for subdomains and for other ports.
-	if leftItsHost(req) {
+	if wasRedirectedAcrossHosts(req) {
 		req.Header.Del("Authorization")
 		if req.Method == http.MethodPost {
 			return errors.New("refusing to redirect a login to another host")
@@ -133,8 +137,7 @@ func guardRedirect(req *http.Request) error {
 	return nil
 }
 
-// leftItsHost reports whether redirects led req through more than one host.
-func leftItsHost(req *http.Request) bool {
+func wasRedirectedAcrossHosts(req *http.Request) bool {
 	for redirect := req.Response; redirect != nil; redirect = redirect.Request.Response {
 		if hostOf(redirect.Request.URL) != hostOf(req.URL) {
 			return true

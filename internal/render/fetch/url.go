@@ -32,6 +32,7 @@ func withScheme(raw string) string {
 	return "oci://" + raw
 }
 
+// parse parses a chart or git URL. It returns false for one whose host is ambiguous.
 func parse(raw string) (*url.URL, bool) {
 	raw = withScheme(raw)
 	u, err := url.Parse(raw)
@@ -69,7 +70,7 @@ func withoutCredentials(text string) string {
 	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "$1$2"), "")
 }
 
-// printable makes one line of text that a server or a pull request chose.
+// printable turns untrusted text into one bounded line without credentials.
 func printable(text string) string {
 	const maxLength = 1000
 	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })

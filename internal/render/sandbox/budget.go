@@ -18,8 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Limits on one render. All but the last are counts, and that one is CPU time, so the
-// load of the machine does not decide whether a chart renders.
+// Limits on one render. They are counts or CPU time, so the load of the machine does not decide whether
+// a chart renders.
 const (
 	maxSteps       = 1_000_000 // loop iterations and template calls
 	maxNesting     = 2000      // template calls and the blocks within them
@@ -57,9 +57,9 @@ type Budget struct {
 	ctx context.Context
 	err error
 
-	at        position
-	stack     []frame
-	outermost string
+	at            position
+	callStack     []frame
+	outermostFile string
 
 	steps, nesting, output, outputNodes, allocated int
 	cpuAtStart                                     time.Duration
@@ -81,7 +81,8 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 		}()
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
-		b.cpuAtStart, b.nextCPUCheck = threadCPUTime(), time.Now().Add(maxCPU)
+		b.cpuAtStart = threadCPUTime()
+		b.nextCPUCheck = time.Now().Add(maxCPU)
 		b.checkTime()
 		b.err = f(b)
 	}()
@@ -96,10 +97,10 @@ func (b *Budget) File() string { return b.at.file }
 func (b *Budget) SetFile(file string) { b.at = position{file: file} }
 
 // OutermostFile returns the file whose output is being rendered.
-func (b *Budget) OutermostFile() string { return b.outermost }
+func (b *Budget) OutermostFile() string { return b.outermostFile }
 
-// abort does not return. An error or a panic would be wrapped again by every enclosing
-// `include`, at a cost that is quadratic in the depth.
+// abort ends the render's goroutine, and does not return. An error or a panic would be wrapped again by
+// every enclosing `include`, at a cost that is quadratic in the depth.
 func (b *Budget) abort(err error) {
 	b.err = err
 	runtime.Goexit()
@@ -109,8 +110,8 @@ func (b *Budget) abort(err error) {
 func (b *Budget) Exceed(format string, args ...any) {
 	err := limitError(b.at.file, format, args...)
 	err.Line = b.at.line
-	if b.outermost != "" && b.outermost != b.at.file {
-		err.Problem += " (called from " + b.outermost + ")"
+	if b.outermostFile != "" && b.outermostFile != b.at.file {
+		err.Problem += " (called from " + b.outermostFile + ")"
 	}
 	b.abort(err)
 }
@@ -166,22 +167,22 @@ func (b *Budget) checkNodes(nodes int) {
 	}
 }
 
-// extent is the size of a value with every shared part expanded, as printing it would.
-type extent struct{ bytes, nodes int }
+// expandedSize is the size of a value with every shared part expanded, as printing it would.
+type expandedSize struct{ bytes, nodes int }
 
-func (b *Budget) measure(values ...reflect.Value) extent {
-	var e extent
+func (b *Budget) measure(values ...reflect.Value) expandedSize {
+	var e expandedSize
 	for _, v := range values {
-		b.addExtent(&e, v, 0)
+		b.addSize(&e, v, 0)
 	}
 	return e
 }
 
-func (b *Budget) addExtent(e *extent, v reflect.Value, depth int) {
+func (b *Budget) addSize(e *expandedSize, v reflect.Value, depth int) {
 	if depth > maxValueDepth {
 		b.Exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
 	}
-	v = reflect.Indirect(concrete(v))
+	v = reflect.Indirect(unwrapInterface(v))
 	e.nodes++
 	switch v.Kind() {
 	case reflect.String:
@@ -196,12 +197,12 @@ func (b *Budget) addExtent(e *extent, v reflect.Value, depth int) {
 		}
 		for i := range v.Len() {
 			e.bytes += elementBytes
-			b.addExtent(e, v.Index(i), depth+1)
+			b.addSize(e, v.Index(i), depth+1)
 		}
 	case reflect.Map:
 		for entry := v.MapRange(); entry.Next(); {
 			e.bytes += 2*elementBytes + shallowSize(entry.Key())
-			b.addExtent(e, entry.Value(), depth+1)
+			b.addSize(e, entry.Value(), depth+1)
 		}
 	default:
 		e.bytes += 8
@@ -209,15 +210,16 @@ func (b *Budget) addExtent(e *extent, v reflect.Value, depth int) {
 	b.CheckSize(float64(e.bytes))
 }
 
-func concrete(v reflect.Value) reflect.Value {
+func unwrapInterface(v reflect.Value) reflect.Value {
 	if v.Kind() == reflect.Interface {
 		return v.Elem()
 	}
 	return v
 }
 
+// shallowSize estimates the bytes of a value without those of its elements.
 func shallowSize(v reflect.Value) int {
-	switch v = concrete(v); v.Kind() {
+	switch v = unwrapInterface(v); v.Kind() {
 	case reflect.String:
 		return v.Len()
 	case reflect.Slice:
@@ -241,7 +243,7 @@ func (b *Budget) Probes() template.FuncMap {
 		probeResult: func(v reflect.Value) reflect.Value { b.Allocate(shallowSize(v)); return v },
 		probeEncode: b.Encode,
 		probeDecode: b.Decode,
-		probeTpl:    b.tpl,
+		probeTpl:    b.instrumentTpl,
 	}
 }
 
@@ -251,11 +253,12 @@ func (b *Budget) Enter(file string, nesting int) { b.enter(file, 0, nesting) }
 // Leave ends the call that Enter charged.
 func (b *Budget) Leave() { b.leave() }
 
+// enter, leave and loop are probes. They return "", which the template prints.
 func (b *Budget) enter(file string, line, nesting int) string {
-	if len(b.stack) == 0 {
-		b.outermost = file
+	if len(b.callStack) == 0 {
+		b.outermostFile = file
 	}
-	b.stack = append(b.stack, frame{caller: b.at, nesting: b.nesting})
+	b.callStack = append(b.callStack, frame{caller: b.at, nesting: b.nesting})
 	b.loop(file, line)
 	if b.nesting += nesting; b.nesting > maxNesting {
 		b.Exceed("templates exceed the limit of %d nested calls and blocks; look for endless recursion", maxNesting)
@@ -264,8 +267,10 @@ func (b *Budget) enter(file string, line, nesting int) string {
 }
 
 func (b *Budget) leave() string {
-	last := len(b.stack) - 1
-	b.at, b.nesting, b.stack = b.stack[last].caller, b.stack[last].nesting, b.stack[:last]
+	last := len(b.callStack) - 1
+	b.at = b.callStack[last].caller
+	b.nesting = b.callStack[last].nesting
+	b.callStack = b.callStack[:last]
 	return ""
 }
 
@@ -285,14 +290,15 @@ func (b *Budget) Encode(value any) any {
 	return value
 }
 
-func (b *Budget) tpl(text string) string {
+// instrumentTpl adds probes to the text that a template passes to Helm's `tpl`.
+func (b *Budget) instrumentTpl(text string) string {
 	b.Step()
 	b.Allocate(len(text))
 	if !strings.Contains(text, "{{") {
 		return text
 	}
 	// Every enclosing call keeps its parsed text, and quotes it if this one fails.
-	b.Allocate(len(text)*len(b.stack) + 1024*strings.Count(text, "{{"))
+	b.Allocate(len(text)*len(b.callStack) + 1024*strings.Count(text, "{{"))
 	p, err := Instrument("", text)
 	if refused, ok := errors.AsType[*manifest.Error](err); ok {
 		b.Exceed("tpl: %s", refused.Problem)

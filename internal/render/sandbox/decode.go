@@ -8,7 +8,7 @@ import (
 
 // Decode charges what decoding YAML, JSON or TOML costs, and returns the text.
 func (b *Budget) Decode(text string) string {
-	e, err := decodedExtent(text)
+	e, err := estimateDecodedSize(text)
 	if err != nil {
 		b.Exceed("%v", err)
 	}
@@ -18,8 +18,9 @@ func (b *Budget) Decode(text string) string {
 
 // CheckOutput limits the YAML values in the output of all templates together.
 func (b *Budget) CheckOutput(file, text string) {
-	b.at, b.outermost = position{file: file}, file
-	e, err := decodedExtent(text)
+	b.at = position{file: file}
+	b.outermostFile = file
+	e, err := estimateDecodedSize(text)
 	if err != nil {
 		b.Exceed("the output is too large: %v", err)
 	}
@@ -31,22 +32,23 @@ func (b *Budget) CheckOutput(file, text string) {
 // CheckYAML refuses YAML or JSON that is too large once its aliases are expanded.
 // Syntax errors are left to the decoder.
 func CheckYAML(text string) error {
-	_, err := decodedExtent(text)
+	_, err := estimateDecodedSize(text)
 	return err
 }
 
-func decodedExtent(text string) (extent, error) {
-	e := extent{bytes: len(text)}
+// estimateDecodedSize counts separators instead of parsing, unless the text may have YAML aliases.
+func estimateDecodedSize(text string) (expandedSize, error) {
+	e := expandedSize{bytes: len(text)}
 	for _, separator := range []string{"\n", ",", "[", "{"} {
 		e.nodes += strings.Count(text, separator)
 	}
 	if mayHaveAlias(text) {
 		var document yaml.Node
-		for decoder := yaml.NewDecoder(strings.NewReader(text)); e.fits() && decoder.Decode(&document) == nil; {
+		for decoder := yaml.NewDecoder(strings.NewReader(text)); e.withinLimits() && decoder.Decode(&document) == nil; {
 			e.addAliases(&document, false)
 		}
 	}
-	if !e.fits() {
+	if !e.withinLimits() {
 		return e, limitError("", "a document exceeds the limit of %d values or %d MiB", maxNodes, maxValueBytes>>20)
 	}
 	return e, nil
@@ -87,17 +89,19 @@ func namesAfter(mark, text string) map[string]bool {
 	}
 }
 
-func (e *extent) fits() bool { return e.nodes <= maxNodes && e.bytes <= maxValueBytes }
+func (e *expandedSize) withinLimits() bool { return e.nodes <= maxNodes && e.bytes <= maxValueBytes }
 
-func (e *extent) addAliases(node *yaml.Node, copied bool) {
+// addAliases adds the size of the copies that expanding the aliases makes.
+func (e *expandedSize) addAliases(node *yaml.Node, inAlias bool) {
 	if node.Alias != nil {
-		node, copied = node.Alias, true
+		node = node.Alias
+		inAlias = true
 	}
-	if copied {
+	if inAlias {
 		e.nodes++
 		e.bytes += len(node.Value)
 	}
-	for i := 0; i < len(node.Content) && e.fits(); i++ {
-		e.addAliases(node.Content[i], copied)
+	for i := 0; i < len(node.Content) && e.withinLimits(); i++ {
+		e.addAliases(node.Content[i], inAlias)
 	}
 }

@@ -35,8 +35,8 @@ func nameSet(names string) map[string]bool {
 	return set
 }
 
-// Meter wraps a function so that it charges the budget. The signature stays the same,
-// so text/template converts arguments as before. A name of Sprig's implies Sprig's signature.
+// Meter wraps a function so that it charges the budget. The signature stays the same, so text/template
+// converts arguments as before. A function with a Sprig name must have Sprig's signature.
 func (b *Budget) Meter(name string, function any) any {
 	if cheapFunctions[name] || argumentProbes[name] != "" {
 		return function
@@ -88,7 +88,7 @@ func (b *Budget) checkArguments(name string, args []reflect.Value) {
 
 // checkMerge walks the keys that two maps share, as merging them does.
 func (b *Budget) checkMerge(target, source reflect.Value, depth int) {
-	target, source = concrete(target), concrete(source)
+	target, source = unwrapInterface(target), unwrapInterface(source)
 	if target.Kind() != reflect.Map || source.Kind() != reflect.Map || target.Type().Key() != source.Type().Key() {
 		return
 	}
@@ -102,31 +102,31 @@ func (b *Budget) checkMerge(target, source reflect.Value, depth int) {
 	}
 }
 
-// predictSize bounds the result of the functions whose cost is not proportional to
-// their arguments. These have to be refused before they run.
+// predictSize estimates the result's bytes for functions whose cost is not proportional to their
+// arguments, so that they can be refused before they run.
 func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
-	number := func(i int) float64 { return float64(args[i].Int()) }
-	length := func(i int) float64 { return float64(shallowSize(args[i])) }
-	count := func(i int, part string) float64 { return float64(strings.Count(args[i].String(), part) + 1) }
+	intArg := func(i int) float64 { return float64(args[i].Int()) }
+	sizeOfArg := func(i int) float64 { return float64(shallowSize(args[i])) }
+	partsInArg := func(i int, part string) float64 { return float64(strings.Count(args[i].String(), part) + 1) }
 	switch name {
 	case "repeat":
-		return number(0) * length(1)
+		return intArg(0) * sizeOfArg(1)
 	case "indent", "nindent":
-		return number(0) * count(1, "\n")
+		return intArg(0) * partsInArg(1, "\n")
 	case "until":
-		return rangeSize(0, number(0), 1)
+		return rangeSize(0, intArg(0), 1)
 	case "untilStep":
-		return rangeSize(number(0), number(1), number(2))
+		return rangeSize(intArg(0), intArg(1), intArg(2))
 	case "seq":
 		return seqSize(args[0].Interface().([]int))
 	case "replace":
-		return count(2, args[0].String()) * length(1)
+		return partsInArg(2, args[0].String()) * sizeOfArg(1)
 	case "join":
-		return length(0) * length(1) / elementBytes
+		return sizeOfArg(0) * sizeOfArg(1) / elementBytes
 	case "wrapWith":
-		return length(1) * length(2) / max(1, number(0))
+		return sizeOfArg(1) * sizeOfArg(2) / max(1, intArg(0))
 	case "split", "splitn", "splitList":
-		return count(len(args)-1, args[0].String()) * 3 * elementBytes
+		return partsInArg(len(args)-1, args[0].String()) * 3 * elementBytes
 	case "concat":
 		size := 0
 		for _, list := range args[0].Seq2() {
@@ -134,12 +134,12 @@ func (b *Budget) predictSize(name string, args []reflect.Value) float64 {
 		}
 		return float64(size)
 	case "uniq", "mustUniq": // compares every pair
-		return math.Pow(length(0)/elementBytes, 2) / 2
+		return math.Pow(sizeOfArg(0)/elementBytes, 2) / 2
 	case "printf":
 		return b.formatSize(args[0].String(), args[1])
 	}
 	if len(args) > 1 && (strings.HasPrefix(name, "regex") || strings.HasPrefix(name, "mustRegex")) {
-		b.CheckSize(length(0) * length(1) / 16) // matching takes the product in time
+		b.CheckSize(sizeOfArg(0) * sizeOfArg(1) / 16) // matching takes the product in time
 		return matchesSize(args)
 	}
 	return 0
@@ -164,14 +164,17 @@ func seqSize(args []int) float64 {
 	return 0
 }
 
-// matchesSize bounds a list of matches, or their replacements.
+// matchesSize estimates the bytes of a regexp function's matches, or of their replacements.
 func matchesSize(args []reflect.Value) float64 {
 	if len(args) < 3 {
 		return 0
 	}
-	text, perMatch, groups := args[1].String(), 3*elementBytes, 0
+	text := args[1].String()
+	perMatch := 3 * elementBytes
+	groups := 0
 	if args[2].Kind() == reflect.String {
-		perMatch, groups = perMatch+args[2].Len(), strings.Count(args[2].String(), "$")
+		perMatch += args[2].Len()
+		groups = strings.Count(args[2].String(), "$")
 	}
 	matches := len(text) + 1
 	if allowed := maxValueBytes / perMatch; matches > allowed {
@@ -195,10 +198,10 @@ func (b *Budget) formatSize(format string, operands reflect.Value) float64 {
 		return 0
 	}
 	b.checkNodes(len(verbs))
-	var largest extent
+	var largest expandedSize
 	for _, operand := range operands.Seq2() {
 		e := b.measure(operand)
-		largest = extent{max(largest.bytes, e.bytes), max(largest.nodes, e.nodes)}
+		largest = expandedSize{max(largest.bytes, e.bytes), max(largest.nodes, e.nodes)}
 	}
 	size := 0.0
 	for _, verb := range verbs {

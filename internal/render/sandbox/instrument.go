@@ -24,7 +24,7 @@ const (
 	probeResult = probePrefix + "result" // a method, such as .Files.Get, returns
 )
 
-// argumentProbes covers the functions that Helm does not export, and which so cannot be wrapped.
+// argumentProbes check the argument of functions that Helm does not export, which Meter cannot wrap.
 var argumentProbes = map[string]string{
 	"tpl":    probeTpl,
 	"toYaml": probeEncode, "mustToYaml": probeEncode, "toYamlPretty": probeEncode,
@@ -89,17 +89,18 @@ func Instrument(file, source string) (*Program, error) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(trees)) {
 		if name == mainTree {
-			w.template(trees[name].Root)
+			w.writeTemplate(trees[name].Root)
 			continue
 		}
-		w.action("define %q", name)
-		w.template(trees[name].Root)
-		w.action("end")
+		w.writeAction("define %q", name)
+		w.writeTemplate(trees[name].Root)
+		w.writeAction("end")
 	}
 	w.Text = w.out.String()
 	return w.Program, nil
 }
 
+// rewriter prints a parsed template with probes added.
 type rewriter struct {
 	*Program
 	file     string
@@ -120,24 +121,24 @@ func (w *rewriter) write(text string) {
 	}
 }
 
-// action puts every action on a line of its own, so that the line in an error identifies it.
-func (w *rewriter) action(format string, args ...any) {
+// writeAction puts every action on a line of its own, so that the line in an error identifies it.
+func (w *rewriter) writeAction(format string, args ...any) {
 	w.write("{{\n" + fmt.Sprintf(format, args...) + "}}")
 }
 
-func (w *rewriter) template(root *parse.ListNode) {
+func (w *rewriter) writeTemplate(root *parse.ListNode) {
 	// A blank definition does not replace an earlier one, so it has to stay blank.
 	if parse.IsEmptyTree(root) && len(root.String()) < 100 {
 		w.write(root.String())
 		return
 	}
 	w.moveTo(root)
-	w.action("%s %q %d %d", probeEnter, w.file, w.line, nesting(root))
-	w.list(root)
-	w.action("%s", probeLeave)
+	w.writeAction("%s %q %d %d", probeEnter, w.file, w.line, nestingDepth(root))
+	w.writeList(root)
+	w.writeAction("%s", probeLeave)
 }
 
-func (w *rewriter) list(list *parse.ListNode) {
+func (w *rewriter) writeList(list *parse.ListNode) {
 	literal := 0
 	for _, node := range list.Nodes {
 		if text, ok := node.(*parse.TextNode); ok {
@@ -145,15 +146,15 @@ func (w *rewriter) list(list *parse.ListNode) {
 		}
 	}
 	if literal > 0 {
-		w.action("%s %d", probeText, literal)
+		w.writeAction("%s %d", probeText, literal)
 	}
 	for _, node := range list.Nodes {
 		w.moveTo(node)
-		w.node(node)
+		w.writeNode(node)
 	}
 }
 
-func (w *rewriter) node(node parse.Node) {
+func (w *rewriter) writeNode(node parse.Node) {
 	switch n := node.(type) {
 	case *parse.TextNode:
 		w.write(string(n.Text))
@@ -161,71 +162,72 @@ func (w *rewriter) node(node parse.Node) {
 			w.write(" {{- /* keeps the brace apart from the next one */}}")
 		}
 	case *parse.ActionNode:
-		w.pipeline(n.Pipe)
+		w.instrumentPipeline(n.Pipe)
 		if len(n.Pipe.Decl) == 0 {
-			n.Pipe.Cmds = append(n.Pipe.Cmds, call(probePrint))
+			n.Pipe.Cmds = append(n.Pipe.Cmds, newCall(probePrint))
 		}
-		w.action("%s", n.Pipe)
+		w.writeAction("%s", n.Pipe)
 	case *parse.IfNode:
-		w.branch("if", &n.BranchNode)
+		w.writeBranch("if", &n.BranchNode)
 	case *parse.WithNode:
-		w.branch("with", &n.BranchNode)
+		w.writeBranch("with", &n.BranchNode)
 	case *parse.RangeNode:
-		w.branch("range", &n.BranchNode)
+		w.writeBranch("range", &n.BranchNode)
 	case *parse.TemplateNode:
 		if n.Pipe == nil {
-			w.action("template %q", n.Name)
+			w.writeAction("template %q", n.Name)
 			return
 		}
-		w.pipeline(n.Pipe)
-		w.action("template %q %s", n.Name, n.Pipe)
+		w.instrumentPipeline(n.Pipe)
+		w.writeAction("template %q %s", n.Name, n.Pipe)
 	default:
 		w.write(n.String())
 	}
 }
 
-func (w *rewriter) branch(keyword string, n *parse.BranchNode) {
-	w.pipeline(n.Pipe)
-	w.action("%s %s", keyword, n.Pipe)
+func (w *rewriter) writeBranch(keyword string, n *parse.BranchNode) {
+	w.instrumentPipeline(n.Pipe)
+	w.writeAction("%s %s", keyword, n.Pipe)
 	if keyword == "range" {
-		w.action("%s %q %d", probeLoop, w.file, w.line)
+		w.writeAction("%s %q %d", probeLoop, w.file, w.line)
 	}
-	w.list(n.List)
+	w.writeList(n.List)
 	if n.ElseList != nil {
-		w.action("else")
-		w.list(n.ElseList)
+		w.writeAction("else")
+		w.writeList(n.ElseList)
 	}
-	w.action("end")
+	w.writeAction("end")
 }
 
-func (w *rewriter) pipeline(pipe *parse.PipeNode) {
+// instrumentPipeline adds a probe after each method call, and around each argument that argumentProbes checks.
+func (w *rewriter) instrumentPipeline(pipe *parse.PipeNode) {
 	var commands []*parse.CommandNode
 	for i, command := range pipe.Cmds {
 		for _, arg := range command.Args {
-			w.operand(arg)
+			w.visitOperand(arg)
 		}
 		function, isFunction := command.Args[0].(*parse.IdentifierNode)
 		switch {
 		case len(command.Args) == 1 && i == 0:
 			commands = append(commands, command)
 		case !isFunction:
-			commands = append(commands, command, call(probeResult))
+			commands = append(commands, command, newCall(probeResult))
 		case argumentProbes[function.Ident] == "":
 			commands = append(commands, command)
 		case len(command.Args) == 1:
-			commands = append(commands, call(argumentProbes[function.Ident]), command)
+			commands = append(commands, newCall(argumentProbes[function.Ident]), command)
 		default:
-			command.Args[1] = &parse.PipeNode{Cmds: []*parse.CommandNode{call(argumentProbes[function.Ident], command.Args[1])}}
+			command.Args[1] = &parse.PipeNode{Cmds: []*parse.CommandNode{newCall(argumentProbes[function.Ident], command.Args[1])}}
 			commands = append(commands, command)
 		}
 	}
 	pipe.Cmds = commands
 }
 
-func (w *rewriter) operand(node parse.Node) {
+func (w *rewriter) visitOperand(node parse.Node) {
 	switch n := node.(type) {
 	case *parse.PipeNode:
-		w.pipeline(n)
+		w.instrumentPipeline(n)
 	case *parse.IdentifierNode:
 		w.Functions[n.Ident] = true
 	case *parse.FieldNode:
@@ -234,41 +236,41 @@ func (w *rewriter) operand(node parse.Node) {
 		w.Fields = append(w.Fields, n.Ident[1:])
 	case *parse.ChainNode:
 		w.Fields = append(w.Fields, n.Field)
-		w.operand(n.Node)
+		w.visitOperand(n.Node)
 	}
 }
 
-func call(function string, args ...parse.Node) *parse.CommandNode {
+func newCall(function string, args ...parse.Node) *parse.CommandNode {
 	return &parse.CommandNode{Args: append([]parse.Node{parse.NewIdentifier(function)}, args...)}
 }
 
-// nesting returns how deep blocks and parentheses nest, which decides the stack that a call needs.
-func nesting(nodes ...parse.Node) int {
+// nestingDepth returns how deep blocks and parentheses nest, which decides the stack that a call needs.
+func nestingDepth(nodes ...parse.Node) int {
 	depth := 0
 	for _, node := range nodes {
 		switch n := node.(type) {
 		case *parse.ListNode:
 			if n != nil {
-				depth = max(depth, 1+nesting(n.Nodes...))
+				depth = max(depth, 1+nestingDepth(n.Nodes...))
 			}
 		case *parse.PipeNode:
 			if n != nil {
 				for _, command := range n.Cmds {
-					depth = max(depth, 1+nesting(command.Args...))
+					depth = max(depth, 1+nestingDepth(command.Args...))
 				}
 			}
 		case *parse.ActionNode:
-			depth = max(depth, nesting(n.Pipe))
+			depth = max(depth, nestingDepth(n.Pipe))
 		case *parse.TemplateNode:
-			depth = max(depth, nesting(n.Pipe))
+			depth = max(depth, nestingDepth(n.Pipe))
 		case *parse.ChainNode:
-			depth = max(depth, nesting(n.Node))
+			depth = max(depth, nestingDepth(n.Node))
 		case *parse.IfNode:
-			depth = max(depth, nesting(n.Pipe, n.List, n.ElseList))
+			depth = max(depth, nestingDepth(n.Pipe, n.List, n.ElseList))
 		case *parse.WithNode:
-			depth = max(depth, nesting(n.Pipe, n.List, n.ElseList))
+			depth = max(depth, nestingDepth(n.Pipe, n.List, n.ElseList))
 		case *parse.RangeNode:
-			depth = max(depth, nesting(n.Pipe, n.List, n.ElseList))
+			depth = max(depth, nestingDepth(n.Pipe, n.List, n.ElseList))
 		}
 	}
 	return depth

@@ -16,20 +16,22 @@ import (
 )
 
 const (
-	// causeRounds is the length of the longest chain of references, from a Machine to an IP claim.
-	causeRounds = 5
+	// maxCauseRounds is the length of the longest chain of references, from a Machine to an IP claim.
+	maxCauseRounds = 5
 	// maxCauseReads bounds the requests that the causes of a whole fleet may cost.
 	maxCauseReads = 1000
 )
 
-// addCauses reads what the pools that are not Healthy refer to, and explains again, until
-// their chains end. What cannot be read becomes a note of the pools that need it.
-func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
+// readCauseObjects reads the objects that unhealthy pools refer to, and evaluates the view's pools
+// again (judge), until nothing is missing. A read that fails becomes a note of the pools that need it.
+func (v *view) readCauseObjects(ctx context.Context, c *source.Cluster) error {
 	// failures has every reference that was tried, with a note if the read failed.
 	failures := map[model.Reference]string{}
-	v.asked, v.unanswered = map[model.Reference][]model.Reference{}, map[model.Reference]bool{}
-	for range causeRounds {
-		wanted := lists.Filter(v.askForCauses(), func(ref model.Reference) bool {
+	v.asked = map[model.Reference][]model.Reference{}
+	v.unanswered = map[model.Reference]bool{}
+
+	for range maxCauseRounds {
+		wanted := lists.Filter(v.missingCauseObjects(), func(ref model.Reference) bool {
 			_, tried := failures[ref]
 			return !tried
 		})
@@ -38,12 +40,14 @@ func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
+
 		var objects []*model.Object
 		for i, ref := range wanted {
 			objects = append(objects, causes[i].Objects...)
 			failures[ref] = causes[i].Refusal
 			if causes[i].Err != nil {
-				failures[ref], v.unanswered[ref] = mask.Message(causes[i].Err.Error()), true
+				failures[ref] = mask.Message(causes[i].Err.Error())
+				v.unanswered[ref] = true
 			}
 		}
 		if len(objects) == 0 {
@@ -51,19 +55,21 @@ func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
 		}
 		v.judge(v.snapshot.With(objects...))
 	}
-	for _, r := range v.unwell() {
+
+	for _, r := range v.unhealthyReports() {
 		noteFailures(r, failures)
 	}
 	return nil
 }
 
-// askForCauses returns what the pools lack, each reference once, and records who asked.
-func (v *view) askForCauses() []model.Reference {
+// missingCauseObjects returns the distinct objects that the pools need, and records each pool's in v.asked.
+func (v *view) missingCauseObjects() []model.Reference {
 	var all []model.Reference
-	for _, r := range v.unwell() {
-		pool, wanted := r.Pool.Reference(), r.Wanted()
+	for _, r := range v.unhealthyReports() {
+		pool := r.Pool.Reference()
+		wanted := r.Wanted()
 		if v.readsAllEvidence() {
-			wanted = append(wanted, health.Unobserved(r)...)
+			wanted = append(wanted, health.MissingForObserve(r)...)
 		}
 		v.asked[pool] = lists.Distinct(append(v.asked[pool], wanted...))
 		all = append(all, wanted...)
@@ -71,15 +77,15 @@ func (v *view) askForCauses() []model.Reference {
 	return lists.Distinct(all)
 }
 
-// unwell are the reports of the pools that are not Healthy, the worst first.
-func (v *view) unwell() []*health.Report {
+// unhealthyReports returns the reports of the pools that are not Healthy, the worst first.
+func (v *view) unhealthyReports() []*health.Report {
 	all := slices.Concat(lists.Map(v.pools, (*nodepool.Pool).Health), lists.Map(v.clusterPools, (*pools.Pool).Health), v.clusters)
 	if v.readsAllEvidence() {
 		return all
 	}
 
 	all = slices.DeleteFunc(all, func(r *health.Report) bool {
-		// Only Events date a stop of the operator, during which the pool may look Healthy.
+		// A NodePool can look Healthy while its operator is stopped, and only Events show since when.
 		return r.Assessment.Health == health.Healthy && r.Assessment.Underway == nil
 	})
 	slices.SortStableFunc(all, func(a, b *health.Report) int {
@@ -88,7 +94,7 @@ func (v *view) unwell() []*health.Report {
 	return all
 }
 
-// noteFailures tells a pool that needs attention which reads would have said more about its cause.
+// noteFailures adds a note to a Stuck or Degraded pool for each object that could not be read.
 func noteFailures(r *health.Report, failures map[model.Reference]string) {
 	if h := r.Assessment.Health; h != health.Stuck && h != health.Degraded {
 		return

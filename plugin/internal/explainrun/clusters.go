@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
-// chooseClusters answers for the missing names that mean a cluster without pools.
+// chooseClusters assesses the clusters that the user named but that have no pools, and removes their
+// names from v.missing.
 func (v *view) chooseClusters() {
 	v.clusters = nil
 	if len(v.missing) == 0 {
@@ -22,7 +23,7 @@ func (v *view) chooseClusters() {
 	all := slices.Concat(v.snapshot.List(pools.ClusterKind, v.namespace), v.snapshot.List(nodepool.HostedClusterKind, v.namespace))
 	var found []poolname.Ref
 	for _, cluster := range all {
-		names := lists.Filter(v.missing, func(n poolname.Ref) bool { return meansCluster(n, cluster) })
+		names := lists.Filter(v.missing, func(n poolname.Ref) bool { return namesCluster(n, cluster) })
 		ofHostedCluster := cluster.GroupKind() == pools.ClusterKind && pools.Hosted(cluster)
 		if len(names) == 0 || ofHostedCluster || v.hasPools(cluster) {
 			continue
@@ -34,9 +35,9 @@ func (v *view) chooseClusters() {
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool { return !slices.Contains(found, n) })
 }
 
-// meansCluster reports whether a name would select any pool that a cluster gets.
-func meansCluster(n poolname.Ref, cluster *model.Object) bool {
-	// No object has this name, so only the cluster can select it.
+// namesCluster reports whether a name would select every pool that the cluster creates.
+func namesCluster(n poolname.Ref, cluster *model.Object) bool {
+	// Test with an imaginary pool whose name is invalid, so that only its cluster can select it.
 	future := poolname.Pool{Kind: pools.MachineDeploymentKind.Kind, Namespace: cluster.Namespace, Cluster: cluster.Name, Name: "/"}
 	if cluster.GroupKind() == nodepool.HostedClusterKind {
 		future.Kind = nodepool.NodePoolKind.Kind
@@ -50,7 +51,7 @@ func (v *view) hasPools(cluster *model.Object) bool {
 	return slices.ContainsFunc(v.named, func(p poolname.Pool) bool { return p.Namespace == cluster.Namespace && p.Cluster == cluster.Name })
 }
 
-// clusterFindings are those that a pool of the cluster would get, so that --fail-on treats both alike.
+// clusterFindings returns the findings that a pool of the cluster would get, so that --fail-on treats both alike.
 func clusterFindings(r *health.Report) []model.Finding {
 	findings := model.Run(health.Rules(), r).Findings
 

@@ -24,18 +24,18 @@ type ContextFailure struct {
 	Err     error
 }
 
-// Contexts makes one report of the clusters of some kubeconfig contexts. A shard takes them whole.
+// Contexts makes one report for the clusters of several kubeconfig contexts. It does not split them into shards.
 func Contexts(ctx context.Context, req Request, contexts []string) (*report.Explain, []ContextFailure, error) {
-	o := newRun(req)
-	o.part = nil
+	r := newRun(req)
+	r.part = nil
 
-	views, errs := o.lookAround(ctx, contexts)
-	all, err := o.join(views)
+	views, errs := r.explainContexts(ctx, contexts)
+	all, err := r.mergeViews(views)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	o.noteUnmatched()
+	r.logUndecidedStates()
 
 	var failures []ContextFailure
 	for i, err := range errs {
@@ -51,31 +51,32 @@ func Contexts(ctx context.Context, req Request, contexts []string) (*report.Expl
 	return all, failures, nil
 }
 
-// sideBySide is how many clusters are read at once.
-const sideBySide = 8
+const maxParallelContexts = 8
 
-// silence is how long a request may take without --request-timeout, where a server that
-// never answers would hold other clusters or later polls.
-const silence = time.Minute
+// defaultRequestTimeout applies without --request-timeout, so that a server that never answers does not
+// block other clusters or later polls.
+const defaultRequestTimeout = time.Minute
 
-// lookAround reads the clusters side by side.
-func (o *run) lookAround(ctx context.Context, contexts []string) ([]*view, []error) {
-	live.LimitRequests(o.Config, silence)
+// explainContexts reads the clusters in parallel. Each has a view (its explained pools) or an error.
+func (o *run) explainContexts(ctx context.Context, contexts []string) ([]*view, []error) {
+	live.LimitRequests(o.Config, defaultRequestTimeout)
 	o.progress = live.NewProgress(o.Log, fmt.Sprintf("reading %d clusters", len(contexts)))
 	defer o.progress.Stop()
-	views, failures := make([]*view, len(contexts)), make([]error, len(contexts))
-	parallel.Each(sideBySide, contexts, func(i int, name string) {
+
+	views := make([]*view, len(contexts))
+	failures := make([]error, len(contexts))
+	parallel.Each(maxParallelContexts, contexts, func(i int, name string) {
 		views[i], failures[i] = o.look(ctx, live.WithContext(o.Config, name))
 	})
 	return views, failures
 }
 
-// join makes one document. What annotations accept is decided cluster by
-// cluster: pools of two clusters may have the same name.
-func (o *run) join(views []*view) (*report.Explain, error) {
+// mergeViews makes one report. Suppressions are applied per cluster, because pools of two clusters may
+// have the same name.
+func (o *run) mergeViews(views []*view) (*report.Explain, error) {
 	all := &report.Explain{At: o.Now, Table: o.Table, Contexts: true, Read: &model.ReadStats{}, Shard: o.Shard}
 	missing := map[poolname.Ref]int{}
-	var runs [][]model.Finding
+	var findingsByCluster [][]model.Finding
 	for _, v := range views {
 		if v == nil {
 			continue
@@ -83,7 +84,7 @@ func (o *run) join(views []*view) (*report.Explain, error) {
 		for _, name := range v.missing {
 			missing[name]++
 		}
-		doc, err := v.settled()
+		doc, err := v.finalReport()
 		if err != nil {
 			return nil, err
 		}
@@ -91,12 +92,12 @@ func (o *run) join(views []*view) (*report.Explain, error) {
 		all.ClusterPools = append(all.ClusterPools, doc.ClusterPools...)
 		all.Read.Documents += doc.Read.Documents
 		all.Result.NotEvaluated = append(all.Result.NotEvaluated, doc.Result.NotEvaluated...)
-		runs = append(runs, doc.Result.Findings)
+		findingsByCluster = append(findingsByCluster, doc.Result.Findings)
 	}
-	all.Result.Findings = report.Agreed(runs)
+	all.Result.Findings = report.Agreed(findingsByCluster)
 	slices.SortStableFunc(all.Pools, comparePools)
 	slices.SortStableFunc(all.ClusterPools, func(a, b *pools.Pool) int { return a.Compare(b) })
-	return all, nowhere(missing, len(runs))
+	return all, notInAnyClusterError(missing, len(findingsByCluster))
 }
 
 func comparePools(a, b *nodepool.Pool) int {
@@ -104,9 +105,9 @@ func comparePools(a, b *nodepool.Pool) int {
 		cmp.Compare(a.Object.Origin.Context, b.Object.Origin.Context))
 }
 
-// nowhere is the error about names that no cluster has a pool of.
-func nowhere(missing map[poolname.Ref]int, clusters int) error {
-	names := lists.Filter(slices.Collect(maps.Keys(missing)), func(name poolname.Ref) bool { return missing[name] == clusters })
+// notInAnyClusterError returns an error about the names that every cluster lacks, or nil.
+func notInAnyClusterError(missingCounts map[poolname.Ref]int, clusters int) error {
+	names := lists.Filter(slices.Collect(maps.Keys(missingCounts)), func(name poolname.Ref) bool { return missingCounts[name] == clusters })
 	if len(names) == 0 {
 		return nil
 	}

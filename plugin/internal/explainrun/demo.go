@@ -13,17 +13,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// LoadDemo reads the sample. Like the objects of a cluster its objects have no
-// file, so findings about them have no position.
+// LoadDemo reads the embedded sample. As in a live cluster, its objects have no file, so findings about
+// them have no position.
 func LoadDemo(ctx context.Context, opts source.Options) (*model.Snapshot, error) {
-	opts.Filenames, opts.Kustomize = []string{"-"}, ""
+	opts.Filenames = []string{"-"}
+	opts.Kustomize = ""
 	opts.Stdin = bytes.NewReader(slices.Concat(demo.NodePools, []byte("---\n"), demo.Clusters))
 	s, err := source.Load(ctx, opts)
 	if err != nil {
 		return nil, err
 	}
-	for _, o := range s.All() {
-		o.Origin.File = ""
+	for _, r := range s.All() {
+		r.Origin.File = ""
 	}
 	return s, nil
 }
@@ -41,16 +42,16 @@ func demoAssumptions() []nodepool.Assumption {
 	return assumptions
 }
 
-// Demo explains the sample, or the named pools of it. The tests of report formats draw it.
+// Demo explains the sample, or the named pools of it. The tests of the report formats use it.
 func Demo(ctx context.Context, names ...string) (*report.Explain, error) {
 	now, err := time.Parse(time.RFC3339, demo.Time)
 	if err != nil {
 		return nil, err
 	}
 
-	o := newRun(Request{Demo: true, Now: now, Selection: Selection{Args: names}})
-	o.once = true
-	v, err := o.look(ctx, nil)
+	r := newRun(Request{Demo: true, Now: now, Selection: Selection{Args: names}})
+	r.isSingleRead = true
+	v, err := r.look(ctx, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -11,15 +11,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// oldDump is the age of its newest timestamp from which a dump may not show the present.
-const oldDump = time.Hour
+// oldDumpAge is the age of its newest timestamp from which a dump may be out of date.
+const oldDumpAge = time.Hour
 
-// dumpAgeNoter returns a function that adds a note to a pool whose health a limit has decided, if the
-// input may be old and --now does not date it. A quiet cluster has old timestamps too, so the health stays.
+// dumpAgeNoter returns a function that adds a note to a pool that is past a time limit, if the dump may
+// be old and --now is not set. An idle cluster has old timestamps too, so the health does not change.
 func (v *view) dumpAgeNoter() func(*health.Report) {
 	note := sync.OnceValue(func() string {
 		newest := newestTimestamp(v.snapshot, v.Now)
-		if newest.IsZero() || v.Now.Sub(newest) < oldDump {
+		if newest.IsZero() || v.Now.Sub(newest) < oldDumpAge {
 			return ""
 		}
 		return "limits count up to now, but the newest timestamp in the input is " + duration.HumanDuration(v.Now.Sub(newest)) +
@@ -31,7 +31,7 @@ func (v *view) dumpAgeNoter() func(*health.Report) {
 			return
 		}
 
-		// A terminal or undated failure has no start, and counts at any time.
+		// A failure without a start time does not depend on the current time.
 		a := &r.Assessment
 		pastLimit := a.Step != health.NoStep && !a.Since.IsZero()
 		if pastLimit && note() != "" {
@@ -43,7 +43,7 @@ func (v *view) dumpAgeNoter() func(*health.Report) {
 // newestTimestamp is the last time that an API server or a controller recorded in any object, up to now.
 func newestTimestamp(s *model.Snapshot, now time.Time) time.Time {
 	var newest time.Time
-	see := func(v model.Value) {
+	consider := func(v model.Value) {
 		if t := v.Time(); t.After(newest) && !t.After(now) {
 			newest = t
 		}
@@ -52,16 +52,16 @@ func newestTimestamp(s *model.Snapshot, now time.Time) time.Time {
 	for _, kind := range s.Kinds() {
 		for _, o := range s.List(kind, "") {
 			metadata := o.Find("metadata")
-			see(metadata.Find("creationTimestamp"))
-			see(metadata.Find("deletionTimestamp"))
-			see(o.Find("lastTimestamp")) // of an Event
+			consider(metadata.Find("creationTimestamp"))
+			consider(metadata.Find("deletionTimestamp"))
+			consider(o.Find("lastTimestamp")) // of an Event
 
 			for _, entry := range metadata.Find("managedFields").Items() {
-				see(entry.Find("time"))
+				consider(entry.Find("time"))
 			}
 			for _, path := range conditions.StatusPaths {
 				for _, c := range o.Find(path...).Find("conditions").Items() {
-					see(c.Find("lastTransitionTime"))
+					consider(c.Find("lastTransitionTime"))
 				}
 			}
 		}

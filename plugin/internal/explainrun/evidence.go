@@ -8,29 +8,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// evidenceObserver adds to each pool all that is abnormal in its objects, if a report counts or lists that.
+// evidenceObserver adds everything abnormal in a pool's objects to its health report, if the output shows that.
 type evidenceObserver struct {
-	view   *view
-	wanted bool
+	view    *view
+	enabled bool
 
 	mutex sync.Mutex
-	// covered has the objects that belong to a pool. It is nil unless the others are listed too.
+	// covered has the objects that belong to a pool. It is nil unless objects without a pool are listed too.
 	covered map[*model.Object]bool
 }
 
-func (v *view) newObserver(pools int) *evidenceObserver {
-	o := &evidenceObserver{view: v, wanted: v.Wide || v.once && pools == 1}
+func (v *view) newObserver(selectedPools int) *evidenceObserver {
+	o := &evidenceObserver{view: v, enabled: v.Wide || v.isSingleRead && selectedPools == 1}
 
-	// Of a selection, the rest of the input is other pools.
-	everything := pools == v.total && len(v.selection.names) == 0 && v.Shard == nil && v.holds == nil
-	if v.Wide && v.once && everything && !v.live() {
+	// With a selection, the remaining objects may belong to unselected pools, so they are not listed.
+	allPoolsSelected := selectedPools == v.total && len(v.selection.names) == 0 && v.Shard == nil && v.holds == nil
+	if v.Wide && v.isSingleRead && allPoolsSelected && !v.isLive() {
 		o.covered = map[*model.Object]bool{}
 	}
 	return o
 }
 
 func (o *evidenceObserver) observe(r *health.Report) {
-	if !o.wanted {
+	if !o.enabled {
 		return
 	}
 
@@ -46,7 +46,7 @@ func (o *evidenceObserver) observe(r *health.Report) {
 	}
 }
 
-// finish observes what is no pool.
+// finish observes the clusters without pools, and the objects that belong to no pool.
 func (o *evidenceObserver) finish() {
 	v := o.view
 	for _, r := range v.clusters {
@@ -63,8 +63,8 @@ func (o *evidenceObserver) finish() {
 	v.others = health.ObserveOthers(v.snapshot, others)
 }
 
-// readsAllEvidence reports whether a cluster is also asked for the objects behind a Healthy pool.
-// That costs a request for each kind, so it is done only for the wide page of one pool.
+// readsAllEvidence reports whether the related objects of a Healthy pool are read too. That costs a
+// request for each kind, so it is done only for the wide output of one pool.
 func (v *view) readsAllEvidence() bool {
-	return v.once && v.Wide && len(v.pools)+len(v.clusterPools)+len(v.clusters) == 1
+	return v.isSingleRead && v.Wide && len(v.pools)+len(v.clusterPools)+len(v.clusters) == 1
 }

@@ -12,24 +12,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Filter chooses what is reported by what the explanation says. An empty list allows everything.
+// Filter selects pools by the result of their explanation. An empty list allows everything.
 type Filter struct {
-	// Issues leaves only pools with errors or warnings that nobody accepted.
+	// Issues keeps only pools with errors or warnings that are not suppressed.
 	Issues  bool
 	States  []string
 	Rolls   []string
 	Healths []string
 }
 
-// shows applies the filters but --issues, which needs to know what was accepted.
-func (f Filter) shows(p record) bool { return f.allowsButForState(p) && f.inState(p) == nodepool.Yes }
+// shows applies all filters except --issues, which depends on the suppressions.
+func (f Filter) shows(p poolRecord) bool {
+	return f.matchesIgnoringState(p) && f.matchesState(p) == nodepool.Yes
+}
 
-func (f Filter) allowsButForState(p record) bool {
+func (f Filter) matchesIgnoringState(p poolRecord) bool {
 	return allows(f.Healths, string(p.Health)) && allows(f.Rolls, string(p.rolls()))
 }
 
-// inState is yes if the pool is in a wanted state whichever candidate it is, and unknown if only some are wanted.
-func (f Filter) inState(p record) nodepool.Answer {
+// matchesState applies --state. If the input fits several states, the answer is Yes if all of them are
+// wanted, and Unknown if only some are.
+func (f Filter) matchesState(p poolRecord) nodepool.Answer {
 	wanted := lists.Filter(p.candidates, func(state string) bool { return allows(f.States, state) })
 	switch {
 	case allows(f.States, p.State):
@@ -46,15 +49,15 @@ func allows(wanted []string, value string) bool {
 	return len(wanted) == 0 || lists.ContainsFold(wanted, value)
 }
 
-// filter leaves out the pools that are not asked for.
-func (v *view) filter() {
+// applyFilter removes the pools that the filter excludes, and marks them as left out in v.left.
+func (v *view) applyFilter() {
 	if len(v.Filter.Healths)+len(v.Filter.States)+len(v.Filter.Rolls) == 0 {
 		return
 	}
 	for _, p := range v.records() {
 		v.left[p.Object] = !v.Filter.shows(p)
-		if v.Filter.allowsButForState(p) && v.Filter.inState(p) == nodepool.Unknown {
-			v.mayBeInState++
+		if v.Filter.matchesIgnoringState(p) && v.Filter.matchesState(p) == nodepool.Unknown {
+			v.undecidedStates++
 		}
 	}
 	v.clusters = lists.Filter(v.clusters, func(r *health.Report) bool {
@@ -64,20 +67,20 @@ func (v *view) filter() {
 	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return v.left[p.Object] })
 }
 
-// noteUnmatched says how many pools --state has left out although they may be in such a state.
-func (o *run) noteUnmatched() {
-	if o.mayBeInState == 0 || o.Log == nil {
+// logUndecidedStates says how many pools --state has left out although they may be in such a state.
+func (o *run) logUndecidedStates() {
+	if o.undecidedStates == 0 || o.Log == nil {
 		return
 	}
 	fmt.Fprintf(o.Log, "%s may be in such a state too, but the input does not tell. Add Undetermined to --state to see all that are uncertain.\n",
-		plural.Count(o.mayBeInState, "other pool"))
+		plural.Count(o.undecidedStates, "other pool"))
 }
 
-// settled is the report of the view: the pools that are asked for, without what was accepted.
-func (v *view) settled() (*report.Explain, error) {
-	v.markUpgraded()
-	v.filter()
-	v.answerParts()
+// finalReport returns the report, after filters and suppressions.
+func (v *view) finalReport() (*report.Explain, error) {
+	v.addUpgradeFindings()
+	v.applyFilter()
+	v.explainParts()
 	doc := v.document()
 	if err := v.Suppressions.Apply(doc, v.judged()); err != nil {
 		return nil, err

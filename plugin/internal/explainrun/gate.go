@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// ClustersOf explains the clusters that some manifests belong to. It reads their state from the
-// dump, or from the cluster if that is nil. The gate applies the suppressions.
+// ClustersOf explains the clusters that some manifests belong to, for the gate of check. It reads their
+// state from the dump, or from the live cluster if that is nil. The caller applies the suppressions.
 func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dump *model.Snapshot) (model.Result, error) {
 	owners := lists.Filter(manifests, func(m *model.Object) bool { return kinds.OwnsMachines(m.GroupKind()) })
 	if len(owners) == 0 {
@@ -21,20 +21,22 @@ func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dum
 	}
 
 	// A control plane's manifest may name no cluster, so a pool also counts by its own name.
-	named := map[model.Reference]bool{}
+	inManifests := map[model.Reference]bool{}
 	clusters := map[types.NamespacedName]bool{}
 	for _, m := range owners {
-		named[m.Reference()] = true
+		inManifests[m.Reference()] = true
 		clusters[types.NamespacedName{Namespace: m.Namespace, Name: clusterNameOf(m)}] = true
 	}
+
 	v := &view{run: newRun(req)}
+	// Limit the view to the pools of these manifests and their clusters.
 	v.holds = func(p *model.Object) bool {
-		return named[p.Reference()] || clusters[types.NamespacedName{Namespace: p.Namespace, Name: clusterNameOf(p)}]
+		return inManifests[p.Reference()] || clusters[types.NamespacedName{Namespace: p.Namespace, Name: clusterNameOf(p)}]
 	}
 
 	if dump != nil {
 		v.judge(dump)
-	} else if err := v.lookInto(ctx, lists.Set(lists.Map(owners, func(m *model.Object) string { return m.Namespace }))); err != nil {
+	} else if err := v.explainNamespaces(ctx, lists.Set(lists.Map(owners, func(m *model.Object) string { return m.Namespace }))); err != nil {
 		return model.Result{}, err
 	}
 
@@ -47,8 +49,8 @@ func ClustersOf(ctx context.Context, req Request, manifests []*model.Object, dum
 	return result, nil
 }
 
-// lookInto explains the pools in some namespaces of the live cluster.
-func (v *view) lookInto(ctx context.Context, namespaces []string) error {
+// explainNamespaces explains the pools in some namespaces of the live cluster.
+func (v *view) explainNamespaces(ctx context.Context, namespaces []string) error {
 	c, err := live.Open(v.Config)
 	if err != nil {
 		return err

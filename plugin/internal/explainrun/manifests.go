@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// onlyManifests reports whether an input has pools or clusters, and none was read from a cluster.
+// onlyManifests reports whether an input has pools or clusters, and none of them came from an API server.
 func onlyManifests(s *model.Snapshot) bool {
 	found := false
 	for _, gk := range s.Kinds() {

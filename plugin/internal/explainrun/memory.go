@@ -5,31 +5,31 @@ import (
 	"sync/atomic"
 )
 
-// The rows of a large fleet come on top of everything that was read, and add about half as much.
-// To keep the peak level, the room for garbage shrinks from the first percentage to the last as they do.
+// The table rows of a large fleet add about half to the memory of the objects that were read. To keep
+// the peak level, GOGC shrinks from the first percentage to the last as rows are built.
 const (
 	firstGCPercent = 50
 	lastGCPercent  = 12
-	// rowsPerStep is how many rows are made between two changes, each of which stops the program briefly.
+	// rowsPerStep is how many rows are built between two changes, each of which pauses the program.
 	rowsPerStep = 500
 )
 
-// rowCollector sets the garbage collector's target while rows are made.
-type rowCollector struct {
+// gcTuner sets the garbage collector's target while rows are made.
+type gcTuner struct {
 	total int64
-	made  atomic.Int64
+	built atomic.Int64
 }
 
-func newRowCollector(rows int) *rowCollector { return &rowCollector{total: int64(rows)} }
+func newGCTuner(rows int) *gcTuner { return &gcTuner{total: int64(rows)} }
 
-func (c *rowCollector) rowAdded() {
-	made := c.made.Add(1)
-	if c.total <= largeFleet || made%rowsPerStep != 1 {
+func (c *gcTuner) rowAdded() {
+	built := c.built.Add(1)
+	if c.total <= largeFleet || built%rowsPerStep != 1 {
 		return
 	}
 
 	// A smaller fleet is far from any limit, and would only pay for the collections.
 	const hugeFleet = 20_000
-	share := float64(made) / float64(max(c.total, hugeFleet))
+	share := float64(built) / float64(max(c.total, hugeFleet))
 	debug.SetGCPercent(firstGCPercent - int(share*(firstGCPercent-lastGCPercent)))
 }

@@ -25,20 +25,20 @@ import (
 type Observer struct {
 	run   *run
 	pause Pause
-	// tracker is nil until the first reading.
+	// tracker is nil until the first call of Observe.
 	tracker *tracker
-	// last is the latest reading, of so many evaluations.
+	// last is the latest observation, which was made when the tracker had counted this many evaluations.
 	last        *Observation
 	evaluations int
 }
 
-// NewObserver reads nothing yet.
+// NewObserver returns an Observer that has not read anything yet.
 func NewObserver(req Request, pause Pause) *Observer {
-	live.LimitRequests(req.Config, silence) // a server that never answers must not hold later polls
+	live.LimitRequests(req.Config, defaultRequestTimeout) // a server that never answers must not hold later polls
 	return &Observer{run: newRun(req), pause: pause}
 }
 
-// SelectClusters selects pools, and all pools of Clusters and HostedClusters. Any may be absent.
+// SelectClusters selects the given pools, and all pools of the given clusters. Any may be absent.
 func (ob *Observer) SelectClusters(clusters []model.Reference) {
 	ob.Close()
 	ob.run.Selection.AllNamespaces = true
@@ -53,8 +53,8 @@ func (ob *Observer) Wait(ctx context.Context) bool {
 	return ob.tracker == nil || ob.tracker.source.Wait(ctx)
 }
 
-// Refresh makes the next reading ask the server for everything: the watches of two kinds
-// need not be equally far.
+// Refresh makes the next Observe read everything from the server, because the watches of different
+// kinds can lag behind each other.
 func (ob *Observer) Refresh() {
 	if ob.tracker != nil {
 		ob.tracker.reset()
@@ -64,28 +64,29 @@ func (ob *Observer) Refresh() {
 // Close ends the watches.
 func (ob *Observer) Close() {
 	ob.Refresh()
-	ob.tracker, ob.last = nil, nil
+	ob.tracker = nil
+	ob.last = nil
 }
 
-// Observation is one reading of the selected pools.
+// Observation is the state of the selected pools at one time.
 type Observation struct {
 	Snapshot *model.Snapshot
-	// Cluster reads other objects, and follows them from then on.
+	// Cluster reads other objects, and watches them from then on.
 	Cluster *source.Cluster
 	Pools   []Observed
-	// Whole are the Clusters of which every pool is selected, also one that is created later.
-	// Of Partly, such a pool may be.
+	// FullySelected are the Clusters of which every pool is selected, including future ones. In
+	// PartlySelected, a future pool may be selected.
 	Whole, Partly []*model.Object
-	// Open is true if the selection is no list of names.
+	// OpenEnded is true if the selection can match pools of a future Cluster.
 	Open bool
 	// NotFound is the error about names that match nothing, or about an empty selection.
 	NotFound error
-	// Redact hides the secrets of the reading in a controller's words.
+	// Redact hides the input's secrets in a controller's message.
 	Redact func(string) string
-	// Note is said once, and empty in other readings.
+	// Note is a warning about the watches. Each is returned only once.
 	Note string
-	// Stale is true if a watch is backing off, so that some objects may be out of date. The
-	// reading after Refresh never is.
+	// Stale is true if a watch is backing off, so that some objects may be out of date. It is never
+	// true directly after Refresh.
 	Stale bool
 }
 
@@ -95,45 +96,48 @@ type Observed struct {
 	Object *model.Object
 }
 
-// Observe reads the cluster the first time, and later takes in what has changed.
+// Observe reads the cluster on the first call, and applies the watched changes on later ones.
 func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation, err error) {
 	if ob.tracker == nil {
 		if ob.tracker, err = newTracker(ctx, ob.run, ob.pause); err != nil {
 			return nil, err
 		}
 	}
+
 	t := ob.tracker
 	if err := t.update(ctx, now); err != nil {
 		return nil, err
 	}
 	if ob.last == nil && t.lacksPools() {
-		t.listed.survey(ctx)
+		t.listed.searchAllNamespaces(ctx)
 	}
 	if ob.last == nil || ob.evaluations != t.evaluations {
-		ob.last, ob.evaluations = t.observation(), t.evaluations
+		ob.last = t.observation()
+		ob.evaluations = t.evaluations
 	}
+
 	out := *ob.last
-	out.Pools = lists.Map(t.pools, func(p tracked) Observed { return p.Observed })
+	out.Pools = lists.Map(t.pools, func(p trackedPool) Observed { return p.Observed })
 	out.Note = t.watchNote()
 	out.Stale = len(t.source.Throttled(0)) > 0
 	out.Cluster = new(*t.cluster) // the caller may set its own Versions
 	return &out, nil
 }
 
-// lacksPools reports whether the user's own selection finds too little. The pools of a change may be absent.
+// lacksPools reports whether the user's arguments match too little. Pools from SelectClusters may be absent.
 func (t *tracker) lacksPools() bool {
-	ofChange := len(t.selection.args) == 0 && len(t.selection.names) > 0
-	return !ofChange && (len(t.pools) == 0 || len(t.listed.missing) > 0)
+	fromSelectClusters := len(t.selection.args) == 0 && len(t.selection.names) > 0
+	return !fromSelectClusters && (len(t.pools) == 0 || len(t.listed.missing) > 0)
 }
 
-// observation has all but the pools.
+// observation returns an Observation without its Pools.
 func (t *tracker) observation() *Observation {
 	v := *t.listed
-	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.behind))...)
-	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.open()}
+	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.relatedObjects))...)
+	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.isOpenEnded()}
 	out.Whole, out.Partly = v.selectedClusters()
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
-		return !slices.ContainsFunc(out.Whole, func(cluster *model.Object) bool { return takesCluster(n, cluster) })
+		return !slices.ContainsFunc(out.Whole, func(cluster *model.Object) bool { return selectsWholeCluster(n, cluster) })
 	})
 	out.NotFound = v.missingError()
 	if out.NotFound == nil && len(t.pools)+len(out.Whole) == 0 {
@@ -146,7 +150,7 @@ func (v *view) secrets() *mask.Secrets {
 	return suppression.SecretsOf(v.Suppressions.Variables, v.snapshot)
 }
 
-// redactor searches the reading for secrets only once there is a text to redact.
+// redactor returns a function that hides secrets. It collects them on first use.
 func (v *view) redactor() func(string) string {
 	secrets := sync.OnceValue(v.secrets)
 	return func(text string) string {
@@ -162,7 +166,7 @@ func (v *view) emptyError() error {
 		return errors.New("no pool matches: the cluster has no pools: " + live.IsManagement)
 	}
 	if v.total == 0 && v.namespace != "" {
-		return fmt.Errorf("no pool matches: namespace %s has no pools; %s", v.namespace, v.whereElse())
+		return fmt.Errorf("no pool matches: namespace %s has no pools; %s", v.namespace, v.noPoolsHint())
 	}
 	if v.namespace == "" {
 		return fmt.Errorf("no pool matches: the cluster has %s", poolCount(v.total))
@@ -170,39 +174,40 @@ func (v *view) emptyError() error {
 	return fmt.Errorf("no pool matches: namespace %s has %s; choose another with -n, or all with -A", v.namespace, poolCount(v.total))
 }
 
-// open reports whether a new Cluster's pools could be selected.
-func (s selection) open() bool {
+// isOpenEnded reports whether a new Cluster's pools could be selected.
+func (s selection) isOpenEnded() bool {
 	if s.cluster != "" || s.hostedCluster != "" {
 		return false
 	}
 	return len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return n.Name == "" })
 }
 
-// takesCluster reports whether the name means every pool of a Cluster.
-func takesCluster(n poolname.Ref, cluster *model.Object) bool {
+// selectsWholeCluster reports whether the name means every pool of a Cluster.
+func selectsWholeCluster(n poolname.Ref, cluster *model.Object) bool {
 	everything := n.Kind == "" && n.Name == ""
 	return (n.Kind == poolname.Cluster || everything) && n.Selects(poolname.Of(cluster, cluster.Name))
 }
 
 // selectedClusters finds the Clusters whose future pools are selected, or may be.
-func (v *view) selectedClusters() (whole, partly []*model.Object) {
+func (v *view) selectedClusters() (fully, partly []*model.Object) {
 	s := v.selection
 	if s.hostedCluster != "" {
 		return nil, nil
 	}
-	s.namespace, s.matches = v.namespace, nil
+	s.namespace = v.namespace
+	s.matches = nil
 	kindOnly := slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return n.Name == "" })
 	for _, cluster := range v.snapshot.List(pools.ClusterKind, "") {
-		if pools.Hosted(cluster) || !s.wants(cluster, cluster.Name) {
+		if pools.Hosted(cluster) || !s.passesFilters(cluster, cluster.Name) {
 			continue
 		}
-		named := len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return takesCluster(n, cluster) })
+		named := len(s.names) == 0 || slices.ContainsFunc(s.names, func(n poolname.Ref) bool { return selectsWholeCluster(n, cluster) })
 		switch {
 		case named && v.selection.matches == nil:
-			whole = append(whole, cluster)
+			fully = append(fully, cluster)
 		case named || kindOnly:
 			partly = append(partly, cluster)
 		}
 	}
-	return whole, partly
+	return fully, partly
 }

@@ -11,27 +11,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// maxOrigins bounds how many single objects one answer may cost.
+// maxOrigins limits the objects that are read one by one.
 const maxOrigins = 1000
 
-// addOrigins reads, by reference, what the machines of the chosen pools were made
-// from, and explains again. Where that would be very many objects, pools at rest are
-// left out: their controllers count them as up to date.
+// addOrigins reads the bootstrap and infrastructure objects from which the selected pools' machines
+// were made, and evaluates the pools again. If they are too many, it skips settled pools, whose
+// controllers count them as up to date.
 func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
 	wanted := origins(v.clusterPools)
+	// sparing is set if an earlier evaluation of this fleet already found too many.
 	if len(wanted) > maxOrigins || v.sparing {
-		moving := slices.DeleteFunc(slices.Clone(v.clusterPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
-		few := origins(moving)
-		v.unread = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(few), maxOrigins))
-		wanted = few[:min(len(few), maxOrigins)]
+		unsettled := slices.DeleteFunc(slices.Clone(v.clusterPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
+		reduced := origins(unsettled)
+		v.unread = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(reduced), maxOrigins))
+		wanted = reduced[:min(len(reduced), maxOrigins)]
 	}
-	wanted = append(wanted, v.managers()...)
+	wanted = append(wanted, v.controllerDeployments()...)
 	return v.addObjects(ctx, c, wanted)
 }
 
-// managers are the Deployments of the controllers that work on the chosen pools:
-// which release runs decides what an upgrade would do.
-func (v *view) managers() []model.Reference {
+// controllerDeployments returns the Deployments of the selected pools' controllers, whose release
+// decides what an upgrade would do.
+func (v *view) controllerDeployments() []model.Reference {
 	var out []model.Reference
 	for gk, r := range pools.Managers() {
 		if v.Controllers == "" && slices.ContainsFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
@@ -41,7 +42,7 @@ func (v *view) managers() []model.Reference {
 	return out
 }
 
-// origins are the references of pools, each once.
+// origins returns the distinct objects from which the pools' machines were made.
 func origins(list []*pools.Pool) []model.Reference {
 	return lists.Distinct(lists.Concat(list, (*pools.Pool).Origins))
 }

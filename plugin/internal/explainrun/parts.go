@@ -19,20 +19,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file answers for a Machine or a Secret, which the user names instead of its pool.
+// This file handles parts: Machines and Secrets that the user names instead of their pool. A view holds
+// the pools that are explained for one input.
 
 var machineKind = model.GroupKind{Group: pools.ClusterKind.Group, Kind: poolname.Machine}
 
 // namedPart is a Machine or Secret that the user named.
 type namedPart struct {
 	poolname.Part
-	// object is nil for a Secret that only its name ties to a pool.
+	// object is nil for a Secret that is not in the input, but whose name matches a pool.
 	object *model.Object
 	// pool is nil if the input lacks it, or if there is none.
 	pool *model.Object
 }
 
-// wantedParts are the arguments that name a Machine or Secret, and no pool.
+// wantedParts returns the arguments that name a Machine or Secret, and match no pool.
 func (v *view) wantedParts() []poolname.Part {
 	return lists.Filter(poolname.Parts(v.selection.args), func(p poolname.Part) bool {
 		return slices.ContainsFunc(v.missing, func(n poolname.Ref) bool { return n.Text == p.Words[0] })
@@ -40,7 +41,7 @@ func (v *view) wantedParts() []poolname.Part {
 }
 
 // chooseByParts adds the pools of the named parts, and returns the chosen NodePools.
-func (v *view) chooseByParts(nodePools []*model.Object, own []*pools.Pool, chosen []*model.Object) []*model.Object {
+func (v *view) chooseByParts(nodePools []*model.Object, clusterAPIPools []*pools.Pool, chosen []*model.Object) []*model.Object {
 	v.parts = nil
 	v.unfound = nil
 
@@ -50,7 +51,7 @@ func (v *view) chooseByParts(nodePools []*model.Object, own []*pools.Pool, chose
 	}
 
 	for _, part := range wanted {
-		found := v.findPart(part, nodePools, own)
+		found := v.findPart(part, nodePools, clusterAPIPools)
 		if len(found) == 0 {
 			v.unfound = append(v.unfound, part)
 		}
@@ -60,7 +61,7 @@ func (v *view) chooseByParts(nodePools []*model.Object, own []*pools.Pool, chose
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
 		return !slices.ContainsFunc(wanted, func(p poolname.Part) bool { return slices.Contains(p.Words, n.Text) })
 	})
-	v.clusterPools = lists.Filter(own, func(p *pools.Pool) bool { return v.hasPartOf(p.Object) || slices.Contains(v.clusterPools, p) })
+	v.clusterPools = lists.Filter(clusterAPIPools, func(p *pools.Pool) bool { return v.hasPartOf(p.Object) || slices.Contains(v.clusterPools, p) })
 	return lists.Filter(nodePools, func(o *model.Object) bool { return v.hasPartOf(o) || slices.Contains(chosen, o) })
 }
 
@@ -75,11 +76,11 @@ func kindOf(part poolname.Part) model.GroupKind {
 	return machineKind
 }
 
-// findPart takes the namespace of a NodePool for that of its Machines and Secrets too.
-func (v *view) findPart(part poolname.Part, nodePools []*model.Object, own []*pools.Pool) []namedPart {
+// findPart returns the objects that a part names. Its namespace may also be that of its NodePool.
+func (v *view) findPart(part poolname.Part, nodePools []*model.Object, clusterAPIPools []*pools.Pool) []namedPart {
 	namespace := cmp.Or(part.Namespace, v.Selection.Namespace)
-	isIn := func(own string, pool *model.Object) bool {
-		return namespace == "" || namespace == own || pool != nil && namespace == pool.Namespace
+	inNamespace := func(objectNamespace string, pool *model.Object) bool {
+		return namespace == "" || namespace == objectNamespace || pool != nil && namespace == pool.Namespace
 	}
 
 	var found []namedPart
@@ -87,7 +88,7 @@ func (v *view) findPart(part poolname.Part, nodePools []*model.Object, own []*po
 		if o.Name != part.Name {
 			continue
 		}
-		if pool := v.poolOf(o, nodePools, own); isIn(o.Namespace, pool) {
+		if pool := v.poolOf(o, nodePools, clusterAPIPools); inNamespace(o.Namespace, pool) {
 			found = append(found, namedPart{Part: part, object: o, pool: pool})
 		}
 	}
@@ -95,19 +96,19 @@ func (v *view) findPart(part poolname.Part, nodePools []*model.Object, own []*po
 		return found
 	}
 
-	// Most dumps have no Secrets, but they show what references one.
+	// Most dumps have no Secrets, so match the name against those of the NodePools' payloads.
 	for _, pool := range nodePools {
 		_, hash := secretstate.PayloadOf(pool.Name, part.Name)
-		plane := live.PlaneOf(pool)
-		if hash != "" && isIn(plane, pool) && !v.snapshot.Complete(nodepool.SecretKind, plane) {
+		controlPlaneNamespace := live.PlaneOf(pool)
+		if hash != "" && inNamespace(controlPlaneNamespace, pool) && !v.snapshot.Complete(nodepool.SecretKind, controlPlaneNamespace) {
 			found = append(found, namedPart{Part: part, pool: pool})
 		}
 	}
 	return found
 }
 
-// poolOf follows the annotation of HyperShift, or else the owners of a Machine. It is nil without a pool.
-func (v *view) poolOf(o *model.Object, nodePools []*model.Object, own []*pools.Pool) *model.Object {
+// poolOf returns an object's pool, by HyperShift's annotation or a Machine's owners, or nil.
+func (v *view) poolOf(o *model.Object, nodePools []*model.Object, clusterAPIPools []*pools.Pool) *model.Object {
 	lineage := []*model.Object{o}
 	if o.GroupKind() == machineKind {
 		lineage = v.withOwners(o)
@@ -118,7 +119,7 @@ func (v *view) poolOf(o *model.Object, nodePools []*model.Object, own []*pools.P
 		if i := slices.IndexFunc(nodePools, func(p *model.Object) bool { return p.Namespace+"/"+p.Name == owner }); i >= 0 {
 			return nodePools[i]
 		}
-		if i := slices.IndexFunc(own, func(p *pools.Pool) bool { return p.Object == member }); i >= 0 {
+		if i := slices.IndexFunc(clusterAPIPools, func(p *pools.Pool) bool { return p.Object == member }); i >= 0 {
 			return member
 		}
 	}
@@ -152,11 +153,11 @@ func (v *view) withOwners(machine *model.Object) []*model.Object {
 	return lineage
 }
 
-// addParts finds the parts that the reading lacks, and reads again with the namespaces of their pools.
+// addParts reads the named parts from the cluster, and then the pools in their namespaces.
 func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 	var objects []*model.Object
-	var spaces []string
-	for _, part := range v.wantedLive() {
+	var namespaces []string
+	for _, part := range v.partsToRead() {
 		namespace, err := v.liveNamespace(v.Config, nil)
 		if err != nil {
 			return err
@@ -167,23 +168,24 @@ func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 			return err
 		}
 		objects = append(objects, named...)
-		spaces = append(spaces, cmp.Or(part.Namespace, namespace))
+		namespaces = append(namespaces, cmp.Or(part.Namespace, namespace))
 	}
-	if len(spaces) == 0 {
+	if len(namespaces) == 0 {
 		return nil
 	}
 
 	for _, o := range objects {
 		if owner, hosted := nodepool.Owner(o); hosted {
 			namespace, _, _ := strings.Cut(owner, "/")
-			spaces = append(spaces, namespace)
+			namespaces = append(namespaces, namespace)
 		}
 	}
-	if spaces = lists.Set(append(spaces, v.namespace)); slices.Contains(spaces, "") {
-		spaces = nil
+	namespaces = lists.Set(append(namespaces, v.namespace))
+	if slices.Contains(namespaces, "") {
+		namespaces = nil
 	}
 
-	s, err := live.Pools(ctx, c, spaces, nil)
+	s, err := live.Pools(ctx, c, namespaces, nil)
 	if err != nil {
 		return err
 	}
@@ -191,20 +193,20 @@ func (v *view) addParts(ctx context.Context, c *source.Cluster) error {
 	return nil
 }
 
-// wantedLive are all named parts, if the first reading has not tied each to a pool.
-func (v *view) wantedLive() []poolname.Part {
-	loose := slices.ContainsFunc(v.parts, func(p namedPart) bool { return p.pool == nil })
-	if len(v.unfound) == 0 && !loose {
+// partsToRead returns all named parts, unless each already has its pool.
+func (v *view) partsToRead() []poolname.Part {
+	anyWithoutPool := slices.ContainsFunc(v.parts, func(p namedPart) bool { return p.pool == nil })
+	if len(v.unfound) == 0 && !anyWithoutPool {
 		return nil
 	}
 	return append(lists.Map(v.parts, func(p namedPart) poolname.Part { return p.Part }), v.unfound...)
 }
 
-// partsError is about parts that cannot be answered for.
+// partsError returns an error if a part is missing, has no pool, or is a Secret among pools.
 func (v *view) partsError() error {
 	if len(v.unfound) > 0 {
 		where := "in the input"
-		if v.live() {
+		if v.isLive() {
 			where = "in the cluster: give its namespace with -n, or search all with -A"
 		}
 		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(v.unfound[0].Kind), v.unfound[0].Name, where, v.refusedHint())
@@ -218,8 +220,8 @@ func (v *view) partsError() error {
 	}
 
 	words := lists.Concat(secrets, func(p namedPart) []string { return p.Words })
-	mixed := slices.ContainsFunc(v.selection.names, func(n poolname.Ref) bool { return !slices.Contains(words, n.Text) })
-	if len(secrets) > 0 && mixed {
+	namesPoolsToo := slices.ContainsFunc(v.selection.names, func(n poolname.Ref) bool { return !slices.Contains(words, n.Text) })
+	if len(secrets) > 0 && namesPoolsToo {
 		return errors.New("name either Secrets or pools: their reports differ")
 	}
 	return nil
@@ -227,26 +229,26 @@ func (v *view) partsError() error {
 
 func machineWithoutPool(machine *model.Object) string {
 	if _, hosted := nodepool.Owner(machine); hosted {
-		return ownerMissing(machine)
+		return missingNodePoolMessage(machine)
 	}
 	return fmt.Sprintf("Machine %s/%s belongs to no pool in the input: add its MachineDeployment, MachinePool or control plane", machine.Namespace, machine.Name)
 }
 
-// answerParts puts each named Machine on the page of its pool. The answers about Secrets replace the pools.
-func (v *view) answerParts() {
+// explainParts adds each named Machine to its pool's report. Reports about Secrets replace the pools.
+func (v *view) explainParts() {
 	for _, part := range v.parts {
-		i := slices.IndexFunc(v.pools, func(p *nodepool.Pool) bool { return p.Object == part.pool })
-		j := slices.IndexFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object == part.pool })
+		nodePoolIndex := slices.IndexFunc(v.pools, func(p *nodepool.Pool) bool { return p.Object == part.pool })
+		clusterPoolIndex := slices.IndexFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object == part.pool })
 
 		switch {
-		case part.Kind == poolname.Secret && i >= 0:
-			v.judgements = append(v.judgements, judgeSecret(v.pools[i], part))
+		case part.Kind == poolname.Secret && nodePoolIndex >= 0:
+			v.judgements = append(v.judgements, evaluateSecret(v.pools[nodePoolIndex], part))
 		case part.Kind == poolname.Secret && part.pool == nil:
 			v.judgements = append(v.judgements, secretstate.Unjudged(part.object))
-		case i >= 0:
-			focus(v.pools[i].Health(), part.object)
-		case j >= 0:
-			focus(v.clusterPools[j].Health(), part.object)
+		case nodePoolIndex >= 0:
+			assessMachine(v.pools[nodePoolIndex].Health(), part.object)
+		case clusterPoolIndex >= 0:
+			assessMachine(v.clusterPools[clusterPoolIndex].Health(), part.object)
 		}
 	}
 	if len(v.judgements) == 0 {
@@ -259,16 +261,16 @@ func (v *view) answerParts() {
 	v.pools = nil
 }
 
-// judgeSecret does not take a copy in another namespace for the pool's own Secret.
-func judgeSecret(p *nodepool.Pool, part namedPart) secretstate.Judgement {
+// evaluateSecret explains a NodePool's Secret. A copy in another namespace does not belong to the pool.
+func evaluateSecret(p *nodepool.Pool, part namedPart) secretstate.Judgement {
 	if part.object != nil && part.object.Namespace != p.ControlPlaneNamespace {
 		return secretstate.NotOfPool(part.object.Namespace, part.Name)
 	}
 	return secretstate.Judge(p, part.Name)
 }
 
-func focus(r *health.Report, machine *model.Object) {
+func assessMachine(r *health.Report, machine *model.Object) {
 	if r.Pool != nil { // else the pool cannot be read
-		health.Focus(r, machine)
+		health.AssessMachine(r, machine)
 	}
 }

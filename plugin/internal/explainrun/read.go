@@ -19,11 +19,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// read reads files.
-func (v *view) read(ctx context.Context) (*model.Snapshot, error) {
+// readFiles loads the demo sample or the user's files.
+func (v *view) readFiles(ctx context.Context) (*model.Snapshot, error) {
 	if v.Demo {
 		opts := v.Files
-		opts.Kinds = explained
+		opts.Kinds = isRelevantKind
 		opts.Tolerant = true
 		return LoadDemo(ctx, opts)
 	}
@@ -32,42 +32,43 @@ func (v *view) read(ctx context.Context) (*model.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, oneOrigin(s)
+	return s, checkSingleManagementCluster(s)
 }
 
-// readDump refuses a dump that is empty, as a failed kubectl leaves it. If only some of its files are, it notes those.
+// readDump loads files, and fails if all are empty, as a failed kubectl leaves them. Single empty files
+// are recorded in v.lost.
 func (v *view) readDump(ctx context.Context, opts source.Options) (*model.Snapshot, error) {
-	var named coverage.Inputs
-	opts.Kinds = explained
+	var inputs coverage.Inputs
+	opts.Kinds = isRelevantKind
 	opts.Tolerant = true
-	opts.Inputs = &named
+	opts.Inputs = &inputs
 	s, err := source.Load(ctx, opts)
 	if err != nil {
 		return nil, err
 	}
 
-	lost := named.Lost()
-	v.lost = append(v.lost, lost...)
+	withoutObjects := inputs.Lost()
+	v.lost = append(v.lost, withoutObjects...)
 	if s.Objects()+len(s.Problems()) > 0 || opts.Kustomize != "" {
 		return s, nil
 	}
 
 	const advice = "check that the command that writes the dump succeeded"
 	switch {
-	case len(lost) > 0 && len(lost) == s.Stats().Files:
-		return nil, errors.New(lost[0].Note().Because + ": " + advice)
-	case s.Stats().Documents == 0 && len(named) == len(lost):
+	case len(withoutObjects) > 0 && len(withoutObjects) == s.Stats().Files:
+		return nil, errors.New(withoutObjects[0].Note().Because + ": " + advice)
+	case s.Stats().Documents == 0 && len(inputs) == len(withoutObjects):
 		return nil, errors.New(strings.Join(opts.Filenames, " ") + " contains no manifests: " + advice)
 	}
 	return s, nil
 }
 
-// cover notes in the report what the input lacks.
-func (v *view) cover(doc *report.Explain) {
+// addCoverageNotes adds a "not evaluated" note to the report for each part of the input that was not read.
+func (v *view) addCoverageNotes(doc *report.Explain) {
 	record := new(coverage.Record)
 	entry := record.Open(coverage.PoolStates, model.NotEvaluated{})
 	entry.AddGaps(coverage.Part, v.lost.Notes()...)
-	entry.AddGaps(coverage.Part, unreadable(v.snapshot)...)
+	entry.AddGaps(coverage.Part, unreadableFiles(v.snapshot)...)
 
 	if note, misspelt := v.unknownNamespace(); misspelt {
 		entry.Missed(note)
@@ -79,7 +80,7 @@ func (v *view) cover(doc *report.Explain) {
 
 // unknownNamespace reports whether --namespace matches no object of the files, and so hides their pools.
 func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
-	if v.live() || v.namespace == "" || v.total == 0 {
+	if v.isLive() || v.namespace == "" || v.total == 0 {
 		return model.NotEvaluated{}, false
 	}
 	for _, gk := range v.snapshot.Kinds() {
@@ -99,17 +100,17 @@ func (v *view) unknownNamespace() (model.NotEvaluated, bool) {
 	}, true
 }
 
-// oneOrigin refuses dumps of several management clusters that have a pool or a cluster of
-// the same name: what belongs to one would be told of the other.
-func oneOrigin(s *model.Snapshot) error {
+// checkSingleManagementCluster fails if two dumps have a pool or cluster of the same name with
+// different UIDs, because their objects would be mixed up.
+func checkSingleManagementCluster(s *model.Snapshot) error {
 	roots := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
 	for _, r := range s.Repeats() {
-		a, b := r.Kept.Get("metadata", "uid").Text(), r.Dropped.Get("metadata", "uid").Text()
-		if a == "" || b == "" || a == b || !slices.Contains(roots, r.Kept.GroupKind()) {
+		keptUID, droppedUID := r.Kept.Get("metadata", "uid").Text(), r.Dropped.Get("metadata", "uid").Text()
+		if keptUID == "" || droppedUID == "" || keptUID == droppedUID || !slices.Contains(roots, r.Kept.GroupKind()) {
 			continue
 		}
-		one, other, folders := model.Environments(r.Dropped, r.Kept)
-		if !folders {
+		one, other, inDifferentFolders := model.Environments(r.Dropped, r.Kept)
+		if !inDifferentFolders {
 			one, other = r.Dropped.Origin.File, r.Kept.Origin.File
 		}
 		return fmt.Errorf("%s %s/%s has different UIDs in %s and %s: explain dumps from different management clusters or times separately",
@@ -118,19 +119,19 @@ func oneOrigin(s *model.Snapshot) error {
 	return nil
 }
 
-// explained reports whether objects of the kind can matter to an explanation.
-func explained(gk model.GroupKind) bool {
-	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.Reads(gk)
+// isRelevantKind reports whether objects of the kind can matter to an explanation.
+func isRelevantKind(gk model.GroupKind) bool {
+	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.CanExplainHealth(gk)
 }
 
-// unreadable lists files below directories that could not be read although the
-// rest was.
-func unreadable(s *model.Snapshot) []model.NotEvaluated {
+// unreadableFiles returns a note for each file in a directory that could not be read or rendered.
+func unreadableFiles(s *model.Snapshot) []model.NotEvaluated {
 	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
 	var broken, unrendered []model.Problem
 	for _, p := range s.Problems() {
 		switch {
 		case p.Idle:
+			// Needs no note.
 		case p.Unrendered: // its own advice names flags of check
 			p.How = "if it makes pools, render it and give explain the output, or use check"
 			unrendered = append(unrendered, p)

@@ -15,27 +15,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 )
 
-// record is an explained pool of any kind.
-type record struct {
+// poolRecord is an explained NodePool or Cluster API pool, in a common form.
+type poolRecord struct {
 	Observed
-	// result is the pool's own, in which accepted findings get marked.
+	// result is the pool's findings, in which suppressed ones get marked.
 	result *model.Result
-	// rolling says whether machines are being or will be replaced without an upgrade.
+	// rolling says whether machines are being or will be replaced, ignoring --upgrade.
 	rolling nodepool.Answer
-	// candidates are the states that the input fits.
+	// candidates are the states that are consistent with the input.
 	candidates []string
 }
 
 // records are the explained pools, in the order of reports.
-func (v *view) records() []record {
-	out := make([]record, 0, len(v.pools)+len(v.clusterPools))
+func (v *view) records() []poolRecord {
+	out := make([]poolRecord, 0, len(v.pools)+len(v.clusterPools))
 	for _, p := range v.pools {
-		out = append(out, record{Observed{NodePoolStatus(p), p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
+		out = append(out, poolRecord{Observed{NodePoolStatus(p), p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
 	}
 	for _, p := range v.clusterPools {
 		s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
-		s.Rollout, s.Due = clusterPoolRollout(p), earliest(s.Due, p.Timer().Due())
-		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
+		s.Rollout = clusterPoolRollout(p)
+		s.Due = earliest(s.Due, p.Timer().Due())
+		out = append(out, poolRecord{Observed{s, p.Object}, &p.Result, p.Rolls(), stateNames(p.Candidates)})
 	}
 	return out
 }
@@ -52,7 +53,7 @@ func NodePoolStatus(p *nodepool.Pool) pool.Status {
 	return s
 }
 
-// earliest takes the zero time for never.
+// earliest returns the earlier time. The zero time means never.
 func earliest(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b
@@ -60,15 +61,15 @@ func earliest(a, b time.Time) time.Time {
 	return a
 }
 
-// rolls also counts what --upgrade would roll.
-func (r record) rolls() nodepool.Answer {
+// rolls reports whether the pool rolls, including because of --upgrade.
+func (r poolRecord) rolls() nodepool.Answer {
 	if upgrade := advisory.RollsBy(r.result.Findings); upgrade != rollout.No && r.rolling != nodepool.Yes {
 		return nodepool.Answer(upgrade)
 	}
 	return r.rolling
 }
 
-func (r record) hasIssues() bool {
+func (r poolRecord) hasIssues() bool {
 	errors, warnings, _ := model.Count(r.result.Findings)
 	return errors+warnings > 0
 }
@@ -76,7 +77,7 @@ func (r record) hasIssues() bool {
 func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 	r := p.Rollout
 	out := pool.Rollout{
-		Machines: fmt.Sprintf("%s updated, %s available, %s in total of %s", counted(r.Updated), counted(r.Available), counted(r.Total), counted(r.Desired)),
+		Machines: fmt.Sprintf("%s updated, %s available, %s in total of %s", formatCount(r.Updated), formatCount(r.Available), formatCount(r.Total), formatCount(r.Desired)),
 		Blocked:  len(r.BlockedBy) > 0, Payload: p.EffectiveHash, Secrets: map[string]string{},
 		SecretState: secretStateText(secretstate.Of(p)),
 	}
@@ -86,7 +87,7 @@ func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
 	return out
 }
 
-// secretStateText has the note that a table prints below it.
+// secretStateText returns the state of a NodePool's Secrets, with the table's footnote in parentheses.
 func secretStateText(s secretstate.Summary) string {
 	hazard := secretstate.Hazard(s.States)
 	switch {
@@ -101,7 +102,7 @@ func secretStateText(s secretstate.Summary) string {
 func clusterPoolRollout(p *pools.Pool) pool.Rollout {
 	r := p.Rollout
 	out := pool.Rollout{
-		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", counted(r.UpToDate), counted(r.Old), counted(r.Available), counted(r.Desired)),
+		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", formatCount(r.UpToDate), formatCount(r.Old), formatCount(r.Available), formatCount(r.Desired)),
 		Blocked:  len(p.BlockedBy) > 0,
 	}
 	for _, b := range p.BlockedBy {
@@ -110,7 +111,7 @@ func clusterPoolRollout(p *pools.Pool) pool.Rollout {
 	return out
 }
 
-func counted(n *int) string {
+func formatCount(n *int) string {
 	if n == nil {
 		return "?"
 	}

@@ -1,5 +1,8 @@
-// Package explainrun is the engine behind explain, wait and the group explain of every gate.
-// It takes values, and knows no command line.
+// Package explainrun is the engine behind explain, wait, and the explain checks of a gate. It knows no
+// command line.
+//
+// A view is the explained pools of one input. A tracker keeps them current from watches. A part is a
+// Machine or Secret that the user names instead of its pool.
 package explainrun
 
 import (
@@ -35,7 +38,7 @@ type Request struct {
 	// Shard is nil for the whole fleet.
 	Shard *report.Shard
 
-	// Now is the time by which ages are judged. Dated is true if the user chose it.
+	// Now is the time from which ages are computed. Dated is true if the user set it with --now.
 	Now   time.Time
 	Dated bool
 	// Parameters tell the rules what no object records.
@@ -55,7 +58,7 @@ type Request struct {
 	Wide         bool
 	Table        report.Table
 	Suppressions suppression.Options
-	// Log shows how the reading goes on, and what a filter could not decide. It may be nil.
+	// Log gets progress messages, and notes about the filter. It may be nil.
 	Log io.Writer
 }
 
@@ -72,7 +75,7 @@ type Selection struct {
 	Matches func(*model.Object) bool
 }
 
-// Detail is how much of several pools the reports show. Less lets a large fleet take less memory.
+// Detail is how much a report of several pools shows. Less detail needs less memory.
 type Detail int
 
 // The levels of detail.
@@ -91,17 +94,18 @@ type Answer struct {
 	OnlyManifests bool
 }
 
-// run is a request with what is derived from it.
+// run is a Request with the values derived from it.
 type run struct {
 	Request
 	selection selection
-	// part decides what belongs to the shard, and is nil for all.
-	part     *part
+	// part is the filter of --shard, or nil.
+	part     *shardFilter
 	progress *live.Progress
-	// once is true for a single reading, in which names can also mean what is no pool.
-	once bool
-	// mayBeInState counts the pools that --state could not decide.
-	mayBeInState int
+	// isSingleRead is false for watches and comparisons. If true, names may also mean Machines, Secrets
+	// or empty clusters.
+	isSingleRead bool
+	// undecidedStates counts the pools that --state could not decide.
+	undecidedStates int
 }
 
 func newRun(req Request) *run {
@@ -116,34 +120,34 @@ func newRun(req Request) *run {
 		args: chosen.Args, names: poolname.Parse(chosen.Args),
 		hostedCluster: chosen.HostedCluster, cluster: chosen.Cluster, matches: chosen.Matches,
 	}
-	if !o.live() {
+	if !o.isLive() {
 		o.selection.namespace = chosen.Namespace
 	}
 	if req.Shard != nil {
-		o.part = &part{Shard: *req.Shard}
+		o.part = &shardFilter{Shard: *req.Shard}
 	}
 	return o
 }
 
 func (o *run) fromFiles() bool { return len(o.Files.Filenames) > 0 || o.Files.Kustomize != "" }
 
-// live reports whether pools are read from clusters.
-func (o *run) live() bool { return !o.Demo && !o.fromFiles() }
+// isLive reports whether pools are read from clusters.
+func (o *run) isLive() bool { return !o.Demo && !o.fromFiles() }
 
 // Run reads one input and explains the selected pools.
 func Run(ctx context.Context, req Request) (Answer, error) {
 	o := newRun(req)
-	o.once = len(req.Since) == 0
-	v, err := o.first(ctx)
+	o.isSingleRead = len(req.Since) == 0
+	v, err := o.explainInput(ctx)
 	if err != nil {
 		return Answer{}, err
 	}
-	doc, err := v.settled()
+	doc, err := v.finalReport()
 	if err != nil {
 		return Answer{}, err
 	}
 
-	o.noteUnmatched()
+	o.logUndecidedStates()
 
 	answer := Answer{Report: doc, OnlyManifests: o.fromFiles() && onlyManifests(v.snapshot)}
 	if doc.Count() == 0 && len(doc.Secrets) == 0 {
@@ -156,11 +160,11 @@ func Run(ctx context.Context, req Request) (Answer, error) {
 	return answer, nil
 }
 
-// largeFleet is the number of pools from which memory is put in order before the table.
+// largeFleet is the number of pools from which memory is released before the table is printed.
 const largeFleet = 1000
 
-// first looks at the one input, and shows how the reading of a cluster goes on.
-func (o *run) first(ctx context.Context) (*view, error) {
+// explainInput reads and explains the input with a progress display, and checks that all names were found.
+func (o *run) explainInput(ctx context.Context) (*view, error) {
 	if o.Log != nil {
 		o.showProgress()
 		defer o.progress.Stop()
@@ -168,24 +172,24 @@ func (o *run) first(ctx context.Context) (*view, error) {
 
 	v, err := o.look(ctx, o.Config)
 	if err == nil && len(o.Since) > 0 {
-		err = v.compare(ctx)
+		err = v.compareWithEarlier(ctx)
 	}
 	if err == nil {
 		err = v.partsError()
 	}
 	if err == nil {
-		v.survey(ctx)
+		v.searchAllNamespaces(ctx)
 		err = v.missingError()
 	}
 	if errors.Is(err, live.ErrNoCluster) || errors.Is(err, errNoPool) {
-		err = o.meant(err)
+		err = o.withSuggestion(err)
 	}
 	return v, err
 }
 
 func (o *run) showProgress() {
 	text := "reading files"
-	if o.live() {
+	if o.isLive() {
 		text = "reading cluster " + cmp.Or(live.ContextName(o.Config), "(no context)")
 	}
 	o.progress = live.NewProgress(o.Log, text)

@@ -15,7 +15,7 @@ func TestShardsAreStable(t *testing.T) {
 	count := map[int]int{}
 	shardOf := func(name string) int {
 		for i := 1; ; i++ {
-			if (&part{Shard: report.Shard{Index: i, Of: 20}}).takes("clusters", name) {
+			if (&shardFilter{Shard: report.Shard{Index: i, Of: 20}}).includesCluster("clusters", name) {
 				return i
 			}
 		}

@@ -14,8 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// compare explains the same pools as an earlier input has them, and compares.
-func (v *view) compare(ctx context.Context) error {
+// compareWithEarlier explains the same pools in the input of --since, and stores the differences.
+func (v *view) compareWithEarlier(ctx context.Context) error {
 	earlier := *v.run
 	earlier.Files.Filenames = v.Since
 	earlier.Files.Kustomize = ""
@@ -23,13 +23,16 @@ func (v *view) compare(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("--since: %w", err)
 	}
-	at := since.Newest(s)
-	if !at.IsZero() {
-		earlier.Parameters.Now = at
+
+	dumpedAt := since.Newest(s)
+	if !dumpedAt.IsZero() {
+		earlier.Parameters.Now = dumpedAt
 	}
-	earlier.Parameters.Assume = nil // they are about the present
+	earlier.Parameters.Assume = nil // the assumptions are about the present
 	before := &view{run: &earlier, namespace: v.namespace}
 	before.judge(s)
+
+	// A name is only missing if neither input has it.
 	v.missing = slices.DeleteFunc(v.missing, func(n poolname.Ref) bool { return !slices.Contains(before.missing, n) })
 	shown := map[model.Reference]bool{}
 	for _, p := range slices.Concat(before.records(), v.records()) {
@@ -37,15 +40,17 @@ func (v *view) compare(ctx context.Context) error {
 			shown[p.Object.Reference()] = true
 		}
 	}
+
 	out := since.Compare(before.moment(shown), v.moment(shown))
-	if !at.IsZero() {
-		out.At = at.UTC().Format(time.RFC3339)
+	if !dumpedAt.IsZero() {
+		out.At = dumpedAt.UTC().Format(time.RFC3339)
 	}
 	v.changes = &out
 	return nil
 }
 
-// moment has the pools that the filters show at either time: a pool that recovered is not gone.
+// moment returns one side of the comparison. shown has the pools that match the filter at either time,
+// so that a pool that recovered is not reported as gone.
 func (v *view) moment(shown map[model.Reference]bool) since.Moment {
 	return since.Moment{
 		Snapshot:  v.snapshot,

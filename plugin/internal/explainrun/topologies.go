@@ -12,45 +12,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// withTopologyPools adds an outline of each pool that the manifest of a Cluster asks for.
-// The real ones get names with a random suffix, and their templates from the ClusterClass.
+// withTopologyPools adds a placeholder for each pool that a Cluster's topology has yet to create. The
+// real pools get names with a random suffix, and their templates from the ClusterClass.
 func withTopologyPools(s *model.Snapshot) *model.Snapshot {
-	made := map[model.Reference]bool{}
+	clustersWithPools := map[model.Reference]bool{}
 	for _, o := range s.List(pools.MachineDeploymentKind, "") {
 		if _, owned := o.Label(topologyOwned); owned {
-			made[model.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
+			clustersWithPools[model.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
 		}
 	}
-	var outlines []*model.Object
+
+	var placeholders []*model.Object
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
-		created := made[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
+		created := clustersWithPools[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
 		if !topology.IsMap() || created || ownership.Stored(cluster) || conditions.HasStatus(cluster) {
 			continue
 		}
-		outlines = append(outlines, outline(cluster, planeKind(s, cluster), topology.Find("controlPlane"), ""))
+		placeholders = append(placeholders, placeholderPool(cluster, controlPlaneKind(s, cluster), topology.Find("controlPlane"), ""))
 		for _, entry := range topology.Find("workers", "machineDeployments").Items() {
-			outlines = append(outlines, outline(cluster, pools.MachineDeploymentKind, entry, "topology.cluster.x-k8s.io/deployment-name"))
+			placeholders = append(placeholders, placeholderPool(cluster, pools.MachineDeploymentKind, entry, "topology.cluster.x-k8s.io/deployment-name"))
 		}
 		for _, entry := range topology.Find("workers", "machinePools").Items() {
-			outlines = append(outlines, outline(cluster, pools.MachinePoolKind, entry, "topology.cluster.x-k8s.io/pool-name"))
+			placeholders = append(placeholders, placeholderPool(cluster, pools.MachinePoolKind, entry, "topology.cluster.x-k8s.io/pool-name"))
 		}
 	}
-	if len(outlines) == 0 {
+	if len(placeholders) == 0 {
 		return s
 	}
-	return s.With(outlines...)
+	return s.With(placeholders...)
 }
 
 const topologyOwned = "topology.cluster.x-k8s.io/owned"
 
-// planeKind is that of the ClusterClass, or plain ControlPlane if the input lacks the class.
-func planeKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
+// controlPlaneKind returns the kind that the ClusterClass uses, or ControlPlane if the input lacks the class.
+func controlPlaneKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
 	gk := model.GroupKind{Group: pools.KubeadmPlaneKind.Group, Kind: "ControlPlane"}
 	ref := model.ClassOf(cluster)
 	if class, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
-		plane := class.Find("spec", "controlPlane")
-		kind := strings.TrimSuffix(cmp.Or(plane.Find("templateRef", "kind").Text(), plane.Find("ref", "kind").Text()), "Template")
+		controlPlane := class.Find("spec", "controlPlane")
+		kind := strings.TrimSuffix(cmp.Or(controlPlane.Find("templateRef", "kind").Text(), controlPlane.Find("ref", "kind").Text()), "Template")
 		if strings.HasSuffix(kind, "ControlPlane") {
 			gk.Kind = kind
 		}
@@ -58,12 +59,13 @@ func planeKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
 	return gk
 }
 
-// outline makes the manifest of one pool. The entry label is empty for the control plane.
-func outline(cluster *model.Object, gk model.GroupKind, entry model.Value, entryLabel string) *model.Object {
+// placeholderPool builds a minimal pool from a topology entry. entryLabel is empty for the control plane.
+func placeholderPool(cluster *model.Object, gk model.GroupKind, entry model.Value, entryLabel string) *model.Object {
 	version := entry.Find("version")
 	if !version.Exists() {
 		version = cluster.Find("spec", "topology", "version")
 	}
+
 	name := cluster.Name
 	labels := mapping(mapEntry{topologyOwned, scalar("")}, mapEntry{"cluster.x-k8s.io/cluster-name", scalar(cluster.Name)})
 	spec := mapping(
@@ -77,6 +79,7 @@ func outline(cluster *model.Object, gk model.GroupKind, entry model.Value, entry
 		labels.Content = append(labels.Content, scalar(entryLabel), scalar(entry.Find("name").Text()))
 		spec.Content = append(spec.Content, scalar("template"), mapping(mapEntry{"spec", mapping(mapEntry{"version", scalar(version.Text())})}))
 	}
+
 	metadata := mapping(
 		mapEntry{"name", scalar(name)}, mapEntry{"namespace", scalar(cluster.Namespace)},
 		mapEntry{"labels", labels}, mapEntry{"annotations", entry.Find("metadata", "annotations").Node()},
@@ -91,7 +94,7 @@ type mapEntry struct {
 	value *yaml.Node
 }
 
-// mapping leaves out the fields without a value.
+// mapping builds a YAML map, without the fields that have no value.
 func mapping(fields ...mapEntry) *yaml.Node {
 	node := &yaml.Node{Kind: yaml.MappingNode, Tag: yaml.NodeTagMap}
 	for _, f := range fields {

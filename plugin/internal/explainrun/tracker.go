@@ -23,95 +23,93 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// recountDelay is how long the findings about no single pool, such as an unused suppression,
-// may lag behind a change. Only an evaluation of all pools gives them.
-const recountDelay = 5 * time.Minute
+// globalFindingsDelay is how long global findings (those about no single pool, such as an unused
+// suppression) may lag behind a change. Only an evaluation of all pools updates them.
+const globalFindingsDelay = 5 * time.Minute
 
 // Pause is how long to wait after a poll that began at some time.
 type Pause func(begun time.Time) time.Duration
 
-// tracker keeps the records of the selected pools current, for wait, --watch and the exporter.
-// It evaluates only the clusters in which an object has changed or a pool is due.
+// tracker keeps the status of the selected pools current, for wait, --watch and the exporter. It
+// evaluates a cluster again only if an object has changed, or a pool is due (a time limit has ended).
 type tracker struct {
 	*run
 	source *source.Watch
-	// reports is true if findings are wanted, with their suppressions, and the filters apply.
-	reports bool
-	// recounts is true if the findings about no single pool are published, and must not go stale.
-	recounts  bool
-	namespace string
-	// namespaces replace the one if a name is that of a NodePool's MachineDeployment.
+	// withFindings is true if findings are wanted, with their suppressions, and the filters apply.
+	withFindings            bool
+	publishesGlobalFindings bool
+	namespace               string
+	// namespaces replaces namespace if an argument names a NodePool's MachineDeployment.
 	namespaces []string
 	// warnedOfPolling and warnedOfThrottling keep a note from being repeated.
 	warnedOfPolling, warnedOfThrottling bool
 
-	// cluster is that of the latest round.
+	// cluster is the client of the latest sync.
 	cluster *source.Cluster
-	// listed has the lists and the selection, but no explained pools. It is nil until a
-	// round has succeeded, and again after a failure.
+	// listed has the listed objects and the selection, but no explained pools. It is nil until a sync
+	// has succeeded, and again after a failure.
 	listed *view
 	// lease keeps the lists watched.
 	lease *source.Lease
-	pools []tracked
-	// behind are the objects that were read for the pools, beside the lists.
-	behind map[model.Reference]*model.Object
-	marks  progressMarks
-	// evaluations counts the rounds in which anything was read or evaluated.
+	pools []trackedPool
+	// relatedObjects were read for single pools, in addition to the lists.
+	relatedObjects  map[model.Reference]*model.Object
+	progressTracker progressTracker
+	// evaluations counts the syncs in which anything was read or evaluated.
 	evaluations int
 
 	// The rest is from the last time at which all pools were evaluated.
 	total int
-	// sparing is true if the origins of pools at rest were too many to read.
-	sparing bool
-	// findings are about no single pool.
-	findings []metrics.Finding
+	// skipSettledOrigins is true if the objects behind settled pools' machines were too many to read.
+	skipSettledOrigins bool
+	globalFindings     []metrics.Finding
 	// suppressions counts the entries of the settings and the baseline.
 	suppressions int
-	// baseline is the version of its file, nil without one.
+	// baseline identifies the version of the baseline file, and is nil without one.
 	baseline os.FileInfo
-	// allDue is when all pools are evaluated again, zero for never.
-	allDue time.Time
+	// nextFullEvaluation is zero for never.
+	nextFullEvaluation time.Time
 }
 
-// tracked is what is kept of an explained pool.
-type tracked struct {
+// trackedPool is what is kept of an explained pool.
+type trackedPool struct {
 	Observed
 	// shown is true if the filters select the pool.
 	shown    bool
 	findings []metrics.Finding
-	// lease keeps watched what its evaluation has read beside the lists.
+	// lease keeps watching the related objects that its evaluation read.
 	lease *source.Lease
-	// asked are the objects and lists that it wanted for its cause, in any namespace.
-	asked []model.Reference
+	// requested are the objects and lists that its diagnosis needed, in any namespace.
+	requested []model.Reference
 }
 
-func newTracker(ctx context.Context, o *run, pause Pause) (*tracker, error) {
-	flags := o.Config
+func newTracker(ctx context.Context, r *run, pause Pause) (*tracker, error) {
+	flags := r.Config
 	name := live.ContextName(flags)
 	if err := live.Reachable(flags, name); err != nil {
 		return nil, err
 	}
-	o.selection.names = o.placedNames(ctx, flags)
-	namespace, err := o.liveNamespace(flags, o.selection.names)
+	r.selection.names = r.namesWithNamespaces(ctx, flags)
+	namespace, err := r.liveNamespace(flags, r.selection.names)
 	if err != nil {
 		return nil, err
 	}
 	access := func() source.Getter { return live.Reloaded(flags, name) }
-	return &tracker{run: o, namespace: namespace, source: source.NewWatch(name, access, pause)}, nil
+	return &tracker{run: r, namespace: namespace, source: source.NewWatch(name, access, pause)}, nil
 }
 
-// update brings the records up to date, and judges ages by the given time.
+// update brings the pools up to date as of now. It retries once after a connection error.
 func (t *tracker) update(ctx context.Context, now time.Time) error {
 	t.Now = now.UTC()
 	t.Parameters.Now = t.Now
 	connected := t.listed != nil
-	err := t.round(ctx)
-	// After a timeout, another attempt would only put off the news.
+	err := t.sync(ctx)
+	// After a timeout, another attempt would only delay the error.
 	timedOut := ctx.Err() != nil || errors.Is(err, context.DeadlineExceeded)
 	if err != nil && connected && !timedOut {
 		// A new connection may have renewed credentials, or reach another replica of the server.
 		t.reset()
-		err = t.round(ctx)
+		err = t.sync(ctx)
 	}
 	if err != nil {
 		t.reset()
@@ -119,48 +117,58 @@ func (t *tracker) update(ctx context.Context, now time.Time) error {
 	return err
 }
 
-// reset makes the next round read and evaluate everything.
+// reset makes the next sync read and evaluate everything.
 func (t *tracker) reset() {
 	t.source.Reset()
-	t.cluster, t.listed, t.pools, t.behind = nil, nil, nil, nil
+	t.cluster = nil
+	t.listed = nil
+	t.pools = nil
+	t.relatedObjects = nil
 }
 
-func (t *tracker) round(ctx context.Context) error {
+// sync applies the watched changes, and evaluates as few clusters as possible.
+func (t *tracker) sync(ctx context.Context) error {
 	t.renewLeases()
 	c, changes, err := t.source.Begin(ctx)
 	if err != nil {
 		return err
 	}
-	t.cluster, c.Read = c, t.progress.Add
+	t.cluster = c
+	c.Read = t.progress.Add
+
 	changes = slices.DeleteFunc(changes, t.ignores)
-	edited := t.noticeBaseline()
-	all := t.listed == nil || t.reached(t.allDue) || edited
-	if !all && len(changes) == 0 {
+	baselineChanged := t.baselineChanged()
+	needsFullEvaluation := t.listed == nil || t.reached(t.nextFullEvaluation) || baselineChanged
+	if !needsFullEvaluation && len(changes) == 0 {
 		return t.evaluateDue(ctx)
 	}
-	before, begun := t.listed, time.Now()
+
+	before := t.listed
+	begun := time.Now()
 	if t.listed, err = t.readLists(ctx); err != nil {
 		return err
 	}
 	t.lease = t.source.Lease(begun)
 	t.evaluations++
-	if all || !sameKinds(before.snapshot, t.listed.snapshot) {
+
+	if needsFullEvaluation || !sameKinds(before.snapshot, t.listed.snapshot) {
 		return t.evaluateAll(ctx)
 	}
 	stale := t.staleClusters(changes)
-	if stale.all {
+	if stale.allStale {
 		return t.evaluateAll(ctx)
 	}
-	t.forgetBehind(changes)
-	if len(stale.keys) == 0 {
+	t.forgetChangedObjects(changes)
+	if len(stale.staleKeys) == 0 {
 		return nil
 	}
 	return t.evaluateStale(ctx, stale)
 }
 
-// noticeBaseline reports whether the file was edited, replaced or removed since the last call.
-func (t *tracker) noticeBaseline() bool {
-	before, now := t.baseline, t.statBaseline()
+// baselineChanged reports whether the file was edited, replaced or removed since the last call.
+func (t *tracker) baselineChanged() bool {
+	before := t.baseline
+	now := t.statBaseline()
 	t.baseline = now
 	if before == nil || now == nil {
 		return before != now
@@ -168,13 +176,13 @@ func (t *tracker) noticeBaseline() bool {
 	return !os.SameFile(before, now) || !before.ModTime().Equal(now.ModTime()) || before.Size() != now.Size()
 }
 
-// statBaseline is nil without a file: reading it tells why.
+// statBaseline returns nil on any error, which reading the file reports later.
 func (t *tracker) statBaseline() os.FileInfo {
 	info, _ := os.Stat(t.Suppressions.Baseline)
 	return info
 }
 
-// renewLeases keeps watched what the records were made from.
+// renewLeases keeps the watches of all objects that the pools' status depends on.
 func (t *tracker) renewLeases() {
 	if t.listed == nil {
 		return
@@ -186,20 +194,20 @@ func (t *tracker) renewLeases() {
 	}
 }
 
-// forgetBehind drops the objects that have changed, or are no longer watched.
-func (t *tracker) forgetBehind(changes []source.Change) {
+// forgetChangedObjects drops the objects that have changed, or are no longer watched.
+func (t *tracker) forgetChangedObjects(changes []source.Change) {
 	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
 	}
-	for ref := range t.behind {
+	for ref := range t.relatedObjects {
 		if changed[ref] || changed[model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}] {
-			delete(t.behind, ref)
+			delete(t.relatedObjects, ref)
 		}
 	}
 }
 
-// evaluateDue keeps the lists as they are, since nothing has changed.
+// evaluateDue evaluates the clusters in which a time limit has ended, without listing again.
 func (t *tracker) evaluateDue(ctx context.Context) error {
 	if !slices.ContainsFunc(t.pools, t.isDue) {
 		return nil
@@ -208,112 +216,128 @@ func (t *tracker) evaluateDue(ctx context.Context) error {
 	return t.evaluateStale(ctx, t.staleClusters(nil))
 }
 
+// evaluateStale evaluates the stale clusters again, and keeps the pools of the others.
 func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
-	t.pools = slices.DeleteFunc(t.pools, func(p tracked) bool { return !stale.spares(p.Object) })
-	_, others, err := t.evaluate(ctx, t.listed.snapshot.Without(stale.leavesOut))
+	t.pools = slices.DeleteFunc(t.pools, func(p trackedPool) bool { return !stale.isFresh(p.Object) })
+	_, globalFindings, err := t.evaluate(ctx, t.listed.snapshot.Without(stale.canOmit))
 	if err != nil {
 		return err
 	}
-	t.marks.keepOnly(t.knows)
-	if t.recounts && len(others)+len(t.findings)+t.suppressions > 0 {
-		t.allDue = earliest(t.allDue, t.Now.Add(recountDelay))
+	t.progressTracker.keepOnly(t.hasObject)
+	if t.publishesGlobalFindings && len(globalFindings)+len(t.globalFindings)+t.suppressions > 0 {
+		t.nextFullEvaluation = earliest(t.nextFullEvaluation, t.Now.Add(globalFindingsDelay))
 	}
 	return nil
 }
 
-func (t *tracker) knows(ref model.Reference) bool {
+func (t *tracker) hasObject(ref model.Reference) bool {
 	_, listed := t.listed.snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	return listed || t.behind[ref] != nil
+	return listed || t.relatedObjects[ref] != nil
 }
 
-// ignores is true for the ConfigMaps that only wait reads. No shipped role may watch them.
+// ignores is true for the ConfigMaps that only wait reads. No shipped RBAC role may watch them.
 func (t *tracker) ignores(c source.Change) bool {
 	return !t.Parameters.Payloads && c.GroupKind == source.ConfigMapResource().GroupKind()
 }
 
-func (t *tracker) isDue(p tracked) bool { return t.reached(p.Due) }
+func (t *tracker) isDue(p trackedPool) bool { return t.reached(p.Due) }
 
 func (t *tracker) reached(due time.Time) bool { return !due.IsZero() && !t.Now.Before(due) }
 
-// sameKinds is false if a list was added, refused or granted, which no event tells.
+// sameKinds is false if a list was added, refused or granted, which no watch event shows.
 func sameKinds(a, b *model.Snapshot) bool {
 	return slices.Equal(a.Kinds(), b.Kinds()) && slices.Equal(a.Problems(), b.Problems())
 }
 
 func (t *tracker) newView() *view { return &view{run: t.run, namespace: t.namespace} }
 
-// evaluateAll takes a large fleet in batches, because explanations are much larger than records.
+// evaluateAll evaluates a large fleet in batches, because full explanations need much memory.
 func (t *tracker) evaluateAll(ctx context.Context) error {
-	parts := batches(t.listed.snapshot)
-	large := len(parts) > 1
-	t.pools, t.behind, t.sparing, t.total = nil, map[model.Reference]*model.Object{}, large, 0
+	snapshots := batches(t.listed.snapshot)
+	large := len(snapshots) > 1
+	t.pools = nil
+	t.relatedObjects = map[model.Reference]*model.Object{}
+	t.skipSettledOrigins = large
+	t.total = 0
 	if large {
 		debug.SetGCPercent(12) // most of the heap is text that stays, and cheap to scan
 		defer debug.FreeOSMemory()
 	}
-	var runs [][]model.Finding
-	for _, s := range parts {
+
+	var findingsByBatch [][]model.Finding
+	for _, s := range snapshots {
 		total, findings, err := t.evaluate(ctx, s)
 		if err != nil {
 			return err
 		}
-		t.total, runs = t.total+total, append(runs, findings)
+		t.total += total
+		findingsByBatch = append(findingsByBatch, findings)
 	}
+
 	// Clusters are in every batch, and so are the findings about them.
-	alike := lists.Groups(report.Agreed(runs), func(f model.Finding) string { return f.Fingerprint() })
-	t.findings = findingClasses(lists.Map(alike, func(same []model.Finding) model.Finding { return same[0] }))
+	duplicates := lists.Groups(report.Agreed(findingsByBatch), func(f model.Finding) string { return f.Fingerprint() })
+	t.globalFindings = findingMetrics(lists.Map(duplicates, func(same []model.Finding) model.Finding { return same[0] }))
 	t.listed.total = t.total
-	t.marks.keepOnly(t.knows)
-	if t.reports {
+	t.progressTracker.keepOnly(t.hasObject)
+
+	if t.withFindings {
 		s, err := t.Suppressions.Suppressor("explain", suppression.Judged{Clock: t.Now})
 		if err != nil {
 			return err
 		}
-		t.suppressions, t.allDue = len(s.Ignores)+len(s.Baseline), s.NextExpiry()
+		t.suppressions = len(s.Ignores) + len(s.Baseline)
+		t.nextFullEvaluation = s.NextExpiry()
 	}
 	return t.listed.refusedError()
 }
 
-// evaluate adds the records of the selected pools of a snapshot. It returns the number of
-// all its pools, and the findings that are about none of them.
-func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, others []model.Finding, err error) {
-	t.marks.see(s.All(), t.Now)
-	t.Parameters.Clock.Advanced = t.marks.advanced
-	v, begun := t.newView(), time.Now()
-	v.sparing = t.sparing
+// evaluate explains and tracks the selected pools of a snapshot. It returns the number of all its
+// pools, and the global findings.
+func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, globalFindings []model.Finding, err error) {
+	t.progressTracker.observe(s.All(), t.Now)
+	t.Parameters.Clock.Advanced = t.progressTracker.progressAt
+
+	begun := time.Now()
+	v := t.newView()
+	v.sparing = t.skipSettledOrigins
 	v.judge(s)
 	if err := v.addDetails(ctx, t.cluster); err != nil {
 		return 0, nil, err
 	}
-	if advanced := t.marks.see(t.keepBehind(s, v.snapshot), t.Now); advanced {
-		// The limits were judged without that progress. A round reads an object once, so this ends.
+	if progressed := t.progressTracker.observe(t.keepRelatedObjects(s, v.snapshot), t.Now); progressed {
+		// The time limits were applied without that progress. A sync reads an object once, so this ends.
 		return t.evaluate(ctx, s)
 	}
-	t.sparing = v.unread != ""
-	records, redact, lease := v.records(), v.redactor(), t.source.Lease(begun)
-	if t.reports {
-		doc, err := v.settled()
+	t.skipSettledOrigins = v.unread != ""
+
+	records := v.records()
+	redact := v.redactor()
+	lease := t.source.Lease(begun)
+	if t.withFindings {
+		doc, err := v.finalReport()
 		if err != nil {
 			return 0, nil, err
 		}
-		others = doc.Result.Findings
+		globalFindings = doc.Result.Findings
 	}
+
 	for _, r := range records {
 		p := t.track(r, redact, lease)
-		p.asked = v.asked[r.Object.Reference()]
-		if slices.ContainsFunc(p.asked, func(ref model.Reference) bool { return v.unanswered[ref] }) {
+		p.requested = v.asked[r.Object.Reference()]
+		if slices.ContainsFunc(p.requested, func(ref model.Reference) bool { return v.unanswered[ref] }) {
 			p.Due = earliest(p.Due, t.Now.Add(clock.Refresh)) // after a failed discovery, nothing is watched
 		}
 		t.pools = append(t.pools, p)
 	}
+
 	slices.SortFunc(t.pools, inReportOrder)
 	// A pool without a cluster is in every batch.
-	t.pools = slices.CompactFunc(t.pools, func(a, b tracked) bool { return a.Object == b.Object })
-	return v.total, others, nil
+	t.pools = slices.CompactFunc(t.pools, func(a, b trackedPool) bool { return a.Object == b.Object })
+	return v.total, globalFindings, nil
 }
 
-// keepBehind keeps and returns what an evaluation has added to the lists.
-func (t *tracker) keepBehind(listed, read *model.Snapshot) []*model.Object {
+// keepRelatedObjects stores and returns the objects that an evaluation read in addition to the lists.
+func (t *tracker) keepRelatedObjects(listed, read *model.Snapshot) []*model.Object {
 	if read == listed {
 		return nil
 	}
@@ -322,27 +346,27 @@ func (t *tracker) keepBehind(listed, read *model.Snapshot) []*model.Object {
 		return !known
 	})
 	for _, o := range added {
-		t.behind[o.Reference()] = o
+		t.relatedObjects[o.Reference()] = o
 	}
 	return added
 }
 
-func (t *tracker) track(r record, redact func(string) string, lease *source.Lease) tracked {
-	return tracked{
-		Observed: Observed{r.Redacted(redact), r.Object}, findings: findingClasses(r.result.Findings),
+func (t *tracker) track(r poolRecord, redact func(string) string, lease *source.Lease) trackedPool {
+	return trackedPool{
+		Observed: Observed{r.Redacted(redact), r.Object}, findings: findingMetrics(r.result.Findings),
 		shown: t.Filter.shows(r) && (!t.Filter.Issues || r.hasIssues()), lease: lease,
 	}
 }
 
-// findingClasses are those of the findings that are not suppressed.
-func findingClasses(findings []model.Finding) []metrics.Finding {
+// findingMetrics returns the rule and severity of each finding that is not suppressed.
+func findingMetrics(findings []model.Finding) []metrics.Finding {
 	return lists.Pick(findings, func(f model.Finding) (metrics.Finding, bool) {
 		return metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}, f.Suppressed == nil
 	})
 }
 
 // inReportOrder puts NodePools first, by name, and then each Cluster's control plane before its workers.
-func inReportOrder(a, b tracked) int {
+func inReportOrder(a, b trackedPool) int {
 	switch {
 	case a.IsNodePool() && b.IsNodePool():
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
@@ -356,7 +380,7 @@ func inReportOrder(a, b tracked) int {
 		cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 }
 
-// watchNote says, once each, that watches are impossible or throttled.
+// watchNote returns a warning that watches are impossible or throttled, each only once.
 func (t *tracker) watchNote() string {
 	if note := t.pollingNote(); note != "" {
 		return note
@@ -388,7 +412,7 @@ func (t *tracker) pollingNote() string {
 		", or keeps ending the watch, so they are read again at every --interval: " + watchAdvice(t.source.Failure())
 }
 
-// watchAdvice blames the role only for a refusal.
+// watchAdvice says why a watch may fail. It blames the RBAC role only if the server answered Forbidden.
 func watchAdvice(failure error) string {
 	switch {
 	case failure == nil:

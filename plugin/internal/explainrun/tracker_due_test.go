@@ -31,7 +31,7 @@ type dump struct {
 	params   nodepool.Parameters
 }
 
-func (d dump) at(now time.Time) []record {
+func (d dump) at(now time.Time) []poolRecord {
 	v := &view{run: &run{Request: Request{Parameters: d.params}}}
 	v.Parameters.Now = now
 	v.judge(d.snapshot)
@@ -42,7 +42,7 @@ func (d dump) at(now time.Time) []record {
 func readDump(t *testing.T, dir string, args []string) (d dump, ok bool) {
 	t.Helper()
 	d = dump{name: filepath.Base(dir), params: nodepool.Parameters{Payloads: slices.Contains(args, "--payloads")}}
-	files := source.Options{Recursive: true, Tolerant: true, Kinds: explained, Namespace: "default"}
+	files := source.Options{Recursive: true, Tolerant: true, Kinds: isRelevantKind, Namespace: "default"}
 	for i := 1; i < len(args); i++ {
 		switch value := args[i]; args[i-1] {
 		case "-f":
@@ -142,7 +142,7 @@ func scheduledDumps(t *testing.T) (out []dump) {
 }
 
 // verdict is all that a watch shows of a pool, but for the texts that can hold an age.
-func (r record) verdict() []any {
+func (r poolRecord) verdict() []any {
 	subject := func(c pool.Cause) string { return c.Object + " " + c.Condition + " " + c.Reason }
 	causes := slices.Concat(r.Chain, r.Also)
 	if r.Cause != nil {
@@ -156,7 +156,7 @@ func (r record) verdict() []any {
 // before that. It returns the first time at which one is due, zero for never.
 func (d dump) holdsUntilDue(t *testing.T, now time.Time, random *rand.Rand) (next time.Time) {
 	t.Helper()
-	seen := map[time.Time][]record{}
+	seen := map[time.Time][]poolRecord{}
 	share := random.Float64()
 	for i, r := range d.at(now) {
 		next = earliest(next, r.Due)

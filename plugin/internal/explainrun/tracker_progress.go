@@ -7,34 +7,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// progressMarks notices progress that has no timestamp, such as fewer pods left to drain.
-type progressMarks struct {
-	marks map[model.Reference]string
-	// advanced is when each mark last changed.
-	advanced map[model.Reference]time.Time
+// progressTracker notices progress that has no timestamp, such as fewer pods left to drain.
+type progressTracker struct {
+	fingerprints map[model.Reference]string
+	// progressAt is when each object's fingerprint last changed.
+	progressAt map[model.Reference]time.Time
 }
 
-// see compares objects with their earlier versions, and reports whether one has advanced.
-func (p *progressMarks) see(objects []*model.Object, now time.Time) (advanced bool) {
-	if p.marks == nil {
-		p.marks, p.advanced = map[model.Reference]string{}, map[model.Reference]time.Time{}
+// observe compares objects with their earlier versions, and reports whether one has made progress.
+func (p *progressTracker) observe(objects []*model.Object, now time.Time) (progressed bool) {
+	if p.fingerprints == nil {
+		p.fingerprints = map[model.Reference]string{}
+		p.progressAt = map[model.Reference]time.Time{}
 	}
 	for _, o := range objects {
-		mark := health.ProgressMark(o)
-		if old, known := p.marks[o.Reference()]; known && old != mark {
-			p.advanced[o.Reference()], advanced = now, true
+		fingerprint := health.ProgressFingerprint(o)
+		if old, known := p.fingerprints[o.Reference()]; known && old != fingerprint {
+			p.progressAt[o.Reference()] = now
+			progressed = true
 		}
-		p.marks[o.Reference()] = mark
+		p.fingerprints[o.Reference()] = fingerprint
 	}
-	return advanced
+	return progressed
 }
 
 // keepOnly forgets the objects that are gone.
-func (p *progressMarks) keepOnly(exists func(model.Reference) bool) {
-	for ref := range p.marks {
+func (p *progressTracker) keepOnly(exists func(model.Reference) bool) {
+	for ref := range p.fingerprints {
 		if !exists(ref) {
-			delete(p.marks, ref)
-			delete(p.advanced, ref)
+			delete(p.fingerprints, ref)
+			delete(p.progressAt, ref)
 		}
 	}
 }

@@ -10,23 +10,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// readLists takes the lists from the watch, and finds the names that no pool has.
+// readLists gets the listed objects from the watch, and resolves the selected names against them.
 func (t *tracker) readLists(ctx context.Context) (*view, error) {
 	s, err := t.list(ctx)
 	if err != nil {
 		return nil, err
 	}
 	v := t.newView()
-	v.snapshot, v.total = s, t.total
+	v.snapshot = s
+	v.total = t.total
 	if len(t.selection.names) == 0 {
 		return v, nil
 	}
+
 	v.choose(s)
-	// The meaning of clusters/NAME must not change when that pool is left out or deleted.
-	t.selection.names, v.clusterPools = v.names, nil
+	// Keep the resolved names, so that an ambiguous one keeps its meaning when its pool is deleted.
+	t.selection.names = v.names
+	v.clusterPools = nil
+
 	if t.namespaces != nil {
 		return v, nil
 	}
+	// If a name means a NodePool's MachineDeployment, list again with that NodePool's namespace.
 	if t.namespaces, err = v.ownerNamespaces(ctx, t.cluster); err != nil || t.namespaces == nil {
 		return v, err
 	}
@@ -37,7 +42,7 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	switch {
 	case t.namespaces != nil:
 		return live.Pools(ctx, t.cluster, t.namespaces, nil)
-	case t.part == nil && !t.selection.open():
+	case t.part == nil && !t.selection.isOpenEnded():
 		if s, ok, err := t.listSelected(ctx); ok || err != nil {
 			return s, err
 		}
@@ -45,11 +50,11 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	return t.readLive(ctx, t.cluster, t.namespace)
 }
 
-// listSelected reads the machines only of the clusters with a selected pool. It is false if
-// a control plane is not in the namespace that its name implies.
+// listSelected reads machines only for the clusters with a selected pool. ok is false if a hosted
+// control plane is not in its default namespace.
 func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool, err error) {
-	own := t.selectedNamespaces()
-	r, err := live.Owners(ctx, t.cluster, own)
+	namespaces := t.selectedNamespaces()
+	r, err := live.Owners(ctx, t.cluster, namespaces)
 	if err != nil {
 		return nil, false, err
 	}
@@ -58,7 +63,7 @@ func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool,
 	return live.WithMachines(ctx, t.cluster, r, nodePools, v.clusterPools)
 }
 
-// selectedNamespaces are empty for all.
+// selectedNamespaces returns the namespaces to read, or nil for all.
 func (t *tracker) selectedNamespaces() []string {
 	if t.namespace != "" {
 		return []string{t.namespace}

@@ -70,8 +70,8 @@ func newTimeTravel(t *testing.T, changing string, ignores ...suppress.Ignore) *t
 	w.tracker, err = newTracker(t.Context(), o, func(time.Time) time.Duration { return time.Hour })
 	require.NoError(t, err)
 	t.Cleanup(w.reset)
-	w.reports = true
-	w.recounts = true
+	w.withFindings = true
+	w.publishesGlobalFindings = true
 	return w
 }
 
@@ -123,9 +123,9 @@ func TestAtRestOnlyWhatIsDueIsEvaluated(t *testing.T) {
 	requests := len(w.server.Requests())
 
 	assert.False(t, w.evaluatesAt("2026-09-25 23:59:59"))
-	assert.Empty(t, w.findings)
+	assert.Empty(t, w.globalFindings)
 	assert.True(t, w.evaluatesAt("2026-09-26 00:00:00"))
-	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.findings)
+	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
 
 	assert.False(t, w.evaluatesAt("2026-09-30 23:59:59"))
 	assert.Equal(t, health.Healthy, w.pools[0].Health)
@@ -148,7 +148,7 @@ func TestFindingsAboutNoPoolFollowAChange(t *testing.T) {
 	w.change(fmt.Sprintf(restingPool, "east", suppress.IgnoreAnnotation+"no.such-rule: known", ""))
 	assert.True(t, w.evaluatesAt("2026-09-20 10:30:00"))
 	assert.True(t, w.evaluatesAt("2026-09-20 10:35:00"))
-	assert.Len(t, w.findings, 1)
+	assert.Len(t, w.globalFindings, 1)
 	assert.False(t, w.evaluatesAt("2026-09-21 10:00:00"))
 }
 
@@ -229,11 +229,11 @@ func TestAFailedDiscoveryIsRetried(t *testing.T) {
 	w.failing.Store("/apis/metal3.io/v1alpha1")
 	require.True(t, w.evaluatesAt("2026-09-20 10:30:00"))
 	hostRef := model.Reference{GroupKind: model.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}, Namespace: "default", Name: "host"}
-	require.False(t, w.knows(hostRef))
+	require.False(t, w.hasObject(hostRef))
 
 	w.failing.Store("")
 	assert.True(t, w.evaluatesAt("2026-09-20 10:30:30"))
-	assert.True(t, w.knows(hostRef))
+	assert.True(t, w.hasObject(hostRef))
 }
 
 func TestAnEditedBaselineReachesAllPools(t *testing.T) {
@@ -250,7 +250,7 @@ func TestAnEditedBaselineReachesAllPools(t *testing.T) {
 
 	write(`{rule: rollout/stalled, fingerprint: abc, until: "2026-09-01"}`)
 	assert.True(t, w.evaluatesAt("2026-09-20 10:00:20"))
-	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.findings)
+	assert.Equal(t, []metrics.Finding{{Rule: "config/suppression-expired", Severity: "warning"}}, w.globalFindings)
 	assert.False(t, w.evaluatesAt("2026-09-20 10:00:30"))
 
 	require.NoError(t, os.Remove(file))

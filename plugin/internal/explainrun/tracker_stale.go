@@ -19,22 +19,22 @@ import (
 // so that two which share one stay together.
 type clusterKey struct{ namespace, name string }
 
-// staleness says which clusters must be evaluated again. A cluster is the unit, because its
-// pools wait for each other. Only what is known to belong to another cluster is left out.
+// staleness says which clusters a watch must evaluate again. It works on whole clusters, because their
+// pools wait for each other. An object is skipped only if it is known to belong to another cluster.
 type staleness struct {
 	clusters model.Clusters
-	// known are the clusters of the snapshot, and homes has them by the namespace of their pools.
-	known map[clusterKey]bool
-	homes map[string][]clusterKey
+	// known are the clusters of the snapshot, and byNamespace has them by the namespace of their pools.
+	known       map[clusterKey]bool
+	byNamespace map[string][]clusterKey
 
-	all  bool
-	keys map[clusterKey]bool
+	allStale  bool
+	staleKeys map[clusterKey]bool
 }
 
-// staleClusters are those with a change, or with a pool that is due.
+// staleClusters finds the clusters with a changed object, or with a pool whose time limit has ended.
 func (t *tracker) staleClusters(changes []source.Change) *staleness {
 	s := newStaleness(t.listed.snapshot)
-	unwell := map[clusterKey]bool{}
+	unhealthy := map[clusterKey]bool{}
 	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
@@ -42,16 +42,16 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 	}
 	for _, p := range t.pools {
 		key := s.keyOf(p.Object)
-		// The namespace and the labels of what a pool has asked for can be those of another cluster.
-		if t.isDue(p) || slices.ContainsFunc(p.asked, func(ref model.Reference) bool { return changed[ref] }) {
-			s.keys[key] = true
+		// An object that a pool requested can have the namespace and labels of another cluster.
+		if t.isDue(p) || slices.ContainsFunc(p.requested, func(ref model.Reference) bool { return changed[ref] }) {
+			s.staleKeys[key] = true
 		}
 		if p.Health != health.Healthy {
-			unwell[key] = true
+			unhealthy[key] = true
 		}
 	}
 	for _, c := range changes {
-		s.mark(c, unwell)
+		s.markAffected(c, unhealthy)
 	}
 	return s
 }
@@ -59,7 +59,7 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 func newStaleness(snapshot *model.Snapshot) *staleness {
 	s := &staleness{
 		clusters: model.FindClusters(snapshot),
-		known:    map[clusterKey]bool{}, homes: map[string][]clusterKey{}, keys: map[clusterKey]bool{},
+		known:    map[clusterKey]bool{}, byNamespace: map[string][]clusterKey{}, staleKeys: map[clusterKey]bool{},
 	}
 	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
 		for _, o := range snapshot.List(kind, "") {
@@ -68,23 +68,23 @@ func newStaleness(snapshot *model.Snapshot) *staleness {
 			}
 			if key := s.keyOf(o); !s.known[key] {
 				s.known[key] = true
-				s.homes[o.Namespace] = append(s.homes[o.Namespace], key)
+				s.byNamespace[o.Namespace] = append(s.byNamespace[o.Namespace], key)
 			}
 		}
 	}
 	return s
 }
 
-// keyOf names the cluster of an object, which may be none that is known.
+// keyOf returns the key of an object's cluster. It is zero for an object that clusters can share.
 func (s *staleness) keyOf(o *model.Object) clusterKey {
-	plane := clusterKey{namespace: o.Namespace}
+	hostedKey := clusterKey{namespace: o.Namespace}
 	switch kind := o.GroupKind(); {
 	case kind == nodepool.NodePoolKind:
 		return clusterKey{namespace: live.PlaneOf(o)}
 	case kind == nodepool.HostedClusterKind:
 		return clusterKey{namespace: nodepool.ControlPlaneNamespace(o.Namespace, o.Name)}
-	case s.known[plane]:
-		return plane
+	case s.known[hostedKey]:
+		return hostedKey
 	case kind == nodepool.SecretKind, strings.HasSuffix(kind.Kind, "Template"):
 		return clusterKey{} // whatever its labels say, other clusters can use it
 	}
@@ -94,32 +94,33 @@ func (s *staleness) keyOf(o *model.Object) clusterKey {
 	return clusterKey{o.Namespace, s.clusters.Of(o)}
 }
 
-// mark finds the clusters that a change can affect.
-func (s *staleness) mark(c source.Change, unwell map[clusterKey]bool) {
-	own := clusterKey{namespace: c.Namespace}
+// markAffected marks the clusters that a change can affect as stale.
+func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool) {
+	changedCluster := clusterKey{namespace: c.Namespace}
 	if c.Object != nil {
-		own = s.keyOf(c.Object)
+		changedCluster = s.keyOf(c.Object)
 	}
-	candidates := s.homes[c.Namespace]
+	candidates := s.byNamespace[c.Namespace]
+
 	switch {
-	case s.known[own]:
-		candidates = []clusterKey{own}
+	case s.known[changedCluster]:
+		candidates = []clusterKey{changedCluster}
 	case c.GroupKind == nodepool.SecretKind && c.Object != nil && len(candidates) == 0 && !belongsToNodePool(c.Object):
-		return // one of the many that no pool can name
-	case health.Reads(c.GroupKind) && len(candidates) == 0:
-		maps.Copy(s.keys, unwell)
+		return // a Secret in a namespace without pools
+	case health.CanExplainHealth(c.GroupKind) && len(candidates) == 0:
+		maps.Copy(s.staleKeys, unhealthy) // an Event or provider's object that any unhealthy pool may use
 	case len(candidates) == 0, c.GroupKind == install.DeploymentKind, install.Reads(c.GroupKind):
-		s.all = true // a controller serves every namespace
+		s.allStale = true // a controller serves every namespace
 	default:
-		s.keys[own] = true // pools without a cluster are part of every evaluation
+		s.staleKeys[changedCluster] = true // pools without a cluster are part of every evaluation
 		if c.GroupKind != health.EventKind {
-			maps.Copy(s.keys, unwell) // a host or a ClusterClass can hold the cause of a pool elsewhere
+			maps.Copy(s.staleKeys, unhealthy) // a host or a ClusterClass can hold the cause of a pool elsewhere
 		}
 	}
 	for _, key := range candidates {
-		// Events and the objects behind machines are read only for pools that are not Healthy.
-		if unwell[key] || !health.Reads(c.GroupKind) {
-			s.keys[key] = true
+		// Events and providers' objects are read only for pools that are not Healthy.
+		if unhealthy[key] || !health.CanExplainHealth(c.GroupKind) {
+			s.staleKeys[key] = true
 		}
 	}
 }
@@ -129,16 +130,17 @@ func belongsToNodePool(o *model.Object) bool {
 	return ok
 }
 
-// spares is true for an object of a cluster that needs no evaluation.
-func (s *staleness) spares(o *model.Object) bool {
+// isFresh reports whether an object belongs to a known cluster that is not stale.
+func (s *staleness) isFresh(o *model.Object) bool {
 	key := s.keyOf(o)
-	return s.known[key] && !s.keys[key]
+	return s.known[key] && !s.staleKeys[key]
 }
 
-// leavesOut keeps all Clusters and HostedClusters, which tell what kinds and namespaces mean.
-func (s *staleness) leavesOut(o *model.Object) bool {
+// canOmit reports whether an evaluation can do without the object. It needs all Clusters and
+// HostedClusters to assign the other objects.
+func (s *staleness) canOmit(o *model.Object) bool {
 	kind := o.GroupKind()
-	return kind != pools.ClusterKind && kind != nodepool.HostedClusterKind && s.spares(o)
+	return kind != pools.ClusterKind && kind != nodepool.HostedClusterKind && s.isFresh(o)
 }
 
 // batchObjects is about how many objects are evaluated at once.
@@ -159,11 +161,11 @@ func divide(whole *model.Snapshot, parts int) []*model.Snapshot {
 	})
 	out := make([]*model.Snapshot, parts)
 	for part := range out {
-		clear(s.keys)
+		clear(s.staleKeys)
 		for i := part; i < len(keys); i += parts {
-			s.keys[keys[i]] = true
+			s.staleKeys[keys[i]] = true
 		}
-		out[part] = whole.Without(s.leavesOut)
+		out[part] = whole.Without(s.canOmit)
 	}
 	return out
 }

@@ -33,22 +33,22 @@ func demoTracker(t *testing.T) *tracker {
 }
 
 // judged evaluates without a cluster.
-func (t *tracker) judged(s *model.Snapshot) []tracked {
+func (t *tracker) judged(s *model.Snapshot) []trackedPool {
 	v := t.newView()
 	v.judge(s)
-	return lists.Map(v.records(), func(r record) tracked { return t.track(r, func(text string) string { return text }, nil) })
+	return lists.Map(v.records(), func(r poolRecord) trackedPool { return t.track(r, func(text string) string { return text }, nil) })
 }
 
 // after gives the records after one object came or went, and how many were evaluated.
-func (t *tracker) after(before []tracked, now *model.Snapshot, o *model.Object) (records []tracked, evaluated int) {
+func (t *tracker) after(before []trackedPool, now *model.Snapshot, o *model.Object) (records []trackedPool, evaluated int) {
 	t.listed, t.pools = &view{snapshot: now}, before
 	stale := t.staleClusters([]source.Change{{Reference: o.Reference(), Object: o}})
-	if stale.all {
+	if stale.allStale {
 		records = t.judged(now)
 		return records, len(records)
 	}
-	fresh := t.judged(now.Without(stale.leavesOut))
-	records = append(lists.Filter(before, func(p tracked) bool { return stale.spares(p.Object) }), fresh...)
+	fresh := t.judged(now.Without(stale.canOmit))
+	records = append(lists.Filter(before, func(p trackedPool) bool { return stale.isFresh(p.Object) }), fresh...)
 	slices.SortFunc(records, inReportOrder)
 	return records, len(fresh)
 }
@@ -94,22 +94,22 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	}
 	event := change(model.GroupKind{Kind: "Event"}, live.PlaneOf(first.Object))
 
-	assert.Empty(t, tr.staleClusters(nil).keys)
-	assert.True(t, tr.staleClusters([]source.Change{{}}).all)
+	assert.Empty(t, tr.staleClusters(nil).staleKeys)
+	assert.True(t, tr.staleClusters([]source.Change{{}}).allStale)
 	foreign := tr.staleClusters(change(nodepool.SecretKind, "kube-system"))
-	assert.False(t, foreign.all)
-	assert.Empty(t, foreign.keys)
-	assert.Equal(t, own, tr.staleClusters(change(nodepool.SecretKind, live.PlaneOf(first.Object))).keys)
-	assert.Empty(t, tr.staleClusters(event).keys, "Events are not read for Healthy pools")
+	assert.False(t, foreign.allStale)
+	assert.Empty(t, foreign.staleKeys)
+	assert.Equal(t, own, tr.staleClusters(change(nodepool.SecretKind, live.PlaneOf(first.Object))).staleKeys)
+	assert.Empty(t, tr.staleClusters(event).staleKeys, "Events are not read for Healthy pools")
 	first.Health = health.Stuck
-	assert.Equal(t, own, tr.staleClusters(event).keys)
+	assert.Equal(t, own, tr.staleClusters(event).staleKeys)
 	last := tr.pools[len(tr.pools)-1]
 	require.NotEqual(t, first.Namespace, last.Namespace)
-	assert.Subset(t, tr.staleClusters(change(model.GroupKind{Kind: "ClusterClass"}, last.Namespace)).keys, own)
-	assert.NotSubset(t, tr.staleClusters(change(model.GroupKind{Kind: "Event"}, last.Namespace)).keys, own)
-	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).all)
+	assert.Subset(t, tr.staleClusters(change(model.GroupKind{Kind: "ClusterClass"}, last.Namespace)).staleKeys, own)
+	assert.NotSubset(t, tr.staleClusters(change(model.GroupKind{Kind: "Event"}, last.Namespace)).staleKeys, own)
+	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).allStale)
 	first.Health, first.Due = health.Healthy, tr.Now
-	assert.Equal(t, own, tr.staleClusters(nil).keys)
+	assert.Equal(t, own, tr.staleClusters(nil).staleKeys)
 }
 
 func TestAWatchMatchesAndNamesTheCandidates(t *testing.T) {

@@ -20,8 +20,8 @@ type Upgrade struct {
 	To         version.Version
 }
 
-// addInstallations reads what shows the running versions: the Deployments of a default
-// installation, and clusterctl's inventory. What may not be read leaves a version unknown.
+// addInstallations reads the objects that show the controllers' versions: the Deployments of a default
+// installation, and clusterctl's inventory. If access is refused, a version stays unknown.
 func (v *view) addInstallations(ctx context.Context, c *source.Cluster) error {
 	if len(v.Upgrades) == 0 {
 		return nil
@@ -35,20 +35,21 @@ func (v *view) addInstallations(ctx context.Context, c *source.Cluster) error {
 	return v.addObjects(ctx, c, lists.Filter(wanted, func(r model.Reference) bool { return r.GroupKind == install.DeploymentKind }))
 }
 
-// assess applies the advisories to the chosen pools.
-func (v *view) assess() advisory.Assessment {
+// assessUpgrades applies the advisories (known rollouts of controller releases) to the selected pools.
+func (v *view) assessUpgrades() advisory.Assessment {
 	return advisory.Assess(advisory.Input{
-		Changes: lists.Map(v.Upgrades, v.plan), Existing: v.snapshot, Complete: true, Parameters: v.Parameters,
-		Selects: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
+		Changes: lists.Map(v.Upgrades, v.plannedChange), Existing: v.snapshot, Complete: true, Parameters: v.Parameters,
+		// Skip the pools that the selection left out, and those of other shards.
+		Selects: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) && !isCluster(o) },
 	})
 }
 
-// markUpgraded gives each pool that an upgrade would roll a finding of its own.
-func (v *view) markUpgraded() {
+// addUpgradeFindings gives each pool that an upgrade would roll a finding of its own.
+func (v *view) addUpgradeFindings() {
 	if len(v.Upgrades) == 0 {
 		return
 	}
-	byPool := v.assess().PoolFindings()
+	byPool := v.assessUpgrades().PoolFindings()
 	for _, p := range v.records() {
 		p.result.Findings = append(p.result.Findings, asErrors(byPool[p.Object])...)
 		p.result.Sort()
@@ -60,12 +61,12 @@ func (v *view) upgradeResult() model.Result {
 	if len(v.Upgrades) == 0 {
 		return model.Result{}
 	}
-	result := v.assess().Result()
+	result := v.assessUpgrades().Result()
 	result.Findings = asErrors(result.Findings)
 	return result
 }
 
-// asErrors raises matching advisories, since there is no gate here that would refuse the rollout.
+// asErrors raises the warnings of matching advisories to errors, as explain has no gate that would fail.
 func asErrors(findings []model.Finding) []model.Finding {
 	for i, f := range findings {
 		if f.Rule == advisory.AdvisoryRule && f.Severity == model.Warning {
@@ -75,10 +76,11 @@ func asErrors(findings []model.Finding) []model.Finding {
 	return findings
 }
 
-// isCluster is true for the source of pools that a topology has not created, which explain does not list.
+// isCluster matches the Cluster that stands in for pools which its topology has not created yet.
 func isCluster(o *model.Object) bool { return o.Kind == "Cluster" }
 
-func (v *view) plan(u Upgrade) advisory.Change {
+// plannedChange describes an upgrade, starting from the detected release or the one that the user gave.
+func (v *view) plannedChange(u Upgrade) advisory.Change {
 	var from version.Version
 	running := advisory.Running(u.Controller, v.snapshot.All())
 	if running != nil {

@@ -99,22 +99,22 @@ func (o *run) look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*
 
 func (o *run) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
 	v := &view{run: o, namespace: o.selection.namespace}
-	if !o.live() {
-		s, err := v.read(ctx)
+	if !o.isLive() {
+		s, err := v.readFiles(ctx)
 		if err != nil {
 			return nil, err
 		}
 		if v.part != nil {
-			v.part.host(s.List(nodepool.HostedClusterKind, ""))
+			v.part.setHostedClusters(s.List(nodepool.HostedClusterKind, ""))
 		}
-		v.judgeSources(s)
+		v.explainSources(s)
 		return v, nil
 	}
 	c, err := live.Open(flags)
 	if err != nil {
 		return nil, err
 	}
-	if v.namespace, err = o.liveNamespace(flags, o.placedNames(ctx, flags)); err != nil {
+	if v.namespace, err = o.liveNamespace(flags, o.namesWithNamespaces(ctx, flags)); err != nil {
 		return nil, err
 	}
 	v.management = c
@@ -159,14 +159,14 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 			return err
 		}
 	}
-	return v.addCauses(ctx, c)
+	return v.readCauseObjects(ctx, c)
 }
 
 // choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
 func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.Parameters), s.List(nodepool.NodePoolKind, "")
-	claimed := func(o *model.Object) bool { return health.OnlyEvidence(o.GroupKind()) || fleet.Claims(o) }
+	claimed := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
 	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.Parameters.Now, Clock: v.Parameters.Clock, Controllers: v.Controllers, Claimed: claimed})
 	if v.holds != nil {
 		all = lists.Filter(all, v.holds)
@@ -178,12 +178,12 @@ func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	selection.owners = ownersOfWorkloads(s, selection)
 	if len(selection.names) > 0 {
 		v.named = describePools(all, own)
-		v.names = selection.resolved(v.named)
+		v.names = selection.resolveNames(v.named)
 	}
 	selection.names = v.names
 	var chosen []*model.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
-	if v.once {
+	if v.isSingleRead {
 		chosen = v.chooseByParts(all, own, chosen)
 		v.chooseClusters()
 	}
@@ -228,14 +228,14 @@ func (v *view) tabular() bool {
 
 	filtered := len(v.Filter.States)+len(v.Filter.Rolls)+len(v.Filter.Healths)+len(v.Upgrades) > 0 || v.Filter.Issues
 	compared := len(v.Since) > 0 || v.History || v.Shard != nil
-	return !v.live() && !filtered && !compared && v.Detail != Pages
+	return !v.isLive() && !filtered && !compared && v.Detail != Pages
 }
 
 // list explains the pools and keeps their rows: a large fleet costs little more than
 // its table.
 func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object, observer *evidenceObserver) {
 	noteDumpAge := v.dumpAgeNoter()
-	collector := newRowCollector(len(chosen) + len(v.clusterPools))
+	collector := newGCTuner(len(chosen) + len(v.clusterPools))
 	rows := report.RowMaker{
 		Rows:    make(report.Rows, len(chosen)+len(v.clusterPools)),
 		Reasons: v.Detail == RowsWithReasons,
@@ -284,7 +284,7 @@ func (v *view) document() *report.Explain {
 	doc.Secrets = v.judgements
 	doc.Others = v.others
 	doc.Result.Findings = lists.Concat(v.clusters, clusterFindings)
-	v.cover(doc)
+	v.addCoverageNotes(doc)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.workloadGaps...)
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
@@ -302,7 +302,7 @@ func (v *view) document() *report.Explain {
 // judged tells that the report speaks about everything but the pools that were not
 // chosen.
 func (v *view) judged() suppression.Judged {
-	return suppression.Judged{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) }}
+	return suppression.Judged{Clock: v.Now, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.includes(o) }}
 }
 
 // missingError is about names that no pool has.
@@ -311,14 +311,14 @@ func (v *view) missingError() error {
 		return nil
 	}
 	if workloads := namedWorkloads(v.snapshot, v.namespace, v.missing[0]); len(workloads) > 0 {
-		return errors.New(ownerMissing(workloads[0]))
+		return errors.New(missingNodePoolMessage(workloads[0]))
 	}
 	elsewhere := v.otherNamespaces(v.missing[0])
 	where := "in the cluster"
 	switch {
-	case !v.live() && v.namespace != "" && elsewhere != "":
+	case !v.isLive() && v.namespace != "" && elsewhere != "":
 		where = "in namespace " + v.namespace + " of the input"
-	case !v.live():
+	case !v.isLive():
 		where = "in the input, which has " + poolCount(v.total)
 	case v.namespace != "":
 		where = "in namespace " + v.namespace + " of the cluster"
@@ -351,12 +351,12 @@ func (v *view) nothing() string {
 	switch {
 	case v.total > 0:
 		return "No pool matches the filters; the input has " + poolCount(v.total) + "."
-	case !v.live():
+	case !v.isLive():
 		return "No pools found in the input." + v.ownerless()
 	case v.namespace != "":
-		return fmt.Sprintf("No pools found in namespace %s.%s", v.namespace, sentence(v.whereElse()))
+		return fmt.Sprintf("No pools found in namespace %s.%s", v.namespace, asSentence(v.noPoolsHint()))
 	}
-	return "No pools found." + sentence(v.whereElse())
+	return "No pools found." + asSentence(v.noPoolsHint())
 }
 
 // ownerless says what to do with a dump that has parts of pools, or a Cluster, but no pool. That of
@@ -365,7 +365,7 @@ func (v *view) ownerless() string {
 	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind, machineKind} {
 		for _, o := range v.snapshot.List(gk, "") {
 			if _, ok := nodepool.Owner(o); ok {
-				return " " + ownerMissing(o)
+				return " " + missingNodePoolMessage(o)
 			}
 		}
 	}
@@ -434,11 +434,11 @@ func (o *run) readLive(ctx context.Context, c *source.Cluster, namespace string)
 	if o.part == nil {
 		return live.Pools(ctx, c, own, nil)
 	}
-	own, err := o.part.survey(ctx, c, own)
+	own, err := o.part.findNamespaces(ctx, c, own)
 	if err != nil || len(own) == 0 {
 		return model.NewBuilder().Snapshot(), err
 	}
-	return live.Pools(ctx, c, own, o.part.owns)
+	return live.Pools(ctx, c, own, o.part.includes)
 }
 
 // addPayloads reads the payloads of the NodePools, and explains again.

@@ -17,7 +17,7 @@ type Watch struct{ tracker *tracker }
 // WatchOptions say how a cluster is followed.
 type WatchOptions struct {
 	Pause Pause
-	// Metrics is true if the findings about no single pool are published too.
+	// Metrics is true if the global findings (those about no single pool) are published too.
 	Metrics bool
 }
 
@@ -25,9 +25,9 @@ type WatchOptions struct {
 type Reading struct {
 	At    time.Time
 	Pools []WatchedPool
-	// Findings are about no single pool.
+	// Findings are the global ones, about no single pool.
 	Findings []metrics.Finding
-	// Refusals are the lists without which pools may be missing, and Unreadable their kinds.
+	// Refusals are the denied list requests because of which pools may be missing. Unreadable has their kinds.
 	Refusals   []model.Problem
 	Unreadable []string
 }
@@ -42,15 +42,15 @@ type WatchedPool struct {
 
 // NewWatch finds the namespace to follow, and reads no pool yet.
 func NewWatch(ctx context.Context, req Request, options WatchOptions) (*Watch, error) {
-	o := newRun(req)
-	live.LimitRequests(req.Config, silence) // a server that never answers must not hold later polls
-	t, err := newTracker(ctx, o, options.Pause)
+	r := newRun(req)
+	live.LimitRequests(req.Config, defaultRequestTimeout)
+	t, err := newTracker(ctx, r, options.Pause)
 	if err != nil {
-		return nil, o.meant(err)
+		return nil, r.withSuggestion(err)
 	}
 
-	t.reports = true
-	t.recounts = options.Metrics
+	t.withFindings = true
+	t.publishesGlobalFindings = options.Metrics
 	return &Watch{tracker: t}, nil
 }
 
@@ -60,7 +60,7 @@ func (w *Watch) Start(ctx context.Context) error {
 	t.showProgress()
 	err := t.update(ctx, time.Now())
 	t.progress.Stop()
-	t.progress = nil // the lines are progress enough
+	t.progress = nil // later updates print their own lines
 	return err
 }
 
@@ -70,33 +70,33 @@ func (w *Watch) CheckNames(ctx context.Context) error {
 	if len(listed.missing) == 0 {
 		return nil
 	}
-	listed.survey(ctx)
-	return listed.meant(listed.missingError())
+	listed.searchAllNamespaces(ctx)
+	return listed.withSuggestion(listed.missingError())
 }
 
 // Wait returns after a change, or after the pause. It is false if the context has ended.
 func (w *Watch) Wait(ctx context.Context) bool { return w.tracker.source.Wait(ctx) }
 
-// Update takes in what has changed.
+// Update applies the watched changes, and evaluates the affected pools.
 func (w *Watch) Update(ctx context.Context) error { return w.tracker.update(ctx, time.Now()) }
 
 // Now is the time of the latest update, also of one that failed.
 func (w *Watch) Now() time.Time { return w.tracker.Now }
 
-// Note says, once each, that watches are impossible or throttled.
+// Note returns a warning that watches are impossible or throttled, each only once.
 func (w *Watch) Note() string { return w.tracker.watchNote() }
 
 // Close ends the watches.
 func (w *Watch) Close() { w.tracker.reset() }
 
-// Reading may be called after an update that succeeded.
+// Reading returns the current state. It may only be called after a successful update.
 func (w *Watch) Reading() Reading {
 	t := w.tracker
 	listed := t.listed.snapshot
 	return Reading{
 		At:         t.Now,
-		Pools:      lists.Map(t.pools, func(p tracked) WatchedPool { return WatchedPool{p.Status, p.shown, p.findings} }),
-		Findings:   t.findings,
+		Pools:      lists.Map(t.pools, func(p trackedPool) WatchedPool { return WatchedPool{p.Status, p.shown, p.findings} }),
+		Findings:   t.globalFindings,
 		Refusals:   lists.Filter(listed.Problems(), func(p model.Problem) bool { return hidesPools(p.Kind) }),
 		Unreadable: unreadableKinds(listed),
 	}

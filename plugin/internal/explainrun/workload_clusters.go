@@ -21,23 +21,23 @@ import (
 // workloadReaders bounds the workload clusters that are in memory at once.
 const workloadReaders = 4
 
-// clusterMember is a pool with its workload cluster.
-type clusterMember struct {
+// poolInCluster is a pool's health report with the ID of its workload cluster.
+type poolInCluster struct {
 	cluster workloadcluster.ID
 	report  *health.Report
 }
 
 // addWorkloadClusters reads the cluster of each pool that is not Healthy, and refines its cause.
 func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader) error {
-	clusters := lists.Groups(v.unwellMembers(), func(m clusterMember) workloadcluster.ID { return m.cluster })
+	clusters := lists.Groups(v.unhealthyPools(), func(m poolInCluster) workloadcluster.ID { return m.cluster })
 	gaps := make([][]model.NotEvaluated, len(clusters))
 	errs := make([]error, len(clusters))
-	parallel.Each(workloadReaders, clusters, func(i int, members []clusterMember) {
-		gaps[i], errs[i] = v.refine(ctx, reader, members)
+	parallel.Each(workloadReaders, clusters, func(i int, members []poolInCluster) {
+		gaps[i], errs[i] = v.refineFromCluster(ctx, reader, members)
 	})
 	v.workloadGaps = slices.Concat(gaps...)
 
-	// Next is a copy of the advice, where it is known.
+	// A pool's Next is a copy of its advice, so update it too.
 	for _, p := range v.clusterPools {
 		if advice := p.Health().Assessment.Advice; p.Next != nil && len(advice) > 0 {
 			p.Next = slices.Clone(advice)
@@ -49,22 +49,22 @@ func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader)
 	return reader.ProbeUnread(ctx)
 }
 
-func (v *view) unwellMembers() []clusterMember {
-	var members []clusterMember
+func (v *view) unhealthyPools() []poolInCluster {
+	var members []poolInCluster
 	for _, p := range v.pools {
 		id := workloadcluster.ID{Namespace: p.Namespace, Name: p.ClusterName, Hosted: true}
 		if p.HostedCluster != nil {
 			id.InfraID = p.HostedCluster.Find("spec", "infraID").Text()
 		}
-		members = append(members, clusterMember{id, p.Health()})
+		members = append(members, poolInCluster{id, p.Health()})
 	}
 	for _, p := range v.clusterPools {
-		members = append(members, clusterMember{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p.Health()})
+		members = append(members, poolInCluster{workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster}, p.Health()})
 	}
-	return lists.Filter(members, clusterMember.isUnwell)
+	return lists.Filter(members, poolInCluster.isUnhealthy)
 }
 
-func (m clusterMember) isUnwell() bool {
+func (m poolInCluster) isUnhealthy() bool {
 	if m.report.Pool == nil || m.cluster.Name == "" {
 		return false
 	}
@@ -73,17 +73,18 @@ func (m clusterMember) isUnwell() bool {
 	return m.report.Assessment.Health != health.Healthy && link.Reason != health.Manifest
 }
 
-// refine reads one cluster for its pools.
-func (v *view) refine(ctx context.Context, reader *workload.Reader, members []clusterMember) ([]model.NotEvaluated, error) {
+// refineFromCluster reads one workload cluster, and refines the causes of its pools. It returns a note
+// for each thing that could not be read.
+func (v *view) refineFromCluster(ctx context.Context, reader *workload.Reader, members []poolInCluster) ([]model.NotEvaluated, error) {
 	id := members[0].cluster
-	wanted := slices.ContainsFunc(members, func(m clusterMember) bool { return health.WantsWorkload(m.report.Assessment) })
+	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.WantsWorkload(m.report.Assessment) })
 	if !wanted && !reader.Selects(id) {
-		return nil, nil // nobody misses it
+		return nil, nil // no cause needs it, and the user did not ask for it
 	}
 
 	objects, err := reader.Read(ctx, id)
 	if unavailable, ok := errors.AsType[*workloadcluster.UnavailableError](err); ok {
-		return []model.NotEvaluated{workloadGap(id, *unavailable)}, nil
+		return []model.NotEvaluated{unreadWorkloadNote(id, *unavailable)}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -101,14 +102,14 @@ func (v *view) refine(ctx context.Context, reader *workload.Reader, members []cl
 	for _, m := range members {
 		if unavailable := health.Refine(m.report, cluster, pods.Find); unavailable != nil && !seen[*unavailable] {
 			seen[*unavailable] = true
-			gaps = append(gaps, workloadGap(id, *unavailable))
+			gaps = append(gaps, unreadWorkloadNote(id, *unavailable))
 		}
 	}
 	return gaps, nil
 }
 
 // liveDrainRules is empty if the rules cannot be listed. Obstacles are also checked against the
-// Machine's message, so explain does not need that right.
+// Machine's message, so explain does not require that permission.
 func (v *view) liveDrainRules(ctx context.Context, namespace string) []*model.Object {
 	if v.management == nil {
 		return nil
@@ -118,6 +119,6 @@ func (v *view) liveDrainRules(ctx context.Context, namespace string) []*model.Ob
 	return rules
 }
 
-func workloadGap(id workloadcluster.ID, e workloadcluster.UnavailableError) model.NotEvaluated {
+func unreadWorkloadNote(id workloadcluster.ID, e workloadcluster.UnavailableError) model.NotEvaluated {
 	return model.NotEvaluated{ID: "workload-cluster", Because: "workload cluster " + id.String() + ": " + mask.Message(e.Because), How: e.How}
 }

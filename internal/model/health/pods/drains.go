@@ -23,13 +23,13 @@ type runningDrain struct {
 	// machine is nil if the input lacks it, and during an in-place update.
 	machine *tree.Object
 	inPlace bool
-	// message is what Cluster API says about it.
+	// message is Cluster API's message about the drain.
 	message string
 	isCause bool
 }
 
-// drains explains the drain that is the cause. Other obstacles become notes, also before their limit.
-func drains(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evidence {
+// drainEvidence explains the drain that the diagnosis blames. The obstacles of other drains become notes.
+func drainEvidence(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evidence {
 	running := runningDrains(in, d)
 	if len(running) == 0 {
 		return health.Evidence{}
@@ -41,20 +41,20 @@ func drains(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evi
 	}
 
 	var e health.Evidence
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, r := range running {
 		drainer := r.drainer(in.Cluster)
 		drainer.Rules = decoded
 		result := drain.Now(in.WorkloadCluster().Cluster, r.node, drainer)
 		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
 
-		obstacles := lists.Filter(result.Obstacles, r.confirms)
-		if len(obstacles) == 0 && r.isCause && isOverdue(d.Unmet) {
-			e.Notes = append(e.Notes, r.withoutObstacle(in.WorkloadCluster(), result)...)
+		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
+		if len(obstacles) == 0 && r.isCause && takesTooLong(d.Unmet) {
+			e.Notes = append(e.Notes, r.notesWithoutObstacle(in.WorkloadCluster(), result)...)
 		}
 		for i := range obstacles {
-			if o := &obstacles[i]; !told[o.Subject] {
-				told[o.Subject] = true
+			if o := &obstacles[i]; !reported[o.Subject] {
+				reported[o.Subject] = true
 				addObstacle(&e, in.WorkloadCluster().Cluster, r, o)
 			}
 		}
@@ -78,7 +78,7 @@ func addObstacle(e *health.Evidence, c *workloadcluster.Cluster, r runningDrain,
 	}
 }
 
-// failureBehind finds why the pods of an obstacle do not start, stop or exist.
+// failureBehind finds why the pods of an obstacle do not start, do not stop or are not created.
 func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool) {
 	for _, p := range slices.Concat(o.Unhealthy, lists.Filter(o.Pods, (*workloadcluster.Pod).Terminating)) {
 		if f, fails := failureOfPod(c, p); fails && f.message != "" {
@@ -90,14 +90,14 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 		return failure{}, false
 	}
 	p := o.Pods[0]
-	return refusalOf(c, workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}, time.Time{})
+	return creationFailure(c, workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}, time.Time{})
 }
 
-// runningDrains has those of the cause first.
+// runningDrains returns the pool's drains, those that the diagnosis blames first.
 func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 	c := in.WorkloadCluster()
 	var blamed steps.Unmet
-	if d.MayLieInWorkload() {
+	if d.MayLieInWorkloadCluster() {
 		blamed = *d.Unmet
 	}
 
@@ -108,12 +108,12 @@ func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 		}
 	}
 
-	onlyPoolTells := blamed.Step == steps.Drain && len(in.Machines) == 0
+	drainWithoutMachines := blamed.Step == steps.Drain && len(in.Machines) == 0
 	for _, o := range in.Nodes {
 		switch node := c.Node(o.Name); {
 		case o.AwaitsInPlaceDrain():
 			all = append(all, runningDrain{node: node, inPlace: true, isCause: blamed.Situation == steps.InPlaceDrain})
-		case onlyPoolTells && node.Unschedulable:
+		case drainWithoutMachines && node.Unschedulable:
 			all = append(all, runningDrain{node: node, message: blamed.Condition.Message, isCause: true})
 		}
 	}
@@ -133,43 +133,43 @@ func (r runningDrain) drainer(cluster *tree.Object) drain.Drainer {
 	return drainer
 }
 
-// confirms reports whether the message agrees with an obstacle. The input may lack a
-// MachineDrainRule that skips or awaits its pods.
-func (r runningDrain) confirms(o drain.Obstacle) bool {
-	said := conditions.ReadDrain(r.message)
+// messageConfirms reports whether Cluster API's message agrees with a computed obstacle. The input may
+// lack a MachineDrainRule that skips or awaits its pods.
+func (r runningDrain) messageConfirms(o drain.Obstacle) bool {
+	reported := conditions.ParseDrainMessage(r.message)
 	switch {
-	case said.Obstacle == conditions.PodsMustComplete:
+	case reported.Obstacle == conditions.PodsMustComplete:
 		return o.Cause == drain.PodAwaited
-	case said.Pod == "":
+	case reported.Pod == "":
 		return true
 	case o.Cause == drain.PodReturns:
-		return said.Obstacle == conditions.PodsTerminate // it has a new name each time
-	case o.Subject == "PodDisruptionBudget/"+said.Namespace+"/"+said.Budget:
+		return reported.Obstacle == conditions.PodsTerminate // it has a new name each time
+	case o.Subject == "PodDisruptionBudget/"+reported.Namespace+"/"+reported.Budget:
 		return true
 	}
-	return slices.ContainsFunc(o.Pods, r.names)
+	return slices.ContainsFunc(o.Pods, r.messageNames)
 }
 
-func (r runningDrain) names(p *workloadcluster.Pod) bool {
+func (r runningDrain) messageNames(p *workloadcluster.Pod) bool {
 	words := strings.FieldsFunc(r.message, func(c rune) bool { return strings.ContainsRune(" \n,:", c) })
 	return slices.Contains(words, p.String())
 }
 
-// withoutObstacle says what the cluster shows instead.
-func (r runningDrain) withoutObstacle(c *tree.WorkloadCluster, result drain.Result) []string {
+// notesWithoutObstacle describes what the cluster shows about a slow drain that has no obstacle.
+func (r runningDrain) notesWithoutObstacle(c *tree.WorkloadCluster, result drain.Result) []string {
 	for _, p := range r.node.Pods {
 		if f, fails := failureOfPod(c.Cluster, p); fails && p.Terminating() {
 			return []string{f.note()}
 		}
 		if p.Terminating() {
-			return []string{"pod " + p.String() + " is terminating, with a grace period until " + p.Deletion.UTC().Format(time.RFC3339)}
+			return []string{"pod " + p.String() + " is terminating, with a grace period until " + p.GracePeriodEnd.UTC().Format(time.RFC3339)}
 		}
 	}
 
 	switch {
 	case result.Unavailable != nil:
 		return nil
-	case !c.Has(workloadcluster.BudgetKind):
+	case !c.HasRead(workloadcluster.BudgetKind):
 		return []string{"no PodDisruptionBudgets were seen in the workload cluster"}
 	}
 	return []string{"the workload cluster shows nothing more about the drain of Node " + r.node.Name}

@@ -18,17 +18,17 @@ import (
 // failure is a pod that does not start or stop, or a controller that cannot create one.
 type failure struct {
 	workloadcluster.Ref
-	// predicate continues its name.
+	// predicate completes a sentence about the object, such as "does not run".
 	predicate string
 	reason    string
 	message   string
-	// container is set if it has a log.
+	// container names the container that exits, and so has a log.
 	container string
 }
 
 func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, bool) {
 	f := failure{Ref: workloadcluster.Ref{Kind: "Pod", Namespace: p.Namespace, Name: p.Name}, predicate: "does not run"}
-	event, warned := c.Warning(f.Ref)
+	event, hasWarning := c.LatestWarning(f.Ref)
 	f.reason = event.Reason
 	f.message = event.Message
 
@@ -42,7 +42,7 @@ func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, 
 		return failure{Ref: f.Ref, predicate: "runs, but is not ready", reason: "NotReady"}, true
 	case p.Failure == nil:
 		// Without a network, every pod waits for its sandbox.
-		return f, warned && !conditions.LacksNetwork(event.Message)
+		return f, hasWarning && !conditions.LacksNetwork(event.Message)
 	}
 
 	f.reason = p.Reason
@@ -50,32 +50,32 @@ func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, 
 
 	// Between two pulls, only the Event may have the registry's answer.
 	if p.Reason != "ImagePullBackOff" || event.Reason != "Failed" {
-		f.message = strings.TrimSuffix(p.Failure.Message, " no new claims to deallocate,") // a scheduler plugin's aside
+		f.message = strings.TrimSuffix(p.Failure.Message, " no new claims to deallocate,") // noise from a scheduler plugin
 	}
 	return f, true
 }
 
-func refusalOf(c *workloadcluster.Cluster, controller workloadcluster.Ref, since time.Time) (failure, bool) {
-	event, warned := c.Warning(controller)
+func creationFailure(c *workloadcluster.Cluster, controller workloadcluster.Ref, since time.Time) (failure, bool) {
+	event, warned := c.LatestWarning(controller)
 	f := failure{Ref: controller, predicate: "cannot create its pod", reason: event.Reason, message: event.Message}
-	return f, warned && !event.Last.Before(since)
+	return f, warned && !event.LastSeen.Before(since)
 }
 
 func (f failure) sentence() string {
 	return f.Kind + " " + f.Namespace + "/" + f.Name + " " + f.predicate
 }
 
-func (f failure) report() string {
-	return chain.Printable(strings.TrimSuffix(f.reason+": "+f.message, ": "))
+func (f failure) reasonAndMessage() string {
+	return chain.Sanitize(strings.TrimSuffix(f.reason+": "+f.message, ": "))
 }
 
-func (f failure) note() string { return f.sentence() + ": " + f.report() }
+func (f failure) note() string { return f.sentence() + ": " + f.reasonAndMessage() }
 
-func (f failure) symptom() text.Symptom { return text.SymptomIn(f.report(), steps.NoStep) }
+func (f failure) symptom() text.Symptom { return text.SymptomIn(f.reasonAndMessage(), steps.NoStep) }
 
 func (f failure) link() *health.Link {
 	object := &model.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
-	return &health.Link{Object: object, Reason: f.reason, Message: f.report()}
+	return &health.Link{Object: object, Reason: f.reason, Message: f.reasonAndMessage()}
 }
 
 func (f failure) fix() string {
@@ -85,9 +85,9 @@ func (f failure) fix() string {
 
 	target := "-n " + f.Namespace + " " + f.Name
 	switch {
-	case f.Kind != "Pod", !text.IsName(f.Namespace), !text.IsName(f.Name):
+	case f.Kind != "Pod", !text.IsShellSafeName(f.Namespace), !text.IsShellSafeName(f.Name):
 		return "fix what the " + f.Kind + " reports"
-	case text.IsName(f.container):
+	case text.IsShellSafeName(f.container):
 		return "read why it exits; in the workload cluster: kubectl logs " + target + " -c " + f.container + " --previous"
 	}
 	return "fix what the pod reports; in the workload cluster: kubectl describe pod " + target

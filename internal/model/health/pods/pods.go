@@ -14,25 +14,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxDetails keeps a page short.
-const maxDetails = 2
+// maxNotes keeps a page short.
+const maxNotes = 2
 
-// Find is the finder of evidence for health.Refine.
+// Find returns what the workload cluster's pods add to a diagnosis. It is a health.EvidenceFinder.
 func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 	incomplete := drain.Incomplete(in.WorkloadCluster().Cluster, nil)
-	if !in.WorkloadCluster().Has(workloadcluster.NodeKind) {
+	if !in.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
 		return health.Evidence{Unavailable: incomplete}
 	}
 
 	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.WorkloadCluster().DrainRules)
-	e := drains(in, d, rules)
-	if d.Unmet != nil && d.Outside == nil {
+	e := drainEvidence(in, d, rules)
+	if d.Unmet != nil && d.ExternalCause == nil {
 		addSystemPods(&e, in, d)
 	}
 
-	overdue := d.MayLieInWorkload() && isOverdue(d.Unmet)
+	overdue := d.MayLieInWorkloadCluster() && takesTooLong(d.Unmet)
 	if overdue && d.Unmet.Step != steps.Drain {
-		e.Notes = append(aboutNode(in, d), e.Notes...)
+		e.Notes = append(notesAboutNode(in, d), e.Notes...)
 	}
 	if overdue && lacksNode(in, d.Unmet) {
 		e.Unavailable = &workloadcluster.UnavailableError{
@@ -42,13 +42,13 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 	}
 
 	e.Unavailable = cmp.Or(e.Unavailable, incomplete)
-	e.Cause = chain.Printable(e.Cause)
-	e.Notes = lists.Map(e.Notes[:min(len(e.Notes), maxDetails)], chain.Printable)
+	e.Cause = chain.Sanitize(e.Cause)
+	e.Notes = lists.Map(e.Notes[:min(len(e.Notes), maxNotes)], chain.Sanitize)
 	return e
 }
 
-// isOverdue is false while it is normal that the cluster shows nothing about a step.
-func isOverdue(u *steps.Unmet) bool { return u.IsLate() || u.AwaitsTimeout() }
+// takesTooLong reports whether a step is overdue, or would be without its longer timeout.
+func takesTooLong(u *steps.Unmet) bool { return u.IsOverdue() || u.AwaitsTimeout() }
 
 // lacksNode reports whether a step is about a Node that must exist, and the cluster has none for it.
 func lacksNode(in cause.Input, u *steps.Unmet) bool {
@@ -61,8 +61,8 @@ func lacksNode(in cause.Input, u *steps.Unmet) bool {
 	return len(in.Nodes) == 0
 }
 
-// aboutNode says whether a Machine that reports no Node has one.
-func aboutNode(in cause.Input, d cause.Diagnosis) []string {
+// notesAboutNode says whether the workload cluster has a Node for the diagnosed Machine.
+func notesAboutNode(in cause.Input, d cause.Diagnosis) []string {
 	c := in.WorkloadCluster()
 	if d.StepCause.Object.Kind == "Node" {
 		return nil

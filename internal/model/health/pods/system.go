@@ -15,35 +15,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// component is a part of a cluster that a step needs. Nothing but their names marks its pods,
-// so a failing system pod with another name is a note, and no cause.
+// component is a cluster add-on that a rollout step needs, such as the network plugin. Its pods are
+// recognized by name only, so a failing system pod with another name becomes a note, not the cause.
 type component struct {
 	title string
-	// onNode are parts of the names of its pods on each Node, and central of those that serve all Nodes.
-	onNode, central []string
+	// nodePodNames are name parts of its pods on each Node, and centralPodNames of those that serve all Nodes.
+	nodePodNames, centralPodNames []string
 }
 
 var (
 	networkPlugin = component{
 		title: "network plugin",
-		onNode: []string{
+		nodePodNames: []string{
 			"antrea", "aws-node", "azure-cns", "calico", "canal", "cilium", "cni", "flannel", "kindnet",
 			"kube-ovn", "kube-proxy", "kube-router", "multus", "ovnkube", "sdn", "weave",
 		},
-		central: []string{"antrea-controller", "calico-typha", "cilium-operator", "network-operator", "tigera-operator"},
+		centralPodNames: []string{"antrea-controller", "calico-typha", "cilium-operator", "network-operator", "tigera-operator"},
 	}
 	cloudProvider = component{
-		title:   "cloud controller manager",
-		onNode:  []string{"cloud-node-manager"},
-		central: []string{"ccm", "cloud-controller", "cloud-provider", "cpi"},
+		title:           "cloud controller manager",
+		nodePodNames:    []string{"cloud-node-manager"},
+		centralPodNames: []string{"ccm", "cloud-controller", "cloud-provider", "cpi"},
 	}
-	controlPlane  = component{title: "control plane", onNode: []string{"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"}}
-	storageDriver = component{title: "CSI driver", onNode: []string{"csi"}, central: []string{"csi-attacher", "csi-controller"}}
-	updater       = component{title: "in-place update", onNode: []string{"machine-config-daemon"}}
+	controlPlane  = component{title: "control plane", nodePodNames: []string{"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"}}
+	storageDriver = component{title: "CSI driver", nodePodNames: []string{"csi"}, centralPodNames: []string{"csi-attacher", "csi-controller"}}
+	updater       = component{title: "in-place update", nodePodNames: []string{"machine-config-daemon"}}
 )
 
-// neededBy is zero if the step does not show which component it waits for.
-func neededBy(u *steps.Unmet, n *workloadcluster.Node) component {
+// awaitedComponent returns the component that an unmet step waits for on the Node, or zero if that is unknown.
+func awaitedComponent(u *steps.Unmet, n *workloadcluster.Node) component {
 	switch {
 	case u.Step == steps.DetachVolumes:
 		return storageDriver
@@ -61,19 +61,20 @@ func neededBy(u *steps.Unmet, n *workloadcluster.Node) component {
 	return component{}
 }
 
-// addSystemPods looks for the cause among the system pods that the Node of a step needs.
+// addSystemPods sets the cause in e to a failing pod of the awaited component. Other failing system
+// pods on the step's Node become notes.
 func addSystemPods(e *health.Evidence, in cause.Input, d cause.Diagnosis) {
 	c := in.WorkloadCluster().Cluster
-	n := nodeOf(c, d)
+	n := nodeOfStep(c, d)
 	if n == nil || e.Cause != "" {
 		return
 	}
 
-	needed := neededBy(d.Unmet, n)
+	needed := awaitedComponent(d.Unmet, n)
 	var causes []failure
 	for _, f := range failuresOnNode(c, n, in.Tree.Pool.Name+"-upgrade") {
 		switch {
-		case hasPart(f.Name, needed.onNode):
+		case nameHasAnyPart(f.Name, needed.nodePodNames):
 			causes = append(causes, f)
 		case f.reason != "NotReady": // that follows from a Node that is down
 			e.Notes = append(e.Notes, "on Node "+n.Name+", "+f.note())
@@ -86,12 +87,13 @@ func addSystemPods(e *health.Evidence, in cause.Input, d cause.Diagnosis) {
 	}
 
 	f := slices.MinFunc(causes, func(a, b failure) int { return cmp.Compare(a.vagueness(), b.vagueness()) })
-	e.Cause = strings.TrimSuffix("Node "+n.Name+" waits for the "+needed.title+", whose "+f.sentence()+": "+f.symptom().Means, ": ")
+	e.Cause = strings.TrimSuffix("Node "+n.Name+" waits for the "+needed.title+", whose "+f.sentence()+": "+f.symptom().Meaning, ": ")
 	e.Fix = f.fix()
 	e.Report = f.link()
 }
 
-// vagueness orders failures: a pod that crashes or is not ready often needs one that cannot start.
+// vagueness ranks failures, the likeliest root cause lowest. A pod that crashes or is not ready often
+// depends on one that cannot start.
 func (f failure) vagueness() int {
 	switch {
 	case f.reason == "NotReady", f.reason == corev1.PodReasonUnschedulable:
@@ -102,10 +104,10 @@ func (f failure) vagueness() int {
 	return 0
 }
 
-// nodeOf is nil if the step has no Node, or needs none of its pods.
-func nodeOf(c *workloadcluster.Cluster, d cause.Diagnosis) *workloadcluster.Node {
+// nodeOfStep returns the Node of the diagnosed step. It is nil if there is none, or the step needs none of its pods.
+func nodeOfStep(c *workloadcluster.Cluster, d cause.Diagnosis) *workloadcluster.Node {
 	switch u := d.Unmet; {
-	case steps.OfDeletion(u.Step) && u.Step != steps.DetachVolumes:
+	case steps.IsDeletion(u.Step) && u.Step != steps.DetachVolumes:
 		return nil
 	case d.StepCause.Object.Kind == "Node":
 		return c.Node(d.StepCause.Object.Name)
@@ -115,34 +117,34 @@ func nodeOf(c *workloadcluster.Cluster, d cause.Diagnosis) *workloadcluster.Node
 	return nil
 }
 
-// failuresOnNode looks at DaemonSets, static pods and those of an in-place update.
+// failuresOnNode returns the failures of the Node's DaemonSet pods, static pods and in-place update pods.
 func failuresOnNode(c *workloadcluster.Cluster, n *workloadcluster.Node, upgradeNamespace string) []failure {
 	var failures []failure
-	present := map[workloadcluster.Ref]bool{}
+	controllersWithPod := map[workloadcluster.Ref]bool{}
 	for _, p := range c.Pods {
-		ofSystem := p.Controller.Kind == "DaemonSet" || p.Mirror || p.Namespace == upgradeNamespace
-		if !ofSystem || intendedNode(p) != n.Name {
+		isSystemPod := p.Controller.Kind == "DaemonSet" || p.Mirror || p.Namespace == upgradeNamespace
+		if !isSystemPod || intendedNode(p) != n.Name {
 			continue
 		}
 
-		present[workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}] = true
+		controllersWithPod[workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}] = true
 		if f, fails := failureOfPod(c, p); fails {
 			failures = append(failures, f)
 		}
 	}
 
-	for _, controller := range c.RefusedControllers() {
-		if controller.Kind != "DaemonSet" || present[controller] {
+	for _, controller := range c.ControllersFailingToCreate() {
+		if controller.Kind != "DaemonSet" || controllersWithPod[controller] {
 			continue
 		}
-		if f, refused := refusalOf(c, controller, n.Created); refused {
+		if f, refused := creationFailure(c, controller, n.Created); refused {
 			failures = append(failures, f)
 		}
 	}
 	return failures
 }
 
-// intendedNode also knows the Node of a DaemonSet's pod that is not scheduled.
+// intendedNode returns the pod's Node or, for an unscheduled DaemonSet pod, the Node that its affinity names.
 func intendedNode(p *workloadcluster.Pod) string {
 	if p.NodeName != "" || p.NodeAffinity == nil {
 		return p.NodeName
@@ -158,12 +160,12 @@ func intendedNode(p *workloadcluster.Pod) string {
 	return ""
 }
 
-// centralFailures looks at the pods that serve all Nodes. One healthy replica of each is enough.
+// centralFailures returns the failures of the component's central workloads that have no healthy replica.
 func centralFailures(c *workloadcluster.Cluster, n *workloadcluster.Node, needed component) []failure {
 	var failures []failure
-	for _, part := range needed.central {
+	for _, part := range needed.centralPodNames {
 		parts := []string{part}
-		replicas := lists.Filter(c.Pods, func(p *workloadcluster.Pod) bool { return hasPart(p.Name, parts) })
+		replicas := lists.Filter(c.Pods, func(p *workloadcluster.Pod) bool { return nameHasAnyPart(p.Name, parts) })
 		if slices.ContainsFunc(replicas, (*workloadcluster.Pod).Healthy) {
 			continue
 		}
@@ -173,8 +175,8 @@ func centralFailures(c *workloadcluster.Cluster, n *workloadcluster.Node, needed
 				failures = append(failures, f)
 			}
 		}
-		for _, controller := range c.RefusedControllers() {
-			if f, refused := refusalOf(c, controller, n.Created); refused && hasPart(f.Name, parts) {
+		for _, controller := range c.ControllersFailingToCreate() {
+			if f, refused := creationFailure(c, controller, n.Created); refused && nameHasAnyPart(f.Name, parts) {
 				failures = append(failures, f)
 			}
 		}
@@ -182,8 +184,8 @@ func centralFailures(c *workloadcluster.Cluster, n *workloadcluster.Node, needed
 	return failures
 }
 
-// hasPart compares whole words, so that the random end of a name cannot match.
-func hasPart(name string, parts []string) bool {
+// nameHasAnyPart compares whole hyphenated words, so that the random suffix of a name cannot match.
+func nameHasAnyPart(name string, parts []string) bool {
 	words := "-" + name + "-"
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(words, "-"+part+"-") })
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Endpoint holds what operators may append to the rollout hash.
+// Endpoint is the API server's addresses, which some builds of HyperShift's operator add to the rollout hash.
 type Endpoint struct {
 	// Address and Port are where nodes reach the API server locally.
 	Address, Port string
@@ -21,13 +21,13 @@ func EndpointOf(hc model.Value) Endpoint {
 	return Endpoint{Address: APIAddress(hc), Port: APIPort(hc), PublicHost: host, PublicPort: port}
 }
 
-// serverForm is how a form names the public server. The zero value names none.
+// serverForm is how the hashed text names the public server. With the zero value, it has none.
 type serverForm int
 
 const (
 	// kubeconfigServer is the URL in the cluster's kubeconfig.
 	kubeconfigServer serverForm = iota + 1
-	// sharedIngressServer is the address of the shared ingress's load balancer. It is found
+	// sharedIngressServer is the address of the shared ingress's load balancer. It can be reproduced
 	// only if the cluster publishes that same address.
 	sharedIngressServer
 )
@@ -43,8 +43,8 @@ type EndpointForm struct {
 	server                         serverForm
 }
 
-// EndpointForms lists the candidates. Builds differ in which clusters they call private, so
-// a form counts only if it reproduces a recorded hash.
+// EndpointForms lists all possible forms. Operator builds differ in which clusters they call private,
+// so the caller picks the form that reproduces a recorded hash.
 func EndpointForms() []EndpointForm {
 	var forms []EndpointForm
 	for _, withAddress := range []bool{false, true} {

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// SSHKeyEntry is the entry of the Secret that spec.sshKey of a HostedCluster names. Its
-	// content is in a MachineConfig of every pool, so unlike that of the pull secret it rolls nodes.
+	// SSHKeyEntry is the key in the Secret that spec.sshKey of a HostedCluster names. Its content is in
+	// a MachineConfig of every pool, so a change rolls nodes, unlike that of the pull secret.
 	SSHKeyEntry = "id_rsa.pub"
 	// SSHConfigMap holds that MachineConfig, in the namespace of the control plane.
 	SSHConfigMap = "ignition-config-worker-ssh"
@@ -20,7 +20,7 @@ const (
 
 var publicKey = regexp.MustCompile(`\b(ssh|ecdsa)-\S+[ \t]+\S`)
 
-// ShowsSSHKey reports whether a Secret, which may be nil, has a public key that can be compared.
+// HasReadableSSHKey reports whether a Secret, which may be nil, has a public key that can be compared.
 // One that is masked, encrypted or filled in later cannot.
 func ShowsSSHKey(secret *model.Object) bool {
 	if secret == nil {

@@ -8,19 +8,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// reference is a Secret or ConfigMap that a step reads.
+// reference is a Secret or ConfigMap that a step of the NodePool operator's reconcile reads.
 type reference struct {
 	step Step
 	kind string
 	name string
 	// key is the entry that it must have, if any.
 	key string
-	// from is the referring field in words, and at the field of the NodePool that leads there.
-	from string
-	at   model.Value
+	// fieldName names the referring field in messages, and at is the NodePool's field that leads to it.
+	fieldName string
+	at        model.Value
 }
 
-// TunesNodes is false for a HostedCluster that disables the capability behind step Tuning. It may be nil.
+// TunesNodes reports whether the HostedCluster, which may be nil, has the NodeTuning capability.
 func TunesNodes(cluster *model.Object) bool {
 	if cluster == nil {
 		return true
@@ -30,7 +30,8 @@ func TunesNodes(cluster *model.Object) bool {
 	return !slices.ContainsFunc(disabled, func(v model.Value) bool { return v.Text() == "NodeTuning" })
 }
 
-func (in Input) references() []Stop {
+// referenceStops returns a Stop (an error that ends every reconcile) for each missing object or key.
+func (in Input) referenceStops() []Stop {
 	refs := in.poolReferences(Config, "config", "")
 	if TunesNodes(in.Cluster) {
 		refs = append(refs, in.poolReferences(Tuning, "tuningConfig", "tuning")...)
@@ -44,7 +45,7 @@ func (in Input) references() []Stop {
 	var stops []Stop
 	for _, ref := range refs {
 		if problem := in.problemOf(ref); problem != "" {
-			stops = append(stops, Stop{ref.step, ref.at, fmt.Sprintf("%s %s of %s %s", ref.kind, ref.name, ref.from, problem)})
+			stops = append(stops, Stop{ref.step, ref.at, fmt.Sprintf("%s %s of %s %s", ref.kind, ref.name, ref.fieldName, problem)})
 		}
 	}
 	return stops
@@ -54,29 +55,29 @@ func (in Input) poolReferences(step Step, field, key string) []reference {
 	var refs []reference
 	for _, item := range in.Pool.Get("spec", field).Items() {
 		name := item.Get("name")
-		refs = append(refs, reference{step: step, kind: "ConfigMap", name: name.Text(), key: key, from: "spec." + field, at: name})
+		refs = append(refs, reference{step: step, kind: "ConfigMap", name: name.Text(), key: key, fieldName: "spec." + field, at: name})
 	}
 	return refs
 }
 
 func (in Input) clusterReference(step Step, field, kind, key string) reference {
 	return reference{
-		step: step,
-		kind: kind,
-		name: in.Cluster.Find("spec", field, "name").Text(),
-		key:  key,
-		from: "the HostedCluster's spec." + field,
-		at:   in.Pool.Get("spec", "clusterName"),
+		step:      step,
+		kind:      kind,
+		name:      in.Cluster.Find("spec", field, "name").Text(),
+		key:       key,
+		fieldName: "the HostedCluster's spec." + field,
+		at:        in.Pool.Get("spec", "clusterName"),
 	}
 }
 
-// NotFound stands for a Secret or ConfigMap that a cluster was asked for by name, and does not have.
-// A snapshot can otherwise show that only with a complete list.
+// NotFound returns a placeholder for a Secret or ConfigMap that the API server reported as absent. A
+// snapshot can otherwise show absence only with a complete list.
 func NotFound(ref model.Reference) *model.Object {
 	return &model.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
-// problemOf is "" if the object is sound, or if the input does not show that it is not.
+// problemOf returns what is wrong with the referenced object, or "" if the input shows no problem.
 func (in Input) problemOf(ref reference) string {
 	if ref.name == "" || poolspec.OpaqueText(ref.name) {
 		return ""
@@ -84,12 +85,12 @@ func (in Input) problemOf(ref reference) string {
 
 	kind := model.GroupKind{Kind: ref.kind}
 	problem := ""
-	for _, place := range in.Places {
-		if place == nil {
+	for _, snapshot := range in.Places {
+		if snapshot == nil {
 			continue
 		}
 
-		o, found := place.Get(kind, in.Pool.Namespace, ref.name)
+		o, found := snapshot.Get(kind, in.Pool.Namespace, ref.name)
 		switch {
 		case found && !o.Exists():
 			return "does not exist"
@@ -97,14 +98,14 @@ func (in Input) problemOf(ref reference) string {
 			return "has no key " + ref.key
 		case found:
 			return ""
-		case place.Complete(kind, in.Pool.Namespace):
+		case snapshot.Complete(kind, in.Pool.Namespace):
 			problem = "does not exist"
 		}
 	}
 	return problem
 }
 
-// lacksKey is false for an object without any entry: it was saved as metadata, or a controller fills it.
+// lacksKey is false for an object without any data: only its metadata was saved, or a controller fills it.
 func lacksKey(o *model.Object, key string) bool {
 	if key == "" {
 		return false

@@ -1,18 +1,19 @@
-// Package reconcile models the order in which HyperShift's operator works on a NodePool, and
-// where it stops. It validates, may pause, and only then writes Secrets and the workload. Its
-// secret janitor runs apart, and repeats only the steps that lead to the payload's hash.
+// Package reconcile models the order in which HyperShift's operator works on a NodePool, and where it
+// stops. The operator validates, may pause, and only then writes Secrets and the MachineDeployment. Its
+// secret janitor is a separate controller, which repeats only the steps that lead to the payload's
+// hash.
 //
 // It follows hypershift-operator/controllers/nodepool at revision 3ee9615567.
 package reconcile
 
 import "strings"
 
-// Step is a part of a reconcile. Its methods tell what follows if every reconcile ends there.
+// Step is a part of a reconcile. Its methods report what happens if every reconcile stops at that step.
 type Step int
 
 // The steps, in the operator's order.
 const (
-	// None is where a reconcile stops that runs to its end.
+	// None means that the reconcile does not stop early.
 	None Step = iota
 	// Management validates spec.management.
 	Management
@@ -38,16 +39,16 @@ const (
 	Workload
 )
 
-func (s Step) passes(step Step) bool { return s == None || s > step }
+func (s Step) stopsAfter(step Step) bool { return s == None || s > step }
 
 // ReportsUpdates reports whether UpdatingConfig, UpdatingVersion and the conditions
 // about the payload are still written.
-func (s Step) ReportsUpdates() bool { return s.passes(TrustBundle) }
+func (s Step) ReportsUpdates() bool { return s.stopsAfter(TrustBundle) }
 
-// WritesSecrets reports whether new Secrets are still created, and the completed ones retired.
-func (s Step) WritesSecrets() bool { return s.passes(Pause) }
+// WritesSecrets reports whether new Secrets are still created, and those of a finished rollout retired.
+func (s Step) WritesSecrets() bool { return s.stopsAfter(Pause) }
 
-// StopsJanitor reports whether the janitor fails too, and so removes nothing.
+// StopsJanitor reports whether the secret janitor fails too, and so deletes no old Secrets.
 func (s Step) StopsJanitor() bool {
 	switch s {
 	case Release, Ignition, Proxy, Config, TrustBundle:
@@ -67,7 +68,7 @@ func (s Step) Silent() bool {
 	}
 }
 
-// First is the earlier of two stops.
+// First returns the earlier of two steps, ignoring None.
 func First(a, b Step) Step {
 	if a == None || b == None {
 		return max(a, b)

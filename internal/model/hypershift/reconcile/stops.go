@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Stop is something that the API server accepts, and at which every reconcile ends.
+// Stop is a mistake that the API server accepts, but at which every reconcile of the NodePool ends.
 type Stop struct {
 	Step Step
 	// At is the field of the NodePool that leads to the mistake.
@@ -25,16 +25,16 @@ type Stop struct {
 // Input is a NodePool with what the operator reads for it.
 type Input struct {
 	Pool *model.Object
-	// Cluster is the HostedCluster, nil if it is not at hand.
+	// Cluster is the HostedCluster, or nil if the input lacks it.
 	Cluster *model.Object
 	// Places are searched for Secrets and ConfigMaps, in order. An entry may be nil.
 	Places []*model.Snapshot
 }
 
-// Stops lists those that the fields of the objects show, in the operator's order. It compares
-// no releases, and does not read the manifests inside ConfigMaps.
+// Stops returns the mistakes that the objects' fields show, in the operator's order. It compares no
+// releases, and does not read the manifests inside ConfigMaps.
 func Stops(in Input) []Stop {
-	stops := slices.Concat(in.management(), in.references(), in.proxy(), in.platform(), in.kubeVirt(), in.nodeLabels())
+	stops := slices.Concat(in.managementStops(), in.referenceStops(), in.proxyStops(), in.platformStops(), in.kubeVirtStops(), in.nodeLabelStops())
 	if !ManagesMachines(in.Pool) {
 		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Step == Workload })
 	}
@@ -43,16 +43,16 @@ func Stops(in Input) []Stop {
 	return stops
 }
 
-// ManagesMachines is false where the user provisions them. Reconciles then end before step Workload.
+// ManagesMachines is false if the user provisions the machines. Reconciles then end before step Workload.
 func ManagesMachines(pool *model.Object) bool {
 	platform := pool.Find("spec", "platform")
 	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
 }
 
-func (in Input) management() []Stop {
+func (in Input) managementStops() []Stop {
 	management := in.Pool.Get("spec", "management")
 	if poolspec.OwnStrategy(in.Pool).InPlace() {
-		return inPlaceLimit(management.Get("inPlace", "maxUnavailable"))
+		return inPlaceLimitStops(management.Get("inPlace", "maxUnavailable"))
 	}
 
 	// The API server defaults spec.management.replace only as a whole.
@@ -67,7 +67,7 @@ func (in Input) management() []Stop {
 	return nil
 }
 
-func inPlaceLimit(limit model.Value) []Stop {
+func inPlaceLimitStops(limit model.Value) []Stop {
 	if limit.Tag() != "!!str" || poolspec.OpaqueText(limit.Text()) {
 		return nil
 	}
@@ -79,8 +79,8 @@ func inPlaceLimit(limit model.Value) []Stop {
 	return nil
 }
 
-// proxy never quotes the address, which may hold a password.
-func (in Input) proxy() []Stop {
+// proxyStops never quotes the proxy's address, which may contain a password.
+func (in Input) proxyStops() []Stop {
 	if in.Cluster == nil || !hosted.UsesProxy(in.Cluster.Value) {
 		return nil
 	}
@@ -97,25 +97,25 @@ func (in Input) proxy() []Stop {
 	return []Stop{{Proxy, in.Pool.Get("spec", "clusterName"), message}}
 }
 
-func (in Input) platform() []Stop {
-	own := in.Pool.Get("spec", "platform", "type")
-	needsCluster := own.Text() == "AWS" || own.Text() == "GCP"
+func (in Input) platformStops() []Stop {
+	poolPlatform := in.Pool.Get("spec", "platform", "type")
+	needsCluster := poolPlatform.Text() == "AWS" || poolPlatform.Text() == "GCP"
 	if in.Cluster == nil || !needsCluster {
 		return nil
 	}
 
 	platform := in.Cluster.Find("spec", "platform")
-	other := cmp.Or(platform.Find("type").Text(), own.Text())
+	clusterPlatform := cmp.Or(platform.Find("type").Text(), poolPlatform.Text())
 	switch {
-	case other == own.Text(), poolspec.OpaqueText(other):
+	case clusterPlatform == poolPlatform.Text(), poolspec.OpaqueText(clusterPlatform):
 		return nil
-	case platform.Find(strings.ToLower(own.Text())).Exists():
+	case platform.Find(strings.ToLower(poolPlatform.Text())).Exists():
 		return nil
 	}
-	return []Stop{{Platform, own, "the pool's platform is " + own.Text() + ", but that of HostedCluster " + in.Cluster.Name + " is " + other}}
+	return []Stop{{Platform, poolPlatform, "the pool's platform is " + poolPlatform.Text() + ", but that of HostedCluster " + in.Cluster.Name + " is " + clusterPlatform}}
 }
 
-func (in Input) kubeVirt() []Stop {
+func (in Input) kubeVirtStops() []Stop {
 	vm := in.Pool.Get("spec", "platform", "kubevirt")
 
 	var stops []Stop
@@ -131,9 +131,9 @@ func (in Input) kubeVirt() []Stop {
 // machineLabelPrefix is put before each of spec.nodeLabels, to make a label of the Machines.
 const machineLabelPrefix = "managed.hypershift.openshift.io."
 
-// nodeLabels finds labels that the API server refuses on a Machine. For an InPlace pool, the
+// nodeLabelStops finds labels that the API server refuses on a Machine. For an InPlace pool, the
 // operator writes them only to the template of the MachineSet.
-func (in Input) nodeLabels() []Stop {
+func (in Input) nodeLabelStops() []Stop {
 	if poolspec.OwnStrategy(in.Pool).InPlace() {
 		return nil
 	}

@@ -11,18 +11,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Input is a pool with what package steps has found.
+// Input is a pool with its unmet steps: work that its controllers have not finished.
 type Input struct {
 	*steps.Pool
 	steps.Result
 
 	// Holds are all waits by design: the caller's, and those among the steps.
 	Holds []steps.Hold
-	// Edits and Attributed are those of health.Input.
+	// Edits and Attributed are documented in health.Input.
 	Edits      []string
 	Attributed bool
-	// Recognizes reports whether a link's words name a known kind of error. That only ranks evidence.
-	Recognizes func(chain.Link, steps.Step) bool
+	// IsKnownError reports whether a link's message names a known kind of error. It only ranks evidence.
+	IsKnownError func(chain.Link, steps.Step) bool
 }
 
 // Diagnosis is a health with its cause.
@@ -31,20 +31,19 @@ type Diagnosis struct {
 	// Since is when the pool got its health, zero when that is not recorded.
 	Since time.Time
 	// Chain begins with the cause and leads back to the pool.
-	Chain []chain.Link
-	// Also are failures beside the cause.
-	Also []chain.Link
-	// Clue is the first of Also if it names a known error while the cause only waits, or nil.
-	Clue *chain.Link
+	Chain         []chain.Link
+	OtherFailures []chain.Link
+	// LikelyReason is the first of OtherFailures if it is a known error and the cause is vague, or nil.
+	LikelyReason *chain.Link
 	// Evidence is what else has long been abnormal in the pool and its cluster.
 	Evidence []chain.Link
 
 	// Unmet is the step at which the pool fails or waits for a timeout, or nil.
 	Unmet *steps.Unmet
-	// StepCause is the cause that this step shows by itself.
+	// StepCause is the cause that Unmet itself shows, ignoring ExternalCause.
 	StepCause chain.Link
-	// Outside is an object outside the machines whose failure explains the step, or nil.
-	Outside *model.Object
+	// ExternalCause is an object outside the machines whose failure explains the step, or nil.
+	ExternalCause *model.Object
 	// FailingPool is another pool that fails while this one waits for it, or nil.
 	FailingPool *model.Object
 
@@ -52,9 +51,9 @@ type Diagnosis struct {
 	Controllers []model.Reference
 }
 
-// Find gives a pool its health, and explains it.
-func Find(in Input) Diagnosis {
-	health := decide(in)
+// Diagnose decides a pool's health, and finds its cause.
+func Diagnose(in Input) Diagnosis {
+	health := decideHealth(in)
 
 	var evidence []chain.Link
 	if len(in.Reported) > 0 {
@@ -75,21 +74,21 @@ func Find(in Input) Diagnosis {
 func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
 	switch health {
 	case Stuck:
-		return explainFailure(in, in.Stopping, evidence)
+		return explainFailure(in, in.StuckSteps, evidence)
 	case Degraded:
-		return explainFailure(in, degrading(in), evidence)
+		return explainFailure(in, degradingSteps(in), evidence)
 	case Suspended:
 		return explainHold(in)
 	case Progressing:
-		return withLongWait(in, explainProgress(in))
+		return withStepAwaitingTimeout(in, explainProgress(in))
 	case Deleting:
-		return withLongWait(in, Diagnosis{})
+		return withStepAwaitingTimeout(in, Diagnosis{})
 	case Healthy:
 		return Diagnosis{Since: healthySince(in.Tree.Pool)}
 	case Unknown:
 		// A controller may write no status while it waits for the cluster.
-		if len(in.Stopping) > 0 {
-			return explainFailure(in, in.Stopping, evidence)
+		if len(in.StuckSteps) > 0 {
+			return explainFailure(in, in.StuckSteps, evidence)
 		}
 		return explainUnknown(in)
 	default:
@@ -97,12 +96,12 @@ func explain(in Input, health Health, evidence []chain.Link) Diagnosis {
 	}
 }
 
-// withoutRepeats drops the links between the cause and the pool that only mirror the cause,
-// and the mirrored words of the last one.
+// withoutRepeats drops the links that only repeat an earlier one. The last link stays, without its
+// reason and message.
 func withoutRepeats(links []chain.Link) []chain.Link {
 	var kept []chain.Link
 	for i, link := range links {
-		if !slices.ContainsFunc(kept, func(cause chain.Link) bool { return mirrors(link, cause) }) {
+		if !slices.ContainsFunc(kept, func(cause chain.Link) bool { return repeatsCause(link, cause) }) {
 			kept = append(kept, link)
 			continue
 		}
@@ -116,26 +115,28 @@ func withoutRepeats(links []chain.Link) []chain.Link {
 	return kept
 }
 
-func mirrors(link, cause chain.Link) bool {
+func repeatsCause(link, cause chain.Link) bool {
 	if link.Repeats(cause) {
 		return true
 	}
 	return cause.Message != "" && strings.HasSuffix(link.Message, cause.Message)
 }
 
-func linkOf(o *tree.Object, c tree.Condition) chain.Link { return chain.LinkOf(o.Object, c) }
+func conditionLink(o *tree.Object, c tree.Condition) chain.Link {
+	return chain.ConditionLink(o.Object, c)
+}
 
 // MayLieInStorageDriver reports whether a pod of the workload cluster's CSI driver can be the cause.
 func (d Diagnosis) MayLieInStorageDriver() bool {
-	if d.Unmet == nil || d.Outside != nil {
+	if d.Unmet == nil || d.ExternalCause != nil {
 		return false
 	}
 	return d.Unmet.Step == steps.DetachVolumes
 }
 
-// MayLieInWorkload reports whether the cause can lie in the workload cluster.
-func (d Diagnosis) MayLieInWorkload() bool {
-	if d.Unmet == nil || d.Outside != nil {
+// MayLieInWorkloadCluster reports whether the cause can lie in the workload cluster.
+func (d Diagnosis) MayLieInWorkloadCluster() bool {
+	if d.Unmet == nil || d.ExternalCause != nil {
 		return false
 	}
 
@@ -145,7 +146,7 @@ func (d Diagnosis) MayLieInWorkload() bool {
 	case steps.FirstControlPlaneMachine:
 		return false // it has no API server yet
 	case steps.RemediationLoop:
-		return d.StepCause.Weight < chain.Failed
+		return d.StepCause.Significance < chain.Failed
 	default:
 	}
 	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode

@@ -11,14 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// A step often says only that it waits, while another object of the pool says why. This file ranks
-// the evidence outside the chain. It changes neither the health nor the cause.
-
-// clue is a piece of evidence that may explain a late step.
+// clue is evidence outside the cause chain that may explain an overdue step. A step often reports only
+// that it waits, while another object says why. Clues change neither the health nor the cause.
 type clue struct {
 	chain.Evidence
-	// recognized is true if its words name a known kind of error.
-	recognized bool
+	isKnownError bool
 }
 
 // findClues lists the evidence that can explain a diagnosis, the best first.
@@ -30,70 +27,71 @@ func findClues(in Input, d Diagnosis) []clue {
 	var clues []clue
 	for _, e := range evidenceAround(in, *d.Unmet) {
 		if e.Source == chain.FromCondition {
-			e.Message = chain.Printable(ownItems(in, e.Condition))
+			e.Message = chain.Sanitize(withoutMachineItems(in, e.Condition))
 		}
 
-		c := clue{Evidence: e, recognized: in.Recognizes(e.Link, d.Unmet.Step)}
-		told := slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return overlaps(link, e.Link) })
-		if !told && tellsOfFailure(c, d) && fitsInTime(in, e) {
+		c := clue{Evidence: e, isKnownError: in.IsKnownError(e.Link, d.Unmet.Step)}
+		inChain := slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return reportsOverlap(link, e.Link) })
+		if !inChain && indicatesFailure(c, d) && isTimely(in, e) {
 			clues = append(clues, c)
 		}
 	}
 
-	slices.SortStableFunc(clues, func(a, b clue) int { return cmp.Compare(b.strength(), a.strength()) })
+	slices.SortStableFunc(clues, func(a, b clue) int { return cmp.Compare(b.rank(), a.rank()) })
 	return clues
 }
 
-func (c clue) strength() chain.Weight {
-	if c.recognized {
-		return c.Weight + chain.Failed
+// rank puts every known error above all other evidence.
+func (c clue) rank() chain.Significance {
+	if c.isKnownError {
+		return c.Significance + chain.Failed
 	}
-	return c.Weight
+	return c.Significance
 }
 
-// lacksExplanation is false if the chain has an error, or the step names its own obstacle.
+// lacksExplanation reports whether an overdue step names neither an error nor its own obstacle.
 func lacksExplanation(in Input, d Diagnosis) bool {
 	u := d.Unmet
 	switch {
-	case u == nil, !u.IsLate(), d.Outside != nil:
+	case u == nil, !u.IsOverdue(), d.ExternalCause != nil:
 		return false
 	case u.Terminal, u.Remedy != "":
 		return false
 	case u.Step == steps.Unpause, u.Step == steps.Drain:
 		return false
 	}
-	return !slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return link.Weight == chain.Failed || in.Recognizes(link, u.Step) })
+	return !slices.ContainsFunc(d.Chain, func(link chain.Link) bool { return link.Significance == chain.Failed || in.IsKnownError(link, u.Step) })
 }
 
-// onlyWaits reports whether the cause says no more than that something is missing.
-func (d Diagnosis) onlyWaits() bool {
+// causeIsVague reports whether the cause only says that something is missing.
+func (d Diagnosis) causeIsVague() bool {
 	cause := d.Chain[0]
-	if cause.Weight < chain.Explained {
+	if cause.Significance < chain.Explained {
 		return true
 	}
 	return cause.Type != "" && tree.Condition{Reason: cause.Reason}.Generic()
 }
 
-// evidenceAround is that of the step's object, the pool and the cluster, the nearest first. Other
-// machines fail for reasons of their own.
+// evidenceAround returns the evidence of the step's object, the pool and the cluster, the nearest
+// first. It skips other machines, which fail for their own reasons.
 func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
-	near := slices.Concat(u.Object.WithParts(), []*tree.Object{u.Object.Node}, in.Owners, in.Infrastructure.Subtree())
+	near := slices.Concat(u.Object.WithProviderObjects(), []*tree.Object{u.Object.Node}, in.PoolLevelObjects, in.Infrastructure.Subtree())
 
 	var all []chain.Evidence
-	for _, o := range tree.Present(near...) {
+	for _, o := range tree.DistinctNonNil(near...) {
 		for _, e := range chain.EvidenceOf(o) {
-			if !in.Ignores(o, e.Condition) {
+			if !in.IsLeftToCaller(o, e.Condition) {
 				all = append(all, e)
 			}
 		}
 	}
 
-	if !steps.OfDeletion(u.Step) {
-		all = append(all, chain.FormerEvidence(in.Tree)...)
+	if !steps.IsDeletion(u.Step) {
+		all = append(all, chain.EvidenceOfFormerMachines(in.Tree)...)
 	}
 
-	above := append(in.ClusterInfrastructure.Subtree(), in.Cluster)
-	for _, o := range tree.Present(above...) {
+	clusterLevel := append(in.ClusterInfrastructure.Subtree(), in.Cluster)
+	for _, o := range tree.DistinctNonNil(clusterLevel...) {
 		if !slices.Contains(near, o) {
 			all = append(all, chain.EvidenceOf(o)...)
 		}
@@ -101,9 +99,9 @@ func evidenceAround(in Input, u steps.Unmet) []chain.Evidence {
 	return all
 }
 
-// ownItems is a message without the items that repeat Machines of the input. In v1beta2, one
-// message lists everything that is wrong, each item behind a star.
-func ownItems(in Input, c tree.Condition) string {
+// withoutMachineItems returns a condition's message without the items that repeat Machines of the
+// input. A v1beta2 message is a list whose items begin with "* ".
+func withoutMachineItems(in Input, c tree.Condition) string {
 	if len(in.Machines) == 0 {
 		return c.Words()
 	}
@@ -111,75 +109,77 @@ func ownItems(in Input, c tree.Condition) string {
 		return ""
 	}
 
-	var own []string
+	var kept []string
 	for item := range strings.SplitSeq("\n"+c.Words(), "\n* ") {
 		repeatsMachine := strings.HasPrefix(item, "Machine ") || strings.HasPrefix(item, "Machines ")
 		if item = strings.TrimSpace(item); item != "" && !repeatsMachine {
-			own = append(own, item)
+			kept = append(kept, item)
 		}
 	}
-	return strings.Join(own, "; ")
+	return strings.Join(kept, "; ")
 }
 
-func overlaps(told, other chain.Link) bool {
-	if told.SameCondition(other) {
+func reportsOverlap(link, other chain.Link) bool {
+	if link.SameCondition(other) {
 		return true
 	}
-	if told.Message == "" {
+	if link.Message == "" {
 		return false
 	}
-	return strings.Contains(told.Message, other.Message) || strings.Contains(other.Message, told.Message)
+	return strings.Contains(link.Message, other.Message) || strings.Contains(other.Message, link.Message)
 }
 
-func tellsOfFailure(c clue, d Diagnosis) bool {
+// indicatesFailure reports whether a clue is worth showing. Errors always are, and other details only
+// if the cause is vague.
+func indicatesFailure(c clue, d Diagnosis) bool {
 	switch {
 	case c.Message == "", c.Condition.Activity():
 		return false
-	case c.Weight == chain.Failed:
+	case c.Significance == chain.Failed:
 		return true
 	case c.Object.Kind == "Cluster" && c.Source == chain.FromCondition:
-		return false // it sums up other pools
-	case c.recognized:
+		return false // the Cluster's conditions also summarize other pools
+	case c.isKnownError:
 		return true
-	case c.Weight < chain.Explained, !d.onlyWaits():
+	case c.Significance < chain.Explained, !d.causeIsVague():
 		return false
 	case c.Source == chain.FromCondition:
-		return c.Condition.Role() == conditions.Unlisted && !c.Condition.Generic()
+		return c.Condition.Role() == conditions.ProviderDefined && !c.Condition.Generic()
 	}
 	return true
 }
 
-// fitsInTime is false for what has expired, has not kept a machine from joining, or may pass in a moment.
-func fitsInTime(in Input, e chain.Evidence) bool {
-	if !in.Chains().IsCurrent(e) || in.JoinedSince(e.Time()) {
+// isTimely rejects evidence that has expired, has not kept a machine from joining, or is too recent.
+func isTimely(in Input, e chain.Evidence) bool {
+	if !in.ChainReader().IsCurrent(e) || in.MachineJoinedSince(e.Time()) {
 		return false
 	}
-	if e.Source != chain.FromCondition || e.Weight == chain.Failed {
+	if e.Source != chain.FromCondition || e.Significance == chain.Failed {
 		return true
 	}
 	return in.Clock.Timer.Reached(e.Since.Add(evidenceAge))
 }
 
-// withClues adds the best clues to the failures beside the cause. A known error goes first and,
-// if the cause only waits, chooses the advice.
+// withClues adds the best clue to the other failures. A known error goes first, and selects the advice
+// if the cause is vague.
 func withClues(in Input, d Diagnosis) Diagnosis {
 	clues := findClues(in, d)
 	if len(clues) == 0 {
 		return d
 	}
 
-	if best := clues[0]; best.recognized {
-		others := slices.DeleteFunc(d.Also, func(link chain.Link) bool { return overlaps(link, best.Link) })
-		d.Also = slices.Insert(others[:min(len(others), maxAlso-1)], 0, best.Link)
-		if d.onlyWaits() {
-			d.Clue = &best.Link
+	if best := clues[0]; best.isKnownError {
+		others := slices.DeleteFunc(d.OtherFailures, func(link chain.Link) bool { return reportsOverlap(link, best.Link) })
+		d.OtherFailures = slices.Insert(others[:min(len(others), maxOtherFailures-1)], 0, best.Link)
+		if d.causeIsVague() {
+			d.LikelyReason = &best.Link
 		}
 		return d
 	}
 
-	// One line leaves room for the advice on the first screen.
-	if len(d.Also) == 0 {
-		d.Also = []chain.Link{clues[0].Link}
+	// Add only one line, so that the advice stays on the first screen.
+	if len(d.OtherFailures) == 0 {
+		d.OtherFailures = []chain.Link{clues[0].Link}
 	}
 	return d
 }

@@ -1,5 +1,5 @@
-// Package cause turns the unmet steps of a pool into its health, the cause of that, and the
-// failures beside the cause.
+// Package cause turns the unmet steps of a pool (work that its controllers have not finished) into
+// its health, the cause of that, and the other failures.
 //
 // Workers that wait for a Stuck control plane become Stuck with its cause.
 //

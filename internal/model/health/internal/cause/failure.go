@@ -9,54 +9,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// explainFailure finds the cause among late steps, which are in their order.
-func explainFailure(in Input, late steps.List, evidence []chain.Link) Diagnosis {
-	first := firstCause(late)
-	since, objects := alike(first, late)
+// explainFailure picks the cause among overdue steps, which are sorted by step, and builds its chain.
+func explainFailure(in Input, overdue steps.List, evidence []chain.Link) Diagnosis {
+	first := stepToBlame(overdue)
+	since, objectCount := countSimilar(first, overdue)
 
 	links := first.Chain()
-	own := &links[len(links)-1]
-	if !chain.Reaches(first.Causes, chain.Explained) && first.Object.IsMachine() {
-		*own = in.Chains().WithWarning(first.Object, *own)
+	stepObjectLink := &links[len(links)-1]
+	if !chain.CauseIsAtLeast(first.Causes, chain.Explained) && first.Object.IsMachine() {
+		*stepObjectLink = in.ChainReader().WithWarning(first.Object, *stepObjectLink)
 	}
-	own.Alike = objects - 1
+	stepObjectLink.SimilarCount = objectCount - 1
 
 	d := Diagnosis{Since: since, Chain: links, Unmet: &first, StepCause: links[0]}
-	outside, controllers := outsideCause(in, first, d.StepCause)
+	external, controllers := findExternalCause(in, first, d.StepCause)
 	d.Controllers = controllers
-	if len(outside) > 0 {
-		d.Outside = outside[0].Object
-		d.Chain = slices.Concat(outside, links[:1])
+	if len(external) > 0 {
+		d.ExternalCause = external[0].Object
+		d.Chain = slices.Concat(external, links[:1])
 	}
 
-	d.Also = otherFailures(in, first, d.Chain, evidence)
+	d.OtherFailures = otherFailures(in, first, d.Chain, evidence)
 	return d
 }
 
-// firstCause is the first late step, unless a deletion is to blame. Machines are created and deleted
-// side by side, and a new one that merely waits may wait for the host of an old one.
-func firstCause(late steps.List) steps.Unmet {
-	first := late[0]
-	if first.Step < steps.BootstrapData || first.Cause().Weight == chain.Failed {
+// stepToBlame returns the first overdue step, unless a stuck deletion explains it. For example, a new
+// machine that merely waits may need the host of an old one.
+func stepToBlame(overdue steps.List) steps.Unmet {
+	first := overdue[0]
+	precedesMachines := first.Step < steps.BootstrapData
+	if precedesMachines || first.Cause().Significance == chain.Failed {
 		return first
 	}
 
-	for _, u := range late {
-		if !steps.OfDeletion(u.Step) {
+	for _, u := range overdue {
+		if !steps.IsDeletion(u.Step) {
 			continue
 		}
-		if first.Step > steps.JoinNode || u.Since.Before(first.Since) {
+		followsProvisioning := first.Step > steps.JoinNode
+		if followsProvisioning || u.Since.Before(first.Since) {
 			return u
 		}
 	}
 	return first
 }
 
-// alike counts the objects that are late in the same way as the first, and says since when.
-func alike(first steps.Unmet, late steps.List) (since time.Time, objects int) {
+// countSimilar counts the objects that are overdue for the same reason as first, and returns the
+// earliest start.
+func countSimilar(first steps.Unmet, overdue steps.List) (since time.Time, objects int) {
 	seen := map[*tree.Object]bool{}
-	for _, u := range late {
-		if first.Resembles(u) {
+	for _, u := range overdue {
+		if first.IsSimilar(u) {
 			seen[u.Object] = true
 			since = tree.Earliest(since, u.Since)
 		}

@@ -12,7 +12,7 @@ import (
 // Stuck and Deleting.
 type Health string
 
-// The healths. decide says when each applies.
+// The health values. decideHealth says when each applies.
 const (
 	Unknown     Health = "Unknown"
 	Stuck       Health = "Stuck"
@@ -28,15 +28,15 @@ func AllHealths() []Health {
 	return []Health{Stuck, Degraded, Unknown, Suspended, Deleting, Progressing, Healthy}
 }
 
-// Rank is the place in AllHealths.
+// Rank returns the index in AllHealths; lower is worse.
 func (h Health) Rank() int { return slices.Index(AllHealths(), h) }
 
-// decide is the one place that gives a pool its health.
-func decide(in Input) Health {
+// decideHealth returns the first health that applies. No other code sets a pool's health.
+func decideHealth(in Input) Health {
 	switch {
 	case !in.HasStatus():
 		return Unknown
-	case in.Pending && len(in.Stopping) > 0:
+	case in.HasPendingWork && len(in.StuckSteps) > 0:
 		return Stuck
 	case in.Deleting():
 		return Deleting
@@ -44,24 +44,24 @@ func decide(in Input) Health {
 		return Suspended
 	case len(mayBeOverdue(in)) > 0:
 		return Unknown
-	case in.Pending:
+	case in.HasPendingWork:
 		return Progressing
-	case in.Reported.Reports(steps.Unmet.Degrades):
+	case in.Reported.AnyReported(steps.Unmet.Degrades):
 		return Degraded
 	case in.Availability == tree.Available:
 		return Healthy
 	case in.Availability == tree.Unavailable:
-		return Progressing // a machine has not been down for long
+		return Progressing // machines are down, but not yet past a limit
 	}
 	return Unknown
 }
 
-// mayBeOverdue lists the steps that may have begun a moment ago, or may have waited for a day.
+// mayBeOverdue returns the steps whose start is unknown, so that they may be overdue or not.
 func mayBeOverdue(in Input) steps.List {
 	return lists.Filter(in.Waiting, func(u steps.Unmet) bool {
 		// A pool that only shows no progress stays Progressing, with a note.
-		return u.State == steps.Undated && u.Step != steps.CountMachines
+		return u.State == steps.StartUnknown && u.Step != steps.CountMachines
 	})
 }
 
-func degrading(in Input) steps.List { return lists.Filter(in.Reported, steps.Unmet.Degrades) }
+func degradingSteps(in Input) steps.List { return lists.Filter(in.Reported, steps.Unmet.Degrades) }

@@ -10,11 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// A provider reconciles no machine without the infrastructure object of its cluster, and most say nothing about that.
+// Reasons for a missing infrastructure object of the cluster. Most providers then silently stop
+// reconciling machines.
 const (
-	// InfrastructureDeleted is such an object that is gone, or is being deleted before the machines.
+	// InfrastructureDeleted means that it is gone, or is being deleted before the machines.
 	InfrastructureDeleted = "InfrastructureDeleted"
-	// InfrastructureNotFound is one that may be gone, or may only be missing from the input.
+	// InfrastructureNotFound means that it is gone, or only missing from the input.
 	InfrastructureNotFound = "InfrastructureNotFound"
 )
 
@@ -26,16 +27,16 @@ func needsProvider(in Input, u steps.Unmet) bool {
 	case u.Step == steps.CreateInstance, u.Step == steps.DeleteInstance:
 		return true
 	}
-	return isProviders(in, u, u.Cause().Object)
+	return isInfrastructureOf(in, u, u.Cause().Object)
 }
 
-// isProviders reports whether an object is the infrastructure of a step's Machine or MachinePool, or behind it.
-func isProviders(in Input, u steps.Unmet, o *model.Object) bool {
+// isInfrastructureOf reports whether o is an infrastructure object of the step's Machine or MachinePool.
+func isInfrastructureOf(in Input, u steps.Unmet, o *model.Object) bool {
 	parts := cmp.Or(u.Object.Infrastructure, in.Infrastructure).Subtree()
 	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
 }
 
-// deletedInfrastructure explains an instance that is not created or deleted, if the input proves it.
+// deletedInfrastructure blames the cluster's infrastructure object if the input proves its deletion.
 func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 	ref := in.ClusterInfrastructureReference()
 	if ref.Name == "" || !needsProvider(in, u) {
@@ -46,30 +47,31 @@ func deletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 		if !o.Deleting {
 			return nil
 		}
-		message := "it has been deleting for " + in.Chains().Age(o.Deleted) + ", although machines still need it"
-		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.Deleted, Weight: chain.Failed}}
+		message := "it has been deleting for " + in.ChainReader().Age(o.DeletedAt) + ", although machines still need it"
+		return []chain.Link{{Object: o.Object, Reason: InfrastructureDeleted, Message: message, Since: o.DeletedAt, Significance: chain.Failed}}
 	}
 
 	reason := in.Cluster.Condition("InfrastructureReady").Reason
 	clusterSaysSo := reason == "Deleted" || reason == "DoesNotExist"
-	if !clusterSaysSo && len(in.Lacking(ref)) > 0 {
+	if !clusterSaysSo && len(in.NotInInput(ref)) > 0 {
 		return nil
 	}
 	return infrastructureLink(in, InfrastructureDeleted, "does not exist, and the provider needs it to create or delete an instance")
 }
 
-// unseenInfrastructure names the object if the input only suggests that it is gone: it has the
-// provider's machine or pool, which does not say why nothing happens.
-func unseenInfrastructure(in Input, u steps.Unmet) []chain.Link {
+// possiblyDeletedInfrastructure names the cluster's infrastructure object if the input lacks it, and
+// the provider's machine or pool gives no reason for the wait.
+func possiblyDeletedInfrastructure(in Input, u steps.Unmet) []chain.Link {
 	switch {
 	case !needsProvider(in, u), !providerIsSilent(in, u):
 		return nil
-	case len(in.Lacking(in.ClusterInfrastructureReference())) == 0, deletedInfrastructure(in, u) != nil:
+	case len(in.NotInInput(in.ClusterInfrastructureReference())) == 0, deletedInfrastructure(in, u) != nil:
 		return nil // the input shows whether it exists
 	}
 	return infrastructureLink(in, InfrastructureNotFound, "was not found, and the provider cannot create or delete an instance without it")
 }
 
+// providerIsSilent reports whether the provider's object exists, but gives no reason for the wait.
 func providerIsSilent(in Input, u steps.Unmet) bool {
 	o := cmp.Or(u.Object.Infrastructure, in.Infrastructure)
 	link := u.Cause()
@@ -77,10 +79,10 @@ func providerIsSilent(in Input, u steps.Unmet) bool {
 	switch {
 	case o == nil:
 		return false
-	case steps.OfDeletion(u.Step):
-		return link.Weight < chain.Explained
+	case steps.IsDeletion(u.Step):
+		return link.Significance < chain.Explained
 	}
-	return link.Object == o.Object && link.Weight == chain.Silent
+	return link.Object == o.Object && link.Significance == chain.Silent
 }
 
 func infrastructureLink(in Input, reason, fact string) []chain.Link {

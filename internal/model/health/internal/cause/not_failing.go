@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Reasons of the causes of a pool that does not fail.
+// Reasons in the cause chain of a pool that does not fail.
 const (
 	// SpecChanged is a rollout that the pool's edits explain.
 	SpecChanged = "SpecChanged"
@@ -26,21 +26,22 @@ const (
 	StatusIncomplete = "StatusIncomplete"
 )
 
-// A rollout may follow from an upgrade of its controller if it began in this time around the upgrade's end.
+// A controller's upgrade may explain a rollout that began in this window around the upgrade's end.
 const (
-	beforeUpgrade = 10 * time.Minute
-	afterUpgrade  = 30 * time.Minute
+	windowBeforeUpgrade = 10 * time.Minute
+	windowAfterUpgrade  = 30 * time.Minute
 )
 
+// explainHold explains a wait by design. If the pool waits for a failing pool, that pool's cause goes first.
 func explainHold(in Input) Diagnosis {
 	hold := in.Holds[0]
-	d := Diagnosis{Since: hold.Condition.Changed, Chain: []chain.Link{chain.LinkOf(hold.Object, hold.Condition)}}
+	d := Diagnosis{Since: hold.Condition.Changed, Chain: []chain.Link{chain.ConditionLink(hold.Object, hold.Condition)}}
 
 	for _, o := range hold.Others {
 		if o == nil {
 			continue
 		}
-		if other := in.Other(o); other.Standing == steps.Failing {
+		if other := in.AssessOther(o); other.State == steps.OtherFailing {
 			d.Chain = slices.Concat(other.Chain, d.Chain)
 			d.FailingPool = o
 			break
@@ -49,10 +50,11 @@ func explainHold(in Input) Diagnosis {
 	return d
 }
 
+// explainProgress says why a Progressing pool has work: an edit, a provider's update or a controller upgrade.
 func explainProgress(in Input) Diagnosis {
 	running := in.RunningWork()
 	edit, unseen := in.UnseenEdit()
-	uncounted := in.ProviderManaged() && in.Work == tree.NoWork
+	invisibleInCounters := in.ProviderManaged() && in.Work == tree.NoWork
 	d := Diagnosis{Since: workStart(in, running)}
 
 	switch {
@@ -61,12 +63,12 @@ func explainProgress(in Input) Diagnosis {
 	case unseen:
 		d.Chain = []chain.Link{edit}
 		d.Since = tree.Earliest(d.Since, edit.Since)
-	case uncounted && len(running) > 0:
+	case invisibleInCounters && len(running) > 0:
 		d.Chain = running[:1]
 	}
 
-	unexplained := in.Work == tree.Rollout && !in.Attributed
-	if unexplained && !d.Since.IsZero() {
+	noEditExplainsIt := in.Work == tree.Rollout && !in.Attributed
+	if noEditExplainsIt && !d.Since.IsZero() {
 		controller := in.ControllerOf(in.Tree.Pool.Reference())
 		d.Controllers = []model.Reference{controller}
 		d.Chain = append(controllerUpgrade(in, in.Controller(controller), d.Since), d.Chain...)
@@ -74,8 +76,8 @@ func explainProgress(in Input) Diagnosis {
 	return d
 }
 
-// withLongWait makes a step the cause that only its timeout keeps from being late.
-func withLongWait(in Input, d Diagnosis) Diagnosis {
+// withStepAwaitingTimeout makes a step the cause if only its long timeout keeps it from being overdue.
+func withStepAwaitingTimeout(in Input, d Diagnosis) Diagnosis {
 	for _, u := range slices.Concat(in.Reported, in.Waiting) {
 		if u.AwaitsTimeout() {
 			d.Unmet = &u
@@ -100,40 +102,41 @@ func workStart(in Input, running []chain.Link) time.Time {
 	for _, m := range in.Machines {
 		switch {
 		case m.Deleting:
-			start = tree.Earliest(start, m.Deleted)
-		case !m.Joined(), in.Work == tree.Rollout && m.Current:
-			start = tree.Earliest(start, m.Created)
+			start = tree.Earliest(start, m.DeletedAt)
+		case !m.HasJoined(), in.Work == tree.Rollout && m.UpToDate:
+			start = tree.Earliest(start, m.CreatedAt)
 		}
 	}
-	if c := in.Readiness(); c.False() {
+	if c := in.ReadinessCondition(); c.False() {
 		start = tree.Earliest(start, c.Changed)
 	}
 	return start
 }
 
-// controllerUpgrade finds that a Deployment, which may be nil, changed just before a rollout began.
+// controllerUpgrade returns a link if the Deployment, which may be nil, changed just before the rollout began.
 func controllerUpgrade(in Input, deployment *tree.Object, began time.Time) []chain.Link {
-	// The update time of Progressing is that of the end of the Deployment's last rollout.
+	// lastUpdateTime of Progressing is the end of the Deployment's last rollout.
 	changed := deployment.Condition("Progressing").Value.Find("lastUpdateTime").Time()
 	if changed.IsZero() {
 		return nil
 	}
-	if lead := began.Sub(changed); lead > afterUpgrade || lead < -beforeUpgrade {
+	if delay := began.Sub(changed); delay > windowAfterUpgrade || delay < -windowBeforeUpgrade {
 		return nil
 	}
 
-	who := "the controller"
+	subject := "the controller"
 	if in.IsNodePool() {
-		who = "the operator"
+		subject = "the operator"
 	}
-	message := who + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
+	message := subject + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
 	if containers := deployment.Find("spec", "template", "spec", "containers").Items(); len(containers) > 0 {
 		message += " (image " + containers[0].Find("image").Text() + ")"
 	}
 	message += ", just before this rollout; no edit explains it, so that is the likely cause"
-	return []chain.Link{{Object: deployment.Object, Reason: ControllerUpgraded, Message: chain.Printable(message)}}
+	return []chain.Link{{Object: deployment.Object, Reason: ControllerUpgraded, Message: chain.Sanitize(message)}}
 }
 
+// explainUnknown says what the input lacks to decide the health.
 func explainUnknown(in Input) Diagnosis {
 	pool := in.Tree.Pool
 	link := chain.Link{Object: pool.Object, Reason: NoStatus}
@@ -145,9 +148,9 @@ func explainUnknown(in Input) Diagnosis {
 	case in.HasStatus():
 		link.Reason = StatusIncomplete
 		link.Message = "its status does not say how many machines are available"
-	case !pool.Created.IsZero():
-		link.Message = "no controller has written a status since it was created " + in.Chains().Age(pool.Created) + " ago"
-		d.Since = pool.Created
+	case !pool.CreatedAt.IsZero():
+		link.Message = "no controller has written a status since it was created " + in.ChainReader().Age(pool.CreatedAt) + " ago"
+		d.Since = pool.CreatedAt
 	case pool.Find("metadata", "resourceVersion").Exists():
 		link.Message = "no controller has written a status"
 	default:
@@ -157,7 +160,7 @@ func explainUnknown(in Input) Diagnosis {
 
 	d.Chain = []chain.Link{link}
 	if len(in.Holds) > 0 {
-		d.Also = []chain.Link{chain.LinkOf(in.Holds[0].Object, in.Holds[0].Condition)}
+		d.OtherFailures = []chain.Link{chain.ConditionLink(in.Holds[0].Object, in.Holds[0].Condition)}
 	}
 	return d
 }

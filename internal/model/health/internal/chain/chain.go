@@ -13,70 +13,70 @@ import (
 // maxDepth ends a cycle of owner references.
 const maxDepth = 6
 
-// Reader makes chains at one moment, which it needs for ages and for Events that expire.
+// Reader builds cause chains: lists of what an object and its children report, the deepest first. Timer
+// gives the time, for ages and for expired Events.
 type Reader struct{ Timer clock.Timer }
 
-// From lists what an object, which may be nil, and those behind it report. Events count from
-// the start of the step.
-func (r Reader) From(o *tree.Object, start time.Time) []Link { return r.from(o, start, 0) }
+// ChainOf returns the chain of an object, which may be nil. Events before start are ignored.
+func (r Reader) ChainOf(o *tree.Object, start time.Time) []Link { return r.chainOf(o, start, 0) }
 
-// FromChildren is From without the object itself.
-func (r Reader) FromChildren(o *tree.Object, start time.Time) []Link {
-	return r.fromChildren(o, start, 0)
+// ChainOfChildren is ChainOf without the object itself.
+func (r Reader) ChainOfChildren(o *tree.Object, start time.Time) []Link {
+	return r.chainOfChildren(o, start, 0)
 }
 
-// FromResponsible is From for the object that is responsible for a step. If it says nothing,
-// and the condition that mirrors it has no provider's words either, its silence is the answer.
-func (r Reader) FromResponsible(o *tree.Object, mirror tree.Condition, start time.Time) []Link {
-	links := r.From(o, start)
+// ChainOrSilence is ChainOf for the provider's object that performs a step. If it reports nothing, nor
+// does the condition that mirrors it, the chain says that the object gives no reason.
+func (r Reader) ChainOrSilence(o *tree.Object, mirroring tree.Condition, start time.Time) []Link {
+	links := r.ChainOf(o, start)
 	if len(links) > 0 || o == nil {
 		return links
 	}
 
-	if mirror.Type == "" || mirror.Generic() {
-		return []Link{r.Silence(deepestUnfinished(o))}
+	if mirroring.Type == "" || mirroring.Generic() {
+		return []Link{r.SilenceLink(deepestUnfinished(o))}
 	}
 	return nil
 }
 
-// deepestUnfinished is the last object behind another whose result is known to be missing.
+// deepestUnfinished returns the deepest object in the subtree that is known not to be provisioned.
 func deepestUnfinished(o *tree.Object) *tree.Object {
 	deepest := o
 	for _, part := range o.Subtree() {
 		state := tree.HostState(part.Object)
 		hostAtWork := state != "" && !strings.HasSuffix(state, "provisioned")
-		if hostAtWork || part.DeniesResult() {
+		if hostAtWork || part.ReportsNotProvisioned() {
 			deepest = part
 		}
 	}
 	return deepest
 }
 
-func (r Reader) from(o *tree.Object, start time.Time, depth int) []Link {
+func (r Reader) chainOf(o *tree.Object, start time.Time, depth int) []Link {
 	if o == nil || depth == maxDepth {
 		return nil
 	}
 
-	deeper := Heavier(fullAddressPool(o.AddressPool), r.fromChildren(o, start, depth))
-	own, reports := r.mostSevereStatus(o, start)
-	if !reports {
+	deeper := MoreSignificant(fullAddressPool(o.AddressPool), r.chainOfChildren(o, start, depth))
+	own, found := r.mostSevereStatus(o, start)
+	if !found {
 		return deeper
 	}
-	if own.Weight == Failed && !Reaches(deeper, Explained) {
+	if own.Significance == Failed && !CauseIsAtLeast(deeper, Explained) {
 		return []Link{own} // its children only wait for it
 	}
 	return append(deeper, own)
 }
 
-// fromChildren is the chain that says most among those of an object's children.
-func (r Reader) fromChildren(o *tree.Object, start time.Time, depth int) []Link {
+// chainOfChildren returns the most significant chain among the object's children.
+func (r Reader) chainOfChildren(o *tree.Object, start time.Time, depth int) []Link {
 	var best []Link
 	for _, child := range o.Children {
-		links := r.from(child, start, depth+1)
+		links := r.chainOf(child, start, depth+1)
 		if len(links) == 0 && isUnservedClaim(child) {
-			links = []Link{r.Silence(child)}
+			links = []Link{r.SilenceLink(child)}
 		}
-		best = Heavier(best, links)
+		best = MoreSignificant(best, links)
 	}
 	return best
 }
@@ -87,48 +87,49 @@ func isUnservedClaim(o *tree.Object) bool {
 
 // mostSevereStatus returns the object's most informative failure field, condition or Warning Event.
 func (r Reader) mostSevereStatus(o *tree.Object, start time.Time) (Link, bool) {
-	if o.Pause().Present() {
+	if o.PauseAnnotation().Present() {
 		message := "it is paused (annotation " + conditions.PausedAnnotation + ")"
-		return Link{Object: o.Object, Reason: "Paused", Message: message, Weight: Failed}, true
+		return Link{Object: o.Object, Reason: "Paused", Message: message, Significance: Failed}, true
 	}
 
 	link, found := failureOrCondition(o)
 	if o.Deleting {
-		link = r.whileDeleting(o, link)
+		link = r.linkForDeleting(o, link)
 		found = true
 	}
 	if !found {
-		return r.Warning(o, tree.Latest(start, tree.LastActivity(o)))
+		return r.LatestWarning(o, tree.Latest(start, tree.LastActivity(o)))
 	}
 
 	// A host's condition can be left from an earlier state.
-	if state := tree.HostState(o.Object); state != "" && link.Weight < Failed {
-		link.extend("its state is " + Printable(state))
+	if state := tree.HostState(o.Object); state != "" && link.Significance < Failed {
+		link.appendFact("its state is " + Sanitize(state))
 	}
 	return r.WithWarning(o, link), true
 }
 
 func failureOrCondition(o *tree.Object) (Link, bool) {
 	failure, fails := FailureOf(o)
-	if len(o.Abnormal()) == 0 || failure.Weight == Failed {
+	if len(o.AbnormalConditions()) == 0 || failure.Significance == Failed {
 		return failure, fails
 	}
 
-	condition := LinkOf(o.Object, MostInformative(o.Abnormal()))
-	if condition.Weight >= failure.Weight {
+	condition := ConditionLink(o.Object, MostInformative(o.AbnormalConditions()))
+	if condition.Significance >= failure.Significance {
 		return condition, true
 	}
 	return failure, true
 }
 
-// whileDeleting keeps what a deleted object reports only if that is a failure, or explains the deletion.
-func (r Reader) whileDeleting(o *tree.Object, reported Link) Link {
-	isNews := reported.Weight == Explained && reported.Since.After(o.Deleted)
-	onlyItTells := isNews && !slices.ContainsFunc(o.Conditions(), explainsDeletion)
-	if reported.Weight != Failed && !onlyItTells {
-		return LinkOf(o.Object, r.Deletion(o))
+// linkForDeleting describes the pending deletion. It keeps what the object reported only if that is a
+// failure, or the only explanation given since the deletion began.
+func (r Reader) linkForDeleting(o *tree.Object, reported Link) Link {
+	explainedSinceDeletion := reported.Significance == Explained && reported.Since.After(o.DeletedAt)
+	isOnlyExplanation := explainedSinceDeletion && !slices.ContainsFunc(o.Conditions(), explainsDeletion)
+	if reported.Significance != Failed && !isOnlyExplanation {
+		return ConditionLink(o.Object, r.PendingDeletion(o))
 	}
 
-	reported.extend("it has been deleting for " + r.Age(o.Deleted) + HeldByFinalizers(o.Object))
+	reported.appendFact("it has been deleting for " + r.Age(o.DeletedAt) + HeldByFinalizers(o.Object))
 	return reported
 }

@@ -14,14 +14,14 @@ const (
 	eventLead = 10 * time.Minute
 )
 
-// Now is a start after which no Event of the past counts. Warning records when that changes.
+// Now returns the current time, as a start that excludes all past Events.
 func (r Reader) Now() time.Time { return r.Timer.NowFor() }
 
-// Recently is a start after which the Events count that an API server would still have.
-func (r Reader) Recently() time.Time { return r.Now().Add(-eventLifetime) }
+// EventRetentionStart returns the time of the oldest Event that an API server would still have.
+func (r Reader) EventRetentionStart() time.Time { return r.Now().Add(-eventLifetime) }
 
-// Warning is the latest Warning Event of an object that is not older than a start.
-func (r Reader) Warning(o *tree.Object, start time.Time) (Link, bool) {
+// LatestWarning returns the object's latest Warning Event that was seen at or after start.
+func (r Reader) LatestWarning(o *tree.Object, start time.Time) (Link, bool) {
 	var newest *tree.Event
 	for i, event := range o.Warnings {
 		if event.LastSeen.Before(start) {
@@ -35,21 +35,22 @@ func (r Reader) Warning(o *tree.Object, start time.Time) (Link, bool) {
 		return Link{}, false
 	}
 
+	// The result can change at these times, so a watching command must evaluate again.
 	r.Timer.Expect(newest.LastSeen, newest.LastSeen.Add(eventLifetime))
 	return eventLink(o.Object, *newest), true
 }
 
-// WithWarning adds to a link of an object the words of a Warning Event that it lacks.
+// WithWarning appends the object's recent Warning Event to a link, unless the link already explains as much.
 func (r Reader) WithWarning(o *tree.Object, link Link) Link {
-	if link.Weight == Failed && link.Message != "" {
+	if link.Significance == Failed && link.Message != "" {
 		return link
 	}
 
-	start := r.Recently()
+	start := r.EventRetentionStart()
 	if !link.Since.IsZero() {
 		start = link.Since.Add(-eventLead)
 	}
-	event, found := r.Warning(o, start)
+	event, found := r.LatestWarning(o, start)
 	if !found {
 		return link
 	}
@@ -57,7 +58,7 @@ func (r Reader) WithWarning(o *tree.Object, link Link) Link {
 		return link
 	}
 
-	link.extend(event.Message)
-	link.Weight = max(link.Weight, event.Weight)
+	link.appendFact(event.Message)
+	link.Significance = max(link.Significance, event.Significance)
 	return link
 }

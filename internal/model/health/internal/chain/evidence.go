@@ -13,7 +13,7 @@ import (
 // Evidence is one abnormal thing that an object reports: a condition, a failure field or an Event.
 type Evidence struct {
 	Link
-	// Condition is zero for the other two.
+	// Condition is zero for a failure field or an Event.
 	Condition tree.Condition
 	// LastSeen is zero unless it is an Event.
 	LastSeen time.Time
@@ -30,7 +30,7 @@ const (
 	FromEvent
 )
 
-// EvidenceOf lists all that is abnormal about one object. It judges nothing.
+// EvidenceOf returns everything abnormal that one object reports, unranked.
 func EvidenceOf(o *tree.Object) []Evidence {
 	var all []Evidence
 	for _, link := range failureFields(o) {
@@ -43,7 +43,7 @@ func EvidenceOf(o *tree.Object) []Evidence {
 		}
 
 		// The older API version repeats a type, often without its words.
-		link := LinkOf(o.Object, c)
+		link := ConditionLink(o.Object, c)
 		repeated := slices.ContainsFunc(all, func(e Evidence) bool {
 			return e.Type == link.Type && (link.Message == "" || link.Message == e.Message)
 		})
@@ -58,21 +58,21 @@ func EvidenceOf(o *tree.Object) []Evidence {
 	return all
 }
 
-// FormerEvidence lists the Events about a pool's machines that are gone, as the pool's own.
-func FormerEvidence(t *tree.Tree) []Evidence {
+// EvidenceOfFormerMachines returns the Events about deleted machines, attributed to their pool.
+func EvidenceOfFormerMachines(t *tree.Tree) []Evidence {
 	var all []Evidence
-	for _, event := range t.FormerEvents() {
+	for _, event := range t.EventsOfFormerMachines() {
 		link := eventLink(t.Pool.Object, event)
 		link.Message = "its former " + event.Kind + " " + event.Name + " had " + link.Message
 		if event.Reason == tree.MarkedUnhealthy {
-			link.Weight = Waiting // it does not say what was wrong
+			link.Significance = Waiting // it does not say what was wrong
 		}
 		all = append(all, Evidence{Link: link, LastSeen: event.LastSeen, Source: FromEvent})
 	}
 	return all
 }
 
-// failureFields has the failure that a chain would quote, and those that it hides.
+// failureFields returns the failure that FailureOf finds, and then all other failure messages.
 func failureFields(o *tree.Object) []Link {
 	first, fails := FailureOf(o)
 	if !fails {
@@ -84,7 +84,7 @@ func failureFields(o *tree.Object) []Link {
 		for _, field := range []string{"failureMessage", "errorMessage"} {
 			value := o.Find(path...).Find(field)
 			if value.Text() != "" && value.Node() != first.At.Node() {
-				links = append(links, Link{Object: o.Object, Reason: "Failed", Message: Printable(value.Text()), At: value, Weight: Failed})
+				links = append(links, Link{Object: o.Object, Reason: "Failed", Message: Sanitize(value.Text()), At: value, Significance: Failed})
 			}
 		}
 	}
@@ -93,36 +93,36 @@ func failureFields(o *tree.Object) []Link {
 
 func eventLink(o *model.Object, event tree.Event) Link {
 	return Link{
-		Object:  o,
-		Reason:  event.Reason,
-		Message: "Event " + event.Reason + ": " + Printable(event.Message),
-		Since:   event.FirstSeen,
-		Weight:  Explained,
+		Object:       o,
+		Reason:       event.Reason,
+		Message:      "Event " + event.Reason + ": " + Sanitize(event.Message),
+		Since:        event.FirstSeen,
+		Significance: Explained,
 	}
 }
 
 // Time is when an Event was last seen, or a condition changed. It is zero if that is not recorded.
 func (e Evidence) Time() time.Time { return tree.Latest(e.Since, e.LastSeen) }
 
-// CompareEvidence puts first what says most, and then what is newest.
+// CompareEvidence sorts the most significant evidence first, and then the newest.
 func CompareEvidence(a, b Evidence) int {
 	return cmp.Or(cmp.Compare(b.rank(), a.rank()), b.Time().Compare(a.Time()))
 }
 
-// rank is the weight, but running work and summaries count for less than a wait.
-func (e Evidence) rank() Weight {
-	if e.Source != FromCondition || e.Weight == Failed {
-		return e.Weight
+// rank returns the significance, but lowers it for running work and vague summary conditions.
+func (e Evidence) rank() Significance {
+	if e.Source != FromCondition || e.Significance == Failed {
+		return e.Significance
 	}
 
-	sumsUp := e.Condition.Role() == conditions.Summary || e.Condition.Role() == conditions.MachineSummary
-	if e.Condition.Activity() || sumsUp && e.Condition.Generic() {
+	isSummary := e.Condition.Role() == conditions.Summary || e.Condition.Role() == conditions.MachineSummary
+	if e.Condition.Activity() || isSummary && e.Condition.Generic() {
 		return Silent
 	}
-	return e.Weight
+	return e.Significance
 }
 
-// IsCurrent is false for an Event that an API server would no longer have.
+// IsCurrent is false for an Event that an API server would already have deleted.
 func (r Reader) IsCurrent(e Evidence) bool {
 	return e.Source != FromEvent || !r.Timer.Reached(e.LastSeen.Add(eventLifetime))
 }

@@ -1,5 +1,5 @@
-// Package chain follows an object to those behind it, and returns what each of them reports,
-// the deepest first. Such a chain is how a cause is told.
+// Package chain builds cause chains. A chain follows an object to its children, such as a Machine to
+// its AWSMachine, and has a link for what each reports. The first link is the deepest: the root cause.
 package chain
 
 import (
@@ -16,48 +16,48 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Link is what one object on the way to the cause reports. Its texts are masked.
+// Link is what one object in a cause chain reports. Credentials in its texts are masked.
 type Link struct {
 	Object *model.Object
 	// Type and Status are those of a condition, or empty.
 	Type, Status    string
 	Reason, Message string
-	// Alike is how many other objects of the kind report the same.
-	Alike int
+	// SimilarCount is how many other objects of the kind report the same.
+	SimilarCount int
 
-	// At is the place in Object.
+	// At is the field in Object that reports it.
 	At model.Value
 	// Since is when the object began to report it, zero if that is not recorded.
-	Since  time.Time
-	Weight Weight
+	Since        time.Time
+	Significance Significance
 }
 
-// Weight is how much a link says. It follows from types and severities, never from words.
-type Weight int
+// Significance ranks how much a link explains. It follows from types and severities, never from wording.
+type Significance int
 
-// The weights, the lightest first.
+// The levels of significance, the lowest first.
 const (
-	// Silent means that the words are ours.
-	Silent Weight = iota
+	// Silent means that the object reports nothing, and this plugin wrote the message.
+	Silent Significance = iota
 	// Waiting means that the controller says that something is missing.
 	Waiting
-	// Explained means that it says more, and does not call it routine.
+	// Explained means that the controller gives details, and does not call them routine.
 	Explained
-	// Failed means that it calls it an error.
+	// Failed means that the controller reports an error.
 	Failed
 )
 
-// LinkOf is a condition of an object as a link.
-func LinkOf(o *model.Object, c conditions.Condition) Link {
+// ConditionLink returns the link that quotes a condition of an object.
+func ConditionLink(o *model.Object, c conditions.Condition) Link {
 	return Link{
-		Object:  o,
-		Type:    c.Type,
-		Status:  c.Status,
-		Reason:  c.Reason,
-		Message: Printable(c.Words()),
-		At:      c.Value,
-		Since:   c.Changed,
-		Weight:  weigh(c),
+		Object:       o,
+		Type:         c.Type,
+		Status:       c.Status,
+		Reason:       c.Reason,
+		Message:      Sanitize(c.Words()),
+		At:           c.Value,
+		Since:        c.Changed,
+		Significance: significanceOf(c),
 	}
 }
 
@@ -99,26 +99,27 @@ func (l Link) Repeats(other Link) bool {
 	return l.Reason == other.Reason
 }
 
-// extend continues the message with another fact.
-func (l *Link) extend(fact string) {
+func (l *Link) appendFact(fact string) {
 	if l.Message != "" {
 		l.Message += "; "
 	}
 	l.Message += fact
 }
 
-// Reaches reports whether the cause of a chain, which may be empty, has at least a weight.
-func Reaches(links []Link, weight Weight) bool { return len(links) > 0 && links[0].Weight >= weight }
+// CauseIsAtLeast reports whether a chain's first link has at least that significance.
+func CauseIsAtLeast(links []Link, level Significance) bool {
+	return len(links) > 0 && links[0].Significance >= level
+}
 
-// Heavier is the chain whose cause says more. The first wins a tie.
-func Heavier(first, second []Link) []Link {
-	if len(first) == 0 || Reaches(second, first[0].Weight+1) {
+// MoreSignificant returns the chain with the more significant cause. The first wins a tie.
+func MoreSignificant(first, second []Link) []Link {
+	if len(first) == 0 || CauseIsAtLeast(second, first[0].Significance+1) {
 		return second
 	}
 	return first
 }
 
-func weigh(c conditions.Condition) Weight {
+func significanceOf(c conditions.Condition) Significance {
 	switch {
 	case c.Type == "":
 		return Silent
@@ -126,7 +127,7 @@ func weigh(c conditions.Condition) Weight {
 		return Failed
 	case c.Severity() == "Info", c.Activity():
 		return Waiting
-	case c.Words() != "", comesFirst(c):
+	case c.Words() != "", isPreferredByProvider(c):
 		return Explained
 	case c.Severity() == "Warning" && !c.Generic():
 		return Explained
@@ -134,13 +135,13 @@ func weigh(c conditions.Condition) Weight {
 	return Waiting
 }
 
-// MostInformative picks among some abnormal conditions of one object.
+// MostInformative returns the abnormal condition of an object that explains most.
 func MostInformative(abnormal conditions.List) tree.Condition {
 	candidates := lists.Filter(abnormal, func(c tree.Condition) bool { return !hidesReason(c, abnormal) })
 	return slices.MaxFunc(candidates, CompareConditions)
 }
 
-// hidesReason reports whether a summary stands in for another condition that has a reason of its own.
+// hidesReason reports whether a summary such as Ready only repeats a condition with a specific reason.
 func hidesReason(summary tree.Condition, abnormal conditions.List) bool {
 	if isSpecific(summary) {
 		return false
@@ -151,7 +152,7 @@ func hidesReason(summary tree.Condition, abnormal conditions.List) bool {
 			continue
 		}
 
-		// Only a summary that calls it an error tells more than the condition that it sums up.
+		// A summary adds something only if it reports a failure and the repeated condition does not.
 		addsSeverity := summary.Fault() && !c.Fault()
 		if summary.Mirrors(c.Type) && !addsSeverity {
 			return true
@@ -160,11 +161,10 @@ func hidesReason(summary tree.Condition, abnormal conditions.List) bool {
 	return false
 }
 
-// preferences say which of two abnormal conditions of one object tells more. The first that
-// holds for only one of them decides.
-var preferences = []func(tree.Condition) bool{tree.Condition.Fault, comesFirst, hasOwnMessage, isSpecific, tree.Condition.False, soundsAlarming}
+// preferences rank conditions. The first one that is true for only one of two conditions decides.
+var preferences = []func(tree.Condition) bool{tree.Condition.Fault, isPreferredByProvider, hasOwnMessage, isSpecific, tree.Condition.False, soundsAlarming}
 
-// CompareConditions orders the abnormal conditions of one object by how much they say.
+// CompareConditions orders the abnormal conditions of one object by rank, the most informative last.
 func CompareConditions(a, b tree.Condition) int {
 	for _, preferred := range preferences {
 		first := preferred(a)
@@ -176,25 +176,25 @@ func CompareConditions(a, b tree.Condition) int {
 		}
 		return -1
 	}
-	return cmp.Compare(weigh(a), weigh(b))
+	return cmp.Compare(significanceOf(a), significanceOf(b))
 }
 
-func comesFirst(c tree.Condition) bool { return provider.FirstCondition(c.Type) }
+func isPreferredByProvider(c tree.Condition) bool { return provider.FirstCondition(c.Type) }
 
 func hasOwnMessage(c tree.Condition) bool { return c.Words() != "" && !c.Mirrors("NodeHealthy") }
 
 func isSpecific(c tree.Condition) bool { return c.Role() != conditions.Summary }
 
-// soundsAlarming reads a provider's words, and so may only break a tie.
+// soundsAlarming depends on a provider's wording, and so only breaks ties.
 func soundsAlarming(c tree.Condition) bool {
 	return strings.Contains(c.Reason, "Fail") || strings.Contains(c.Reason, "Error")
 }
 
-// Printable puts a controller's message on one line, without credentials.
-func Printable(message string) string { return recentMessages.Get(message, maskedLine) }
+// Sanitize puts a controller's message on one line, without credentials.
+func Sanitize(message string) string { return recentMessages.Get(message, maskedLine) }
 
 var recentMessages memo.Cache[string]
 
 func maskedLine(message string) string {
-	return strings.Join(strings.Fields(conditions.Masked(message)), " ")
+	return strings.Join(strings.Fields(conditions.MaskMessage(message)), " ")
 }

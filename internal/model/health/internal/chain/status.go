@@ -21,26 +21,26 @@ var (
 	failedStates = []string{"error", "failed", "state_failed", "timeout", "state_timeout", "shutoff", "stopped", "terminated"}
 )
 
-// FailureOf reads what an object, which may be nil, reports outside its conditions.
+// FailureOf returns a failure that an object reports outside its conditions. o may be nil.
 func FailureOf(o *tree.Object) (Link, bool) {
 	if o == nil {
 		return Link{}, false
 	}
 
-	c, failed := conditions.Failure(o.Object)
+	c, failed := conditions.TerminalFailure(o.Object)
 	if !failed {
-		c, failed = conditions.Error(o.Object)
+		c, failed = conditions.RetriedError(o.Object)
 	}
 	if failed {
-		message := Printable(strings.TrimPrefix(c.Reason+": "+c.Message, ": "))
-		return Link{Object: o.Object, Reason: cmp.Or(c.Reason, "Failed"), Message: message, At: c.Value, Weight: Failed}, true
+		message := Sanitize(strings.TrimPrefix(c.Reason+": "+c.Message, ": "))
+		return Link{Object: o.Object, Reason: cmp.Or(c.Reason, "Failed"), Message: message, At: c.Value, Significance: Failed}, true
 	}
 
 	// OpenShift reports the update of a Node in its annotations.
-	if state, _ := o.Annotation(tree.MachineConfig + "state"); state == "Degraded" || state == "Unreconcilable" {
-		reason, _ := o.Annotation(tree.MachineConfig + "reason")
-		message := Printable("its update is " + state + ": " + reason)
-		return Link{Object: o.Object, Reason: state, Message: message, Weight: Failed}, true
+	if state, _ := o.Annotation(tree.MachineConfigPrefix + "state"); state == "Degraded" || state == "Unreconcilable" {
+		reason, _ := o.Annotation(tree.MachineConfigPrefix + "reason")
+		message := Sanitize("its update is " + state + ": " + reason)
+		return Link{Object: o.Object, Reason: state, Message: message, Significance: Failed}, true
 	}
 	return FailedState(o)
 }
@@ -51,7 +51,7 @@ func FailedState(o *tree.Object) (Link, bool) {
 		state := o.Find("status", field)
 		if slices.Contains(failedStates, strings.ToLower(state.Text())) {
 			message := "status." + field + " is " + state.Text()
-			return Link{Object: o.Object, Reason: state.Text(), Message: message, At: state, Weight: Explained}, true
+			return Link{Object: o.Object, Reason: state.Text(), Message: message, At: state, Significance: Explained}, true
 		}
 	}
 	return Link{}, false
@@ -60,7 +60,8 @@ func FailedState(o *tree.Object) (Link, bool) {
 // PoolExhausted is Cluster API's reason for an IP pool without a free address.
 const PoolExhausted = "PoolExhausted"
 
-// fullAddressPool reads the counters of an in-cluster IP pool, which may be nil. Its claims often report nothing.
+// fullAddressPool returns a link if the IP pool, which may be nil, is exhausted. Its claims often
+// report nothing.
 func fullAddressPool(pool *tree.Object) []Link {
 	if pool == nil {
 		return nil
@@ -73,35 +74,35 @@ func fullAddressPool(pool *tree.Object) []Link {
 
 	total, _ := counters.Find("total").Int()
 	message := fmt.Sprintf("it has no free address; all %d are in use", total)
-	return []Link{{Object: pool.Object, Reason: PoolExhausted, Message: message, At: counters, Weight: Explained}}
+	return []Link{{Object: pool.Object, Reason: PoolExhausted, Message: message, At: counters, Significance: Explained}}
 }
 
-// Silence names an object that is not ready and does not say why.
-func (r Reader) Silence(o *tree.Object) Link {
+// SilenceLink returns the link for an object that is not ready and does not say why.
+func (r Reader) SilenceLink(o *tree.Object) Link {
 	link := Link{Object: o.Object}
 	if o.Find("status").Blank() {
 		link.Reason = "NoStatus"
-		link.Message = "its controller has written no status in " + r.Age(o.Created)
+		link.Message = "its controller has written no status in " + r.Age(o.CreatedAt)
 	} else {
 		link.Reason = "NoReasonGiven"
-		link.Message = "it is not ready after " + r.Age(o.Created) + " and does not say why"
+		link.Message = "it is not ready after " + r.Age(o.CreatedAt) + " and does not say why"
 	}
 
 	if state := cmp.Or(o.Find("status", "printableStatus").Text(), o.Find("status", "instanceState").Text(), tree.HostState(o.Object)); state != "" {
-		link.extend("its state is " + Printable(state))
+		link.appendFact("its state is " + Sanitize(state))
 	}
 	if pool := o.Find("spec", "poolRef"); pool.Exists() {
-		link.extend("it asks " + pool.Find("kind").Text() + " " + pool.Find("name").Text() + " for an address")
+		link.appendFact("it asks " + pool.Find("kind").Text() + " " + pool.Find("name").Text() + " for an address")
 	}
 	return link
 }
 
-// Deletion says what keeps a deleted object, in its controller's words where it has any.
-func (r Reader) Deletion(o *tree.Object) tree.Condition {
+// PendingDeletion returns a synthetic condition that says why a deleted object still exists.
+func (r Reader) PendingDeletion(o *tree.Object) tree.Condition {
 	pending := tree.Condition{
 		Reason:  "DeletionPending",
-		Message: "it has been deleting for " + r.Age(o.Deleted) + HeldByFinalizers(o.Object),
-		Changed: o.Deleted,
+		Message: "it has been deleting for " + r.Age(o.DeletedAt) + HeldByFinalizers(o.Object),
+		Changed: o.DeletedAt,
 		Value:   o.Get("metadata", "deletionTimestamp"),
 	}
 
@@ -123,7 +124,7 @@ func explainsDeletion(c tree.Condition) bool {
 	return strings.HasPrefix(c.Reason, "Delet")
 }
 
-// HeldByFinalizers continues a sentence with what keeps a deleted object in the API.
+// HeldByFinalizers returns ", held by finalizer …", or "" if the object has none.
 func HeldByFinalizers(o *model.Object) string {
 	names := lists.Map(o.Find("metadata", "finalizers").Items(), model.Value.Text)
 	if len(names) == 0 {

@@ -6,17 +6,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 )
 
-// Clock compares times with limits. Its timer records when the next limit ends.
+// Clock compares times with the time limits of steps. Its Timer records when the next limit ends.
 type Clock struct {
 	Timer clock.Timer
-	// StuckAfter raises every shorter limit.
+	// StuckAfter is the user's minimum for every limit.
 	StuckAfter time.Duration
 }
 
-// Raised is a limit as the user's setting leaves it.
-func (c Clock) Raised(limit time.Duration) time.Duration { return max(limit, c.StuckAfter) }
+// EffectiveLimit raises a limit to StuckAfter.
+func (c Clock) EffectiveLimit(limit time.Duration) time.Duration { return max(limit, c.StuckAfter) }
 
-// Late reports whether a limit has passed. What has no date is late at once.
-func (c Clock) Late(since time.Time, limit time.Duration) bool {
-	return since.IsZero() || c.Timer.Reached(since.Add(c.Raised(limit)))
+// IsOverdue reports whether the limit has passed since a time. An unknown time counts as overdue.
+func (c Clock) IsOverdue(since time.Time, limit time.Duration) bool {
+	return since.IsZero() || c.Timer.Reached(since.Add(c.EffectiveLimit(limit)))
 }

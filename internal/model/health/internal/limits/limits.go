@@ -17,9 +17,9 @@ type row struct {
 	// start is when the clock starts.
 	start    string
 	duration time.Duration
-	// adjusted continues the duration with what an object's own settings make of it.
-	adjusted string
-	reason   string
+	// adjustment is text after the duration, if an object's own settings can change the limit.
+	adjustment string
+	reason     string
 }
 
 // Duration is how long the step may take.
@@ -42,7 +42,7 @@ func Markdown() string {
 	out.WriteString("Step and situation | Limit | Counted from | Why\n---|---|---|---\n")
 
 	for _, r := range table {
-		fmt.Fprintf(&out, "%s | %s%s | %s | %s\n", r.situation, inWords(r.duration), r.adjusted, r.start, r.reason)
+		fmt.Fprintf(&out, "%s | %s%s | %s | %s\n", r.situation, inWords(r.duration), r.adjustment, r.start, r.reason)
 	}
 	return out.String()
 }

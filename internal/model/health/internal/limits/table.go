@@ -19,8 +19,8 @@ const (
 	MachineCondition
 	InPlaceUpdate
 	MachineUpdate
-	UnlistedFault
-	UnlistedCondition
+	ProviderConditionFault
+	ProviderCondition
 	Blocked
 
 	// A machine is deleted.
@@ -56,7 +56,7 @@ const (
 	Ignition
 	Completion
 
-	// No step is late.
+	// No single step is overdue.
 	UnseenEdit
 	UndatedEdit
 	NoProgress
@@ -67,8 +67,8 @@ const (
 	SlowRemediationLoop
 )
 
-// A false Stuck fails a pipeline and wakes someone, so each limit is longer than its step takes
-// in a normal rollout.
+// table has the time limit of each step of a rollout. A false Stuck fails a pipeline and wakes someone,
+// so each limit is longer than the step normally takes.
 var table = [...]row{
 	BootstrapData: {
 		situation: "Bootstrap data",
@@ -89,11 +89,11 @@ var table = [...]row{
 		reason:    "Inspecting, imaging or wiping a host can take most of an hour.",
 	},
 	Node: {
-		situation: "A new Node",
-		start:     "the end of the step before",
-		duration:  15 * time.Minute,
-		adjusted:  ", or its MachineHealthCheck's startup timeout if longer",
-		reason:    "The cluster autoscaler gives a Node as long to register.",
+		situation:  "A new Node",
+		start:      "the end of the step before",
+		duration:   15 * time.Minute,
+		adjustment: ", or its MachineHealthCheck's startup timeout if longer",
+		reason:     "The cluster autoscaler gives a Node as long to register.",
 	},
 	NewCluster: {
 		situation: "An instance or Node in the first 30 minutes of a cluster",
@@ -144,13 +144,13 @@ var table = [...]row{
 		duration:  2 * time.Hour,
 		reason:    "An update extension reports no progress.",
 	},
-	UnlistedFault: {
+	ProviderConditionFault: {
 		situation: "A provider's own condition that is a fault",
 		start:     "the condition's last change",
 		duration:  30 * time.Minute,
 		reason:    "It may not affect the machine.",
 	},
-	UnlistedCondition: {
+	ProviderCondition: {
 		situation: "A provider's own condition with a message or severity, or False and named like `Ready`",
 		start:     "the condition's last change",
 		duration:  time.Hour,
@@ -256,18 +256,18 @@ var table = [...]row{
 		reason:    "No Machine shows the single steps.",
 	},
 	Summary: {
-		situation: "A summary (`Ready`, `MachinesReady`), or counters that disagree with the Machines",
-		start:     "the last change of any Machine",
-		duration:  30 * time.Minute,
-		adjusted:  " plus `minReadySeconds`",
-		reason:    "It spans all steps of a machine.",
+		situation:  "A summary (`Ready`, `MachinesReady`), or counters that disagree with the Machines",
+		start:      "the last change of any Machine",
+		duration:   30 * time.Minute,
+		adjustment: " plus `minReadySeconds`",
+		reason:     "It spans all steps of a machine.",
 	},
 	BareMetalSummary: {
-		situation: "The same for bare metal whose Machines are not in the input",
-		start:     "the condition's last change",
-		duration:  70 * time.Minute,
-		adjusted:  " plus `minReadySeconds`",
-		reason:    "The host and then its Node.",
+		situation:  "The same for bare metal whose Machines are not in the input",
+		start:      "the condition's last change",
+		duration:   70 * time.Minute,
+		adjustment: " plus `minReadySeconds`",
+		reason:     "The host and then its Node.",
 	},
 	RolloutSummary: {
 		situation: "A summary during a rollout",
@@ -350,11 +350,11 @@ var table = [...]row{
 		reason:    "A large rollout can take a day.",
 	},
 	InstanceUpdate: {
-		situation: "A provider's update of a MachinePool that has all its instances, and no Machines",
-		start:     "the last activity",
-		duration:  10 * time.Minute,
-		adjusted:  " for each instance, at least 2 hours and at most 24",
-		reason:    "It may report nothing until the last instance.",
+		situation:  "A provider's update of a MachinePool that has all its instances, and no Machines",
+		start:      "the last activity",
+		duration:   10 * time.Minute,
+		adjustment: " for each instance, at least 2 hours and at most 24",
+		reason:     "It may report nothing until the last instance.",
 	},
 	RemediationLoop: {
 		situation: "A machine without a healthy Node that was created long after the pool began to wait for one, unless nothing was remediated",

@@ -12,73 +12,76 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// clusterPrerequisite finds the step of a new cluster without which no machine of the pool can
-// start. It has no object yet, and no step if machines can start.
+// clusterPrerequisite returns the unmet step of a new cluster that keeps all machines from starting:
+// its infrastructure or its control plane. The result has no Object, and is zero if machines can start.
 func clusterPrerequisite(p *Pool) Unmet {
 	if p.Cluster == nil || p.EverInitialized() {
 		return Unmet{} // not known to be a new cluster
 	}
-	if p.Availability == tree.Available || p.Empty {
+	if p.Availability == tree.Available || p.WantsNoMachines {
 		return Unmet{} // the pool lacks no machine
 	}
 
-	if u, unmet := clusterInfrastructure(p); unmet {
+	if u, unmet := clusterInfrastructureStep(p); unmet {
 		return u
 	}
 
 	initialized := p.Cluster.Condition("ControlPlaneInitialized")
-	if !initialized.Open() || p.IsControlPlane() {
+	awaitsInitialization := initialized.Open()
+	if !awaitsInitialization || p.IsControlPlane() {
 		return Unmet{}
 	}
 
-	u := awaitControlPlane(p, tree.Latest(initialized.Changed, p.ClusterReady()))
+	u := controlPlaneStep(p, tree.Latest(initialized.Changed, p.ClusterReadyAt()))
 	if len(u.Causes) == 0 {
-		u.Causes = []chain.Link{chain.LinkOf(p.Cluster.Object, initialized)}
+		u.Causes = []chain.Link{chain.ConditionLink(p.Cluster.Object, initialized)}
 	}
 	return u
 }
 
-func clusterInfrastructure(p *Pool) (Unmet, bool) {
+// clusterInfrastructureStep evaluates a wait for the cluster's infrastructure, if that is not ready.
+func clusterInfrastructureStep(p *Pool) (Unmet, bool) {
 	c := p.Cluster.Condition("InfrastructureReady")
 	if !c.Open() || p.ClusterInfrastructureProvisioned() {
 		return Unmet{}, false
 	}
 
 	infrastructure := p.ClusterInfrastructure
-	k := startClock(p.Cluster.Created)
-	k.observe(p.Cluster, conditions.List{c})
-	k.observeSubtree(infrastructure)
+	times := newStepTimes(p.Cluster.CreatedAt)
+	times.observe(p.Cluster, conditions.List{c})
+	times.observeSubtree(infrastructure)
 
-	hasOwnFault := k.hasFault && infrastructure != p.ControlPlane
+	// If the infrastructure only waits for the control plane, the control plane is the step to report.
+	hasOwnFault := times.hasFault && infrastructure != p.ControlPlane
 	if infrastructureAwaitsControlPlane(p) && !hasOwnFault {
 		return Unmet{}, false
 	}
 
-	since, state := k.judge(p.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
-	causes := p.Chains().FromResponsible(infrastructure, c, k.succeeded)
+	since, state := times.evaluate(p.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
+	causes := p.ChainReader().ChainOrSilence(infrastructure, c, times.lastSuccessAt)
 	return Unmet{
 		Step:   ClusterInfrastructure,
-		Causes: append(causes, chain.LinkOf(p.Cluster.Object, c)),
+		Causes: append(causes, chain.ConditionLink(p.Cluster.Object, c)),
 		Since:  since,
-		State:  lateOr(state == Late, InTime),
+		State:  overdueOr(state == Overdue, WithinLimit),
 	}, true
 }
 
-// infrastructureAwaitsControlPlane is true where a hosted control plane provides the endpoint,
-// or manages the whole infrastructure object.
+// infrastructureAwaitsControlPlane reports whether a hosted control plane provides the endpoint, or
+// manages the whole infrastructure object.
 func infrastructureAwaitsControlPlane(p *Pool) bool {
-	plane := p.ControlPlane
-	if plane == nil || p.IsNodePool() {
+	controlPlane := p.ControlPlane
+	if controlPlane == nil || p.IsNodePool() {
 		return false
 	}
 
-	external := poolspec.IsTrue(plane.Find("status", "externalManagedControlPlane"))
-	if !external && provider.ControlPlane(plane.Group(), plane.Kind).HasMachines() {
+	external := poolspec.IsTrue(controlPlane.Find("status", "externalManagedControlPlane"))
+	if !external && provider.ControlPlane(controlPlane.Group(), controlPlane.Kind).HasMachines() {
 		return false
 	}
 
-	noSeparateObject := p.ClusterInfrastructure == nil || p.ClusterInfrastructure == plane
-	if noSeparateObject || len(plane.Abnormal()) > 0 {
+	noSeparateObject := p.ClusterInfrastructure == nil || p.ClusterInfrastructure == controlPlane
+	if noSeparateObject || len(controlPlane.AbnormalConditions()) > 0 {
 		return true
 	}
 
@@ -86,45 +89,45 @@ func infrastructureAwaitsControlPlane(p *Pool) bool {
 	return managed
 }
 
-// awaitControlPlane judges a wait for the control plane, whose cause is then the pool's.
-func awaitControlPlane(p *Pool, began time.Time) Unmet {
+// controlPlaneStep evaluates a wait for the control plane. If that is failing, the pool inherits its cause.
+func controlPlaneStep(p *Pool, began time.Time) Unmet {
 	u := Unmet{Step: InitializeControlPlane, Since: began}
-	plane := p.ControlPlane
-	if plane == nil {
-		u.State = lateOr(p.late(began, limits.ControlPlane), InTime)
+	controlPlane := p.ControlPlane
+	if controlPlane == nil {
+		u.State = overdueOr(p.isOverdue(began, limits.ControlPlane), WithinLimit)
 		return u
 	}
 
-	other := p.Other(plane.Object)
-	if other.Standing == Failing {
+	other := p.AssessOther(controlPlane.Object)
+	if other.State == OtherFailing {
 		u.Causes = other.Chain
 		u.Remedy = strings.Join(other.Advice, "; ")
 		u.Since = tree.Latest(other.Since, began)
-		u.State = lateOr(p.late(began, limits.Blocked), InTime)
+		u.State = overdueOr(p.isOverdue(began, limits.Blocked), WithinLimit)
 		return u
 	}
 
 	limit := limits.ControlPlane
-	if other.Standing == Advancing {
+	if other.State == OtherProgressing {
 		limit = limits.AdvancingControlPlane
 	}
-	u.Since = tree.Latest(began, tree.LastActivity(plane))
-	if !p.late(u.Since, limit) {
+	u.Since = tree.Latest(began, tree.LastActivity(controlPlane))
+	if !p.isOverdue(u.Since, limit) {
 		return u
 	}
 
-	u.State = Late
-	if plane.HasStatus() {
-		u.Causes = p.Chains().From(plane, began)
+	u.State = Overdue
+	if controlPlane.HasStatus() {
+		u.Causes = p.ChainReader().ChainOf(controlPlane, began)
 	} else {
-		u.Causes = []chain.Link{p.Chains().Silence(plane)}
+		u.Causes = []chain.Link{p.ChainReader().SilenceLink(controlPlane)}
 	}
 	return u
 }
 
-// awaitsCluster reports whether the step of a machine is only the consequence of one of the cluster.
+// awaitsCluster reports whether a machine's unmet step only follows from the cluster's.
 func awaitsCluster(u, prerequisite Unmet) bool {
-	if u.Object.Joined() {
+	if u.Object.HasJoined() {
 		return false
 	}
 	if prerequisite.Step == ClusterInfrastructure {
@@ -133,7 +136,7 @@ func awaitsCluster(u, prerequisite Unmet) bool {
 	return prerequisite.Step == InitializeControlPlane
 }
 
-// withPrerequisite is the cluster's step, as a machine that waits for it shows it.
+// withPrerequisite returns the cluster's unmet step, attributed to the machine that waits for it.
 func withPrerequisite(u, prerequisite Unmet) Unmet {
 	prerequisite.Object = u.Object
 	prerequisite.Condition = u.Condition
@@ -142,7 +145,7 @@ func withPrerequisite(u, prerequisite Unmet) Unmet {
 	return prerequisite
 }
 
-// poolAwaitsCluster gives a step of the cluster to a pool that has no Machine to show it.
+// poolAwaitsCluster attributes the cluster's unmet step to a pool that has no Machine to show it.
 func poolAwaitsCluster(p *Pool, prerequisite Unmet) Unmet {
 	message := "no machine can start"
 	if p.Manager == tree.NoMachines {
@@ -152,6 +155,6 @@ func poolAwaitsCluster(p *Pool, prerequisite Unmet) Unmet {
 	prerequisite.Object = p.Pool
 	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: p.Pool.Get("status")}
 	prerequisite.Kind = Stalled
-	prerequisite.explainsSummaries = true
+	prerequisite.explainsPoolStatus = true
 	return prerequisite
 }

@@ -13,50 +13,50 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// stage is one step of a machine's deletion, as both API versions report it.
-type stage struct {
+// deletionStage is one step of a Machine's deletion, and how both API versions report it.
+type deletionStage struct {
 	step Step
-	// reason is that of the condition Deleting.
+	// reason is the reason of the v1beta2 condition Deleting.
 	reason string
-	// olderType is the v1beta1 condition that is False meanwhile.
-	olderType string
+	// v1beta1Type is the v1beta1 condition that is False meanwhile.
+	v1beta1Type string
 	// startField is the field of status.deletion that has the start.
 	startField string
-	// hookPrefix begins the annotations that hold the stage.
+	// hookPrefix is the prefix of the annotations that block the stage.
 	hookPrefix string
 }
 
-var preDrainHooks = stage{
-	step:       DeletionHooks,
-	reason:     "WaitingForPreDrainHook",
-	olderType:  "PreDrainDeleteHookSucceeded",
-	startField: "waitForPreDrainHookStartTime",
-	hookPrefix: "pre-drain.delete.hook.machine.cluster.x-k8s.io",
+var preDrainHooks = deletionStage{
+	step:        DeletionHooks,
+	reason:      "WaitingForPreDrainHook",
+	v1beta1Type: "PreDrainDeleteHookSucceeded",
+	startField:  "waitForPreDrainHookStartTime",
+	hookPrefix:  "pre-drain.delete.hook.machine.cluster.x-k8s.io",
 }
 
-var stages = []stage{
+var deletionStages = []deletionStage{
 	preDrainHooks,
-	{step: Drain, reason: "DrainingNode", olderType: "DrainingSucceeded", startField: "nodeDrainStartTime"},
-	{step: DetachVolumes, reason: "WaitingForVolumeDetach", olderType: "VolumeDetachSucceeded", startField: "waitForNodeVolumeDetachStartTime"},
+	{step: Drain, reason: "DrainingNode", v1beta1Type: "DrainingSucceeded", startField: "nodeDrainStartTime"},
+	{step: DetachVolumes, reason: "WaitingForVolumeDetach", v1beta1Type: "VolumeDetachSucceeded", startField: "waitForNodeVolumeDetachStartTime"},
 	{
-		step:       DeletionHooks,
-		reason:     "WaitingForPreTerminateHook",
-		olderType:  "PreTerminateDeleteHookSucceeded",
-		startField: "waitForPreTerminateHookStartTime",
-		hookPrefix: "pre-terminate.delete.hook.machine.cluster.x-k8s.io",
+		step:        DeletionHooks,
+		reason:      "WaitingForPreTerminateHook",
+		v1beta1Type: "PreTerminateDeleteHookSucceeded",
+		startField:  "waitForPreTerminateHookStartTime",
+		hookPrefix:  "pre-terminate.delete.hook.machine.cluster.x-k8s.io",
 	},
 	{step: DeleteInstance, reason: "WaitingForInfrastructureDeletion"},
 	{step: DeleteInstance, reason: "WaitingForBootstrapDeletion"},
 	{step: DeleteNode, reason: "DeletingNode"},
 }
 
-// TimeoutFields name the fields of a Machine that end a step of its deletion.
-var TimeoutFields = map[Step]string{Drain: "nodeDrainTimeout", DetachVolumes: "nodeVolumeDetachTimeout", DeleteNode: "nodeDeletionTimeout"}
+// TimeoutFieldByStep names the Machine's field that limits each step of its deletion.
+var TimeoutFieldByStep = map[Step]string{Drain: "nodeDrainTimeout", DetachVolumes: "nodeVolumeDetachTimeout", DeleteNode: "nodeDeletionTimeout"}
 
-// stageOf finds where the deletion of a machine stands. The condition is zero if none says.
-func stageOf(list conditions.List) (stage, tree.Condition) {
+// currentDeletionStage returns the stage, and the condition that shows it, which may be zero.
+func currentDeletionStage(list conditions.List) (deletionStage, tree.Condition) {
 	deleting := list.Get("Deleting")
-	for _, s := range stages {
+	for _, s := range deletionStages {
 		if deleting.True() && deleting.Reason == s.reason {
 			return s, deleting
 		}
@@ -68,29 +68,29 @@ func stageOf(list conditions.List) (stage, tree.Condition) {
 		instance = tree.Condition{}
 	}
 	if strings.HasPrefix(instance.Reason, "Delet") || list.Get("PreTerminateDeleteHookSucceeded").True() {
-		return stage{step: DeleteInstance}, instance
+		return deletionStage{step: DeleteInstance}, instance
 	}
-	for _, s := range slices.Backward(stages) {
-		if c := list.Get(s.olderType); s.olderType != "" && c.False() {
+	for _, s := range slices.Backward(deletionStages) {
+		if c := list.Get(s.v1beta1Type); s.v1beta1Type != "" && c.False() {
 			return s, c
 		}
 	}
 
 	if deleting.True() {
-		return stage{step: DeleteInstance}, deleting
+		return deletionStage{step: DeleteInstance}, deleting
 	}
-	return stage{step: RemoveFinalizers}, tree.Condition{}
+	return deletionStage{step: RemoveFinalizers}, tree.Condition{}
 }
 
 // Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
 func Draining(m *model.Object) (tree.Condition, bool) {
-	if s, c := stageOf(conditions.Of(m)); s.step == Drain {
+	if s, c := currentDeletionStage(conditions.Of(m)); s.step == Drain {
 		return c, conditions.Deleting(m)
 	}
 	return tree.Condition{}, false
 }
 
-// machineDeletions finds the step that each deleted machine is at.
+// machineDeletions returns the current step of each Machine that is being deleted.
 func machineDeletions(p *Pool) List {
 	var found List
 	for _, m := range p.Machines {
@@ -98,7 +98,7 @@ func machineDeletions(p *Pool) List {
 			continue
 		}
 
-		if pause, frozen := pausedPart(p, m); frozen {
+		if pause, skipOtherSteps := pauseOfObject(p, m); skipOtherSteps {
 			found = append(found, pause...)
 		} else {
 			found = append(found, machineDeletion(p, m))
@@ -108,26 +108,27 @@ func machineDeletions(p *Pool) List {
 	return found
 }
 
-// failedCreation keeps the failure of a new machine that is deleted before it had a Node. It is
-// never late, because the replacement may succeed.
+// failedCreation reports the failure of a new machine that is deleted before it had a Node. It is never
+// overdue, because the replacement may succeed.
 func failedCreation(p *Pool, m *tree.Object) List {
-	if p.Deleting() || m.Joined() || !m.Current {
+	if p.Deleting() || m.HasJoined() || !m.UpToDate {
 		return nil
 	}
 
-	for _, part := range m.WithParts() {
+	for _, part := range m.WithProviderObjects() {
 		for _, e := range chain.EvidenceOf(part) {
-			if e.Weight == chain.Failed && e.Since.Before(m.Deleted) {
+			if e.Significance == chain.Failed && e.Since.Before(m.DeletedAt) {
 				c := tree.Condition{Reason: "CreationFailed", Message: "it was deleted before it had a Node", Value: m.Get("metadata", "deletionTimestamp")}
-				return List{{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.Created, Kind: Unhealthy}}
+				return List{{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.CreatedAt, Kind: Unhealthy}}
 			}
 		}
 	}
 	return nil
 }
 
+// machineDeletion evaluates the current step of one Machine's deletion.
 func machineDeletion(p *Pool, m *tree.Object) Unmet {
-	s, c := stageOf(m.Conditions())
+	s, c := currentDeletionStage(m.Conditions())
 
 	// Without conditions, the annotation alone shows a hook.
 	if hooks := hooksOf(m, preDrainHooks); s.step == RemoveFinalizers && len(hooks) > 0 {
@@ -139,69 +140,70 @@ func machineDeletion(p *Pool, m *tree.Object) Unmet {
 		}
 	}
 
-	u := Unmet{Step: s.step, Object: m, Condition: c, explainsSummaries: true}
-	k := startClock(stageStart(m, s))
+	u := Unmet{Step: s.step, Object: m, Condition: c, explainsPoolStatus: true}
+	times := newStepTimes(stageStart(m, s))
 
 	switch s.step {
 	case DeletionHooks:
-		return judgeHooks(p, u, k, hooksOf(m, s))
+		return evaluateHooks(p, u, times, hooksOf(m, s))
 	case DeleteInstance, RemoveFinalizers:
-		return judgeInstanceDeletion(p, u, k)
+		return evaluateInstanceDeletion(p, u, times)
 	case Drain:
-		return judgeDrain(p, u, k)
+		return evaluateDrain(p, u, times)
 	default:
-		return judgeWithTimeout(p, u, k, m.Find("spec"))
+		return evaluateWithTimeout(p, u, times, m.Find("spec"))
 	}
 }
 
-// stageStart is when a deletion reached a stage. The condition Deleting keeps one time for all.
-func stageStart(m *tree.Object, current stage) time.Time {
+// stageStart returns when a deletion reached a stage. The condition Deleting has one time for all stages.
+func stageStart(m *tree.Object, current deletionStage) time.Time {
 	start := m.Find("status", "deletion", current.startField).Time()
 	if start.IsZero() {
-		start = m.Deleted
+		start = m.DeletedAt
 	}
 
-	start = tree.Latest(start, m.Watched, unpaused(m))
-	for _, s := range stages {
-		if s.olderType == "" {
+	start = tree.Latest(start, m.ProgressSeenAt, unpausedAt(m))
+	for _, s := range deletionStages {
+		if s.v1beta1Type == "" {
 			continue
 		}
 		start = tree.Latest(start, m.Find("status", "deletion", s.startField).Time())
 
 		// A drain rewrites its condition as pods go, so that time is not its start.
-		c := m.Condition(s.olderType)
-		datesStart := s == current && s.step != Drain
-		if c.True() || datesStart {
+		c := m.Condition(s.v1beta1Type)
+		conditionShowsStart := s == current && s.step != Drain
+		if c.True() || conditionShowsStart {
 			start = tree.Latest(start, c.Changed)
 		}
 	}
 	return start
 }
 
-func judgeHooks(p *Pool, u Unmet, k stepClock, hooks []string) Unmet {
+// evaluateHooks evaluates a wait for deletion hooks. A provider's own hooks get more time than others.
+func evaluateHooks(p *Pool, u Unmet, times stepTimes, hooks []string) Unmet {
 	m := u.Object
 	limit := limits.ProviderHook
 
 	switch {
 	case !onlyProviderHooks(m, hooks):
-		k.hasFault = true // so that it is listed at once
+		times.hasFault = true // so that it is listed at once
 	case p.Manager == tree.ControlPlane:
 		u.Situation = ControlPlaneHook
-	case p.BareMetal():
+	case p.IsBareMetal():
 		limit = limits.BareMetal
 		u.Situation = HostRelease
-		u.Causes = p.Chains().From(m.Infrastructure, k.began)
+		u.Causes = p.ChainReader().ChainOf(m.Infrastructure, times.startedAt)
 	}
 
 	if u.Condition.Message == "" && len(hooks) > 0 {
 		u.Condition.Message = "it is held by annotation " + strings.Join(hooks, " and ")
 	}
-	u.Since, u.State = k.judge(p.Clock, limit.Duration(), limits.Hook)
+	u.Since, u.State = times.evaluate(p.Clock, limit.Duration(), limits.Hook)
 	return u
 }
 
 // hooksOf lists a Machine's hook annotations of one stage.
-func hooksOf(m *tree.Object, s stage) []string {
+func hooksOf(m *tree.Object, s deletionStage) []string {
 	var hooks []string
 	for key := range m.Find("metadata", "annotations").Fields() {
 		if strings.HasPrefix(key, s.hookPrefix) {
@@ -212,10 +214,11 @@ func hooksOf(m *tree.Object, s stage) []string {
 	return hooks
 }
 
+// onlyProviderHooks reports whether there are hooks, and providers set all of them.
 func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	for _, key := range hooks {
-		_, name, named := strings.Cut(key, "/")
-		if !named {
+		_, name, hasName := strings.Cut(key, "/")
+		if !hasName {
 			name, _ = m.Annotation(key) // k3s uses the bare prefix as its key
 		}
 		if !provider.OwnHook(name) {
@@ -225,41 +228,41 @@ func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	return len(hooks) > 0
 }
 
-// judgeInstanceDeletion follows a deletion to the provider's objects.
-func judgeInstanceDeletion(p *Pool, u Unmet, k stepClock) Unmet {
+// evaluateInstanceDeletion evaluates a wait for the deletion of the provider's objects.
+func evaluateInstanceDeletion(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
 	if u.Condition.Type != "" {
-		k.observe(m, conditions.List{u.Condition})
+		times.observe(m, conditions.List{u.Condition})
 	}
 
 	if part := partBeingDeleted(u); part != nil {
-		k.observeSubtree(part)
+		times.observeSubtree(part)
 		u.Step = DeleteInstance
-		u.Causes = p.Chains().From(part, k.succeeded)
+		u.Causes = p.ChainReader().ChainOf(part, times.lastSuccessAt)
 	}
 
-	// A fault from before the deletion is why the machine goes, not why it stays.
-	if k.faulted.Before(m.Deleted) {
-		k.hasFault = false
+	// A failure from before the deletion does not explain why the deletion hangs.
+	if times.faultedAt.Before(m.DeletedAt) {
+		times.hasFault = false
 	}
 
 	limit := limits.Deletion
-	if p.BareMetal() {
+	if p.IsBareMetal() {
 		limit = limits.BareMetal
 	}
 	if u.Condition.Type == "" {
-		u.Condition = p.Chains().Deletion(m)
-		if !k.hasFault {
+		u.Condition = p.ChainReader().PendingDeletion(m)
+		if !times.hasFault {
 			u.Kind = Stalled
 			limit = limits.SilentMachine
 		}
 	}
 
-	u.Since, u.State = k.judge(p.Clock, limit.Duration(), limits.MachineFault)
+	u.Since, u.State = times.evaluate(p.Clock, limit.Duration(), limits.MachineFault)
 	return u
 }
 
-// partBeingDeleted is the bootstrap config or infrastructure object that a deletion waits for, or nil.
+// partBeingDeleted returns the bootstrap config or infrastructure object that a deletion waits for, or nil.
 func partBeingDeleted(u Unmet) *tree.Object {
 	part := u.Object.Infrastructure
 	if u.Condition.Reason == "WaitingForBootstrapDeletion" {

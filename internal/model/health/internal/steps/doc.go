@@ -1,7 +1,8 @@
-// Package steps finds the steps of a pool that are not done, and judges each by its clock.
+// Package steps finds the unmet steps of a pool, and compares each with its time limit. A step is
+// work that a controller must finish, such as creating an instance or draining a Node.
 //
-// Every function returns what it finds. One that must not repeat another gets the earlier results
-// as an argument.
+// Pool-level objects are the pool, its MachineSets and, if it has one, the provider's object or
+// MachineDeployment behind it. A summary is a condition, such as Ready, that repeats others.
 //
 // # When a step is done
 //
@@ -11,7 +12,7 @@
 //     its host is still being imaged.
 //   - A MachinePool has as many available machines as nodeRefs and its v1beta1 counters show Nodes.
 //     Without Machines, v1beta2 counts every instance as available.
-//   - A NodePool without its workload has at least as many machines as its conditions count. During
+//   - A NodePool without its MachineDeployment has at least as many machines as its conditions count. During
 //     an in-place update, the upgrader's count says how many are up to date. Its machines are compared
 //     by template, because Cluster API v1.14 mistakes their OpenShift version for an outdated kubelet.
 //   - A managed control plane rolls while it runs an older version than its spec. One with
@@ -21,10 +22,10 @@
 //
 // # Conditions and faults
 //
-// Conditions are judged by type, status, severity, age, and the reasons that Cluster API and
-// HyperShift define. A provider's message only breaks ties and selects the advice. A summary such as
-// Ready gives way to the condition that it sums up. A drain is also read from a pool's summary that
-// repeats the Machine's message.
+// Conditions are evaluated by type, status, severity, age, and the reasons that Cluster API and
+// HyperShift define. A provider's message only breaks ties and selects the advice. A summary ranks
+// below the condition that it repeats. A drain is also read from a pool's summary that repeats the
+// Machine's message.
 //
 // A provider's own condition should be True, unless it names an activity or a failure (Updating,
 // Degraded). On a pool or its infrastructure, one that ends in Creating, Updating or Upgrading is
@@ -44,10 +45,10 @@
 //
 // The commands that watch also see progress without a timestamp, such as fewer pods left to drain.
 //
-// Fetching ignition restarts the clock of a NodePool's new Nodes. If a Node is late and no machine
+// Fetching ignition restarts the clock of a NodePool's new Nodes. If a Node is overdue and no machine
 // has fetched it, ignition is the cause, even before its own limit.
 //
-// HyperShift's operator renews the time of some conditions at each retry. Such a stop is late once
-// Events have repeated its message, or once the NodePool shows that no reconcile has finished.
-// Without either sign the health stays.
+// HyperShift's operator renews the time of some conditions at each retry. Such a condition is overdue
+// once Events have repeated its message, or once the NodePool shows that no reconcile has finished.
+// Without either sign, the health does not change.
 package steps

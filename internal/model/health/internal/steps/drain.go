@@ -9,9 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-func judgeDrain(p *Pool, u Unmet, k stepClock) Unmet {
+// evaluateDrain applies the time limit to an unfinished drain of a Machine's Node, and notes a dead Node.
+func evaluateDrain(p *Pool, u Unmet, times stepTimes) Unmet {
 	m := u.Object
-	obstacle := conditions.ReadDrain(u.Condition.Message).Obstacle
+	obstacle := conditions.ParseDrainMessage(u.Condition.Message).Obstacle
 
 	switch obstacle {
 	case conditions.OverlappingBudgets, conditions.BudgetRefuses, conditions.EvictionFails:
@@ -22,48 +23,48 @@ func judgeDrain(p *Pool, u Unmet, k stepClock) Unmet {
 		}
 	}
 
-	// A refusal is part of a normal rollout, and so no fault. It is listed at once all the same.
+	// A budget's refusal is normal in a rollout, so it is not a failure. It is still listed as a blocker.
 	refused := obstacle == conditions.BudgetRefuses || obstacle == conditions.OverlappingBudgets
-	k.hasFault = u.Condition.Fault() && !refused
-	u = judgeWithTimeout(p, u, k, m.Find("spec"))
-	if u.State == InTime && refused {
-		u.State = Listed
+	times.hasFault = u.Condition.Fault() && !refused
+	u = evaluateWithTimeout(p, u, times, m.Find("spec"))
+	if u.State == WithinLimit && refused {
+		u.State = ListedAsBlocker
 	}
 	return u
 }
 
-// mirroredDrain judges a drain that only an owner's summary shows, by the start in its message.
-// A drain of normal length is left out, because the summary may be about other machines too.
-func mirroredDrain(p *Pool, u Unmet) (Unmet, bool) {
+// drainInSummary evaluates a drain that only the message of a pool's summary condition shows. It
+// returns false for a drain of normal length, because the summary may be about other machines too.
+func drainInSummary(p *Pool, u Unmet) (Unmet, bool) {
 	if len(p.Machines) > 0 || conditions.NamesInstanceFailure(u.Condition) {
 		return u, false
 	}
-	started := conditions.ReadDrain(u.Condition.Message).Started
+	started := conditions.ParseDrainMessage(u.Condition.Message).Started
 	if started.IsZero() {
 		return u, false
 	}
 
 	u.Step = Drain
 	u.Kind = Unhealthy
-	u.Effect = ProvesWork
-	u = judgeWithTimeout(p, u, startClock(tree.Latest(started, u.Object.Watched)), p.MachineSpec())
-	return u, u.IsLate() || u.AwaitsTimeout()
+	u.Effect = ImpliesWork
+	u = evaluateWithTimeout(p, u, newStepTimes(tree.Latest(started, u.Object.ProgressSeenAt)), p.MachineSpec())
+	return u, u.IsOverdue() || u.AwaitsTimeout()
 }
 
-// judgeWithTimeout judges a step of a deletion for which a Machine can have a timeout.
-func judgeWithTimeout(p *Pool, u Unmet, k stepClock, machineSpec model.Value) Unmet {
-	u.Since, u.State = k.judge(p.Clock, deletionLimit(machineSpec, u.Step), limits.MachineFault)
-	if u.IsLate() || !p.late(u.Since, usualDeletionLimit(u.Step)) {
+// evaluateWithTimeout evaluates a deletion step for which a Machine can set a timeout.
+func evaluateWithTimeout(p *Pool, u Unmet, times stepTimes, machineSpec model.Value) Unmet {
+	u.Since, u.State = times.evaluate(p.Clock, deletionLimit(machineSpec, u.Step), limits.MachineFault)
+	if u.IsOverdue() || !p.isOverdue(u.Since, usualDeletionLimit(u.Step)) {
 		return u
 	}
 
-	// Progress restarts our clock, but not that of Cluster API.
-	started := tree.Earliest(u.Since, conditions.ReadDrain(u.Condition.Message).Started)
-	u.TimesOut = started.Add(timeoutOf(machineSpec, u.Step))
+	// Progress restarts this plugin's limit, but not Cluster API's timeout.
+	started := tree.Earliest(u.Since, conditions.ParseDrainMessage(u.Condition.Message).Started)
+	u.TimeoutAt = started.Add(timeoutOf(machineSpec, u.Step))
 	return u
 }
 
-// deletionLimit leaves a step the time that its owner has given it.
+// deletionLimit returns the usual limit, extended if the Machine sets a longer timeout.
 func deletionLimit(machineSpec model.Value, step Step) time.Duration {
 	return max(usualDeletionLimit(step).Duration(), timeoutOf(machineSpec, step)+limits.AfterTimeout.Duration())
 }
@@ -76,5 +77,5 @@ func usualDeletionLimit(step Step) limits.Limit {
 }
 
 func timeoutOf(machineSpec model.Value, step Step) time.Duration {
-	return tree.Timeout(machineSpec, "deletion", TimeoutFields[step])
+	return tree.Timeout(machineSpec, "deletion", TimeoutFieldByStep[step])
 }

@@ -8,19 +8,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Fault is an unmet step that only the caller can see: one of a topology or of HyperShift's
-// operator, or a missing Secret. health.Fault documents the fields.
+// Fault is an unmet step that the caller found, such as a failed topology or a missing Secret.
+// health.Fault documents the fields.
 type Fault struct {
-	Step      Step
-	Object    *model.Object
-	Condition tree.Condition
-	Remedy    string
-	Limit     time.Duration
-	Blocks    string
-	Advisory  bool
+	Step          Step
+	Object        *model.Object
+	Condition     tree.Condition
+	Remedy        string
+	Limit         time.Duration
+	BlockerReason string
+	Advisory      bool
 }
 
-// callerFaults gives the caller's faults their clocks.
+// callerFaults turns the caller's faults into unmet steps, and applies their time limits.
 func callerFaults(p *Pool) List {
 	var found List
 	for _, f := range p.Faults {
@@ -28,36 +28,38 @@ func callerFaults(p *Pool) List {
 			continue
 		}
 
-		u := Unmet{Step: f.Step, Object: p.Of(f.Object), Condition: f.Condition, Since: f.Condition.Changed, Kind: Ruled, Remedy: f.Remedy}
+		u := Unmet{Step: f.Step, Object: p.ObjectFor(f.Object), Condition: f.Condition, Since: f.Condition.Changed, Kind: ReportedByCaller, Remedy: f.Remedy}
+		// EndsPass is true for a condition at which HyperShift's operator stops its reconcile.
 		if f.Condition.EndsPass() {
 			found = append(found, stoppedReconcile(p, u))
 		} else {
-			found = append(found, judgeFault(p, f, u))
+			found = append(found, evaluateFault(p, f, u))
 		}
 	}
 	return found
 }
 
-func judgeFault(p *Pool, f Fault, u Unmet) Unmet {
-	if f.Blocks != "" {
+// evaluateFault sets whether the fault's step u is overdue, and how it affects the pool's work.
+func evaluateFault(p *Pool, f Fault, u Unmet) Unmet {
+	if f.BlockerReason != "" {
 		u.Kind = Blocking
-		u.State = Listed
-		u.blockedBy = f.Blocks
+		u.State = ListedAsBlocker
+		u.blockedBy = f.BlockerReason
 	}
-	if p.Clock.Late(u.Since, max(f.Limit, limits.Blocked.Duration())) {
-		u.State = Late
+	if p.Clock.IsOverdue(u.Since, max(f.Limit, limits.Blocked.Duration())) {
+		u.State = Overdue
 	}
 
 	switch f.Step {
 	case Unpause:
-		u.Effect = ByDesign
+		u.Effect = WaitsByDesign
 		u.Hold = HoldPaused
-	case OperatorPass, UpdateMachines:
-		u.Effect = ProvesWork
+	case OperatorReconcile, UpdateMachines:
+		u.Effect = ImpliesWork
 	case ApplyClass:
-		u.Causes = p.Chains().From(p.Class, time.Time{})
-		if f.Blocks == "" {
-			u.Effect = BesideWork // a rollout that the pool has been given goes on
+		u.Causes = p.ChainReader().ChainOf(p.Class, time.Time{})
+		if f.BlockerReason == "" {
+			u.Effect = BlocksNothing // a rollout that has already reached the pool continues
 		}
 	default:
 	}

@@ -18,13 +18,13 @@ const (
 	NoHold HoldKind = iota
 	HoldPaused
 	HoldOnDelete
-	// HoldDeferred is an annotation in the topology.
+	// HoldDeferred is an upgrade that an annotation in the topology defers.
 	HoldDeferred
-	// HoldOthersFirst is the control plane, another pool or a lifecycle hook.
+	// HoldOthersFirst is a wait for the control plane, another pool or a lifecycle hook.
 	HoldOthersFirst
 )
 
-// Hold is a wait by design.
+// Hold is a wait by design, such as a pause.
 type Hold struct {
 	Kind      HoldKind
 	Object    *model.Object
@@ -41,10 +41,10 @@ func isHeld(p *Pool, found List) bool {
 	return len(p.Holds) > 0 || slices.ContainsFunc(found, func(u Unmet) bool { return u.Hold != NoHold })
 }
 
-// pausedPart finds the pause of a Machine, MachineSet or workload in a pool that is not paused
-// itself. It also reports whether that makes the object's other steps meaningless.
-func pausedPart(p *Pool, o *tree.Object) (found List, frozen bool) {
-	annotation := o.Pause()
+// pauseOfObject returns the Unpause step of a paused Machine, MachineSet or MachineDeployment in a pool
+// that is not paused itself. skipOtherSteps is true if the pause explains the object's other steps.
+func pauseOfObject(p *Pool, o *tree.Object) (found List, skipOtherSteps bool) {
+	annotation := o.PauseAnnotation()
 	if !annotation.Present() || p.Paused {
 		return nil, false
 	}
@@ -52,7 +52,7 @@ func pausedPart(p *Pool, o *tree.Object) (found List, frozen bool) {
 		return nil, false
 	}
 
-	u := Unmet{Step: Unpause, Object: o, State: Listed, Effect: ByDesign}
+	u := Unmet{Step: Unpause, Object: o, State: ListedAsBlocker, Effect: WaitsByDesign}
 	u.Condition = tree.Condition{
 		Reason:  "Paused",
 		Message: "annotation " + conditions.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
@@ -62,11 +62,11 @@ func pausedPart(p *Pool, o *tree.Object) (found List, frozen bool) {
 	awaitsNode := o.IsMachine() && !o.HasNode()
 	switch {
 	case o.Deleting:
-		u.Effect = HoldsWork
-		u.Since = o.Deleted
-		u.State = lateOr(p.late(u.Since, limits.Blocked), Listed)
-	case o.Current && o.HasNode():
-		u.Effect = BesideWork // nothing has to happen to it yet
+		u.Effect = BlocksWork
+		u.Since = o.DeletedAt
+		u.State = overdueOr(p.isOverdue(u.Since, limits.Blocked), ListedAsBlocker)
+	case o.UpToDate && o.HasNode():
+		u.Effect = BlocksNothing // nothing has to happen to it yet
 		return List{u}, false
 	case p.Work != tree.NoWork, awaitsNode:
 		u.Hold = HoldPaused
@@ -74,13 +74,13 @@ func pausedPart(p *Pool, o *tree.Object) (found List, frozen bool) {
 	return List{u}, true
 }
 
-// pausedCluster finds a paused Cluster below a NodePool that is not paused itself. At rest
-// that holds nothing: pausing a HostedCluster pauses its Cluster.
+// pausedCluster returns the Unpause step of a paused Cluster whose NodePool is not paused itself.
+// Pausing a HostedCluster pauses its Cluster, which blocks nothing while the pool is idle.
 func pausedCluster(p *Pool, earlier List) List {
-	if p.Paused || !moves(p, earlier) {
+	if p.Paused || !isUnsettled(p, earlier) {
 		return nil
 	}
-	u := Unmet{Step: Unpause, State: Listed, Effect: ByDesign, Hold: HoldPaused, Situation: HostedClusterPaused}
+	u := Unmet{Step: Unpause, State: ListedAsBlocker, Effect: WaitsByDesign, Hold: HoldPaused, Situation: HostedClusterPaused}
 
 	if p.ClusterPaused() {
 		u.Object = p.Cluster
@@ -91,15 +91,15 @@ func pausedCluster(p *Pool, earlier List) List {
 		return List{u}
 	}
 
-	// Without the Cluster in the input, the workload's condition tells.
-	paused := p.Workload.Condition("Paused")
+	// Without the Cluster in the input, use the Paused condition of the MachineDeployment.
+	paused := p.ClusterAPIPool.Condition("Paused")
 	if p.Cluster != nil || !paused.True() {
 		return nil
 	}
-	if p.Workload.Pause().Present() {
-		return nil // pausedPart reports that
+	if p.ClusterAPIPool.PauseAnnotation().Present() {
+		return nil // pauseOfObject reports that
 	}
-	u.Object = p.Workload
+	u.Object = p.ClusterAPIPool
 	u.Condition = paused
 	return List{u}
 }

@@ -10,33 +10,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ignition judges whether a NodePool's instances fetch their configuration. The condition
-// alone does not tell: it is also False while a pool has no instance.
-func ignition(p *Pool, earlier List) List {
+// ignitionStep evaluates whether a NodePool's instances have fetched their configuration. The condition
+// alone is not enough: it is also False while a pool has no instance.
+func ignitionStep(p *Pool, earlier List) List {
 	c := p.Pool.Condition("ReachedIgnitionEndpoint")
 	switch {
 	case !c.False(), c.Reason != "ignitionNotReached", !c.HasTime():
 		return nil
-	case c.ObservedGeneration < p.Pool.Generation(), p.Paused, p.Empty:
+	case c.ObservedGeneration < p.Pool.Generation(), p.Paused, p.WantsNoMachines:
 		return nil
-	case earlier.Reports(func(u Unmet) bool { return u.Step == OperatorPass || u.Step == ServePayload }):
+	case earlier.AnyReported(func(u Unmet) bool { return u.Step == OperatorReconcile || u.Step == ServePayload }):
 		return nil // there is nothing to fetch
 	}
 
-	booted, waits := firstBoot(p)
-	if !waits {
+	booted, awaitsNode := firstBoot(p)
+	if !awaitsNode {
 		return nil
 	}
 
 	c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-	u := Unmet{Step: FetchIgnition, Object: p.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), Kind: Ruled}
-	u.State = lateOr(p.late(u.Since, limits.Ignition), InTime)
+	u := Unmet{Step: FetchIgnition, Object: p.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), Kind: ReportedByCaller}
+	u.State = overdueOr(p.isOverdue(u.Since, limits.Ignition), WithinLimit)
 	return List{u}
 }
 
 // firstBoot reports whether an instance waits for its Node, and when the oldest of those
 // started. The time is zero if it is not recorded.
-func firstBoot(p *Pool) (started time.Time, waits bool) {
+func firstBoot(p *Pool) (started time.Time, awaitsNode bool) {
 	if len(p.Machines) == 0 {
 		return time.Time{}, !summaryLacksInstance(p) && !summaryHasNodes(p)
 	}
@@ -48,23 +48,24 @@ func firstBoot(p *Pool) (started time.Time, waits bool) {
 			continue
 		}
 
-		waits = true
+		awaitsNode = true
 		started = tree.Earliest(started, bootTime(m))
 	}
-	return started, waits
+	return started, awaitsNode
 }
 
 // bootTime is when a machine's instance started. Some providers report it only long after that.
 func bootTime(m *tree.Object) time.Time {
 	reported := m.Condition("InfrastructureReady").Changed
 	if reported.IsZero() {
-		return m.Created
+		return m.CreatedAt
 	}
 
-	lead := provider.BootLead(m.Find("spec", "infrastructureRef", "kind").Text())
-	return tree.Latest(m.Created, reported.Add(-lead))
+	reportingDelay := provider.BootLead(m.Find("spec", "infrastructureRef", "kind").Text())
+	return tree.Latest(m.CreatedAt, reported.Add(-reportingDelay))
 }
 
+// summaryLacksInstance reports whether the NodePool's AllMachinesReady shows a machine without an instance.
 func summaryLacksInstance(p *Pool) bool {
 	machines := p.Pool.Condition("AllMachinesReady")
 	if machines.Mirrors("InfrastructureReady") {
@@ -79,21 +80,21 @@ func summaryHasNodes(p *Pool) bool {
 	if p.HasAvailableMachines() {
 		return true
 	}
-	return p.Pool.Condition("AllNodesHealthy").True() || p.Readiness().True()
+	return p.Pool.Condition("AllNodesHealthy").True() || p.ReadinessCondition().True()
 }
 
-// ignitionFetched is when the first instance fetched the payload that a Machine boots, zero if none has.
+// ignitionFetched returns when the first instance fetched the payload that a Machine boots, or zero.
 func ignitionFetched(p *Pool, m *tree.Object) time.Time {
-	if c := p.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.Current {
+	if c := p.Pool.Condition("ReachedIgnitionEndpoint"); c.True() && m.UpToDate {
 		return c.Changed
 	}
 	return time.Time{}
 }
 
-// blameIgnition makes the payload and its download late as soon as a Node is that has waited for
-// them all along. Their own limits are longer, and would leave the consequence as the cause.
+// blameIgnition marks the ignition steps overdue as soon as a Node that has waited for them is overdue.
+// Their own limits are longer, so the missing Node would otherwise be reported as the cause.
 func blameIgnition(found List) List {
-	i := slices.IndexFunc(found, isLateToRegister)
+	i := slices.IndexFunc(found, isOverdueWithoutReason)
 	if i < 0 {
 		return found
 	}
@@ -103,15 +104,15 @@ func blameIgnition(found List) List {
 	for j, u := range blamed {
 		precedesNode := u.Step == ServePayload || u.Step == FetchIgnition
 		if precedesNode && u.Since.Before(booted) {
-			blamed[j].State = Late
+			blamed[j].State = Overdue
 		}
 	}
 	return blamed
 }
 
-func isLateToRegister(u Unmet) bool {
-	if u.Situation != NodeNeverJoined || u.Effect == BesideWork {
+func isOverdueWithoutReason(u Unmet) bool {
+	if u.Situation != NodeNeverJoined || u.Effect == BlocksNothing {
 		return false
 	}
-	return u.IsLate() && len(u.Causes) == 0
+	return u.IsOverdue() && len(u.Causes) == 0
 }

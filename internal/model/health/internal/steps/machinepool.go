@@ -9,34 +9,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolBootstrapData judges the one bootstrap config of a MachinePool, if no condition mirrors it.
+// poolBootstrapData evaluates a MachinePool's missing bootstrap data, if no condition reports it.
 func poolBootstrapData(p *Pool, earlier List) List {
 	created := p.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
-	if !poolspec.IsFalse(created) || p.Empty {
+	if !poolspec.IsFalse(created) || p.WantsNoMachines {
 		return nil
 	}
 
-	mirrored := p.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
-	if mirrored || earlier.explainSummaries() {
+	hasCondition := p.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
+	if hasCondition || earlier.explainsPoolStatus() {
 		return nil
 	}
 
-	u := Unmet{Step: BootstrapData, Object: p.Pool, Kind: Stalled, explainsSummaries: true}
+	u := Unmet{Step: BootstrapData, Object: p.Pool, Kind: Stalled, explainsPoolStatus: true}
 	u.Condition = tree.Condition{Reason: NoProgress, Message: "it has no bootstrap data", Value: created}
 
-	k := startClock(tree.Latest(p.Pool.Created, p.ClusterReady()))
-	k.observeSubtree(p.Pool.BootstrapConfig)
-	since, state := k.judge(p.Clock, limits.PoolMachines.Duration(), limits.InfrastructureFault)
+	times := newStepTimes(tree.Latest(p.Pool.CreatedAt, p.ClusterReadyAt()))
+	times.observeSubtree(p.Pool.BootstrapConfig)
+	since, state := times.evaluate(p.Clock, limits.PoolMachines.Duration(), limits.InfrastructureFault)
 
 	u.Since = since
-	if state == Late {
-		u.State = Late
-		u.Causes = p.Chains().FromResponsible(p.Pool.BootstrapConfig, u.Condition, k.succeeded)
+	if state == Overdue {
+		u.State = Overdue
+		u.Causes = p.ChainReader().ChainOrSilence(p.Pool.BootstrapConfig, u.Condition, times.lastSuccessAt)
 	}
 	return List{u}
 }
 
-// instancesWithoutNodes judges the instances of a MachinePool that have no Node, if no Machine or
+// instancesWithoutNodes evaluates the instances of a MachinePool that have no Node, if no Machine or
 // condition shows them. ReplicasReady stays True until the first has joined.
 func instancesWithoutNodes(p *Pool, earlier List) List {
 	instances := p.Pool.Find("spec", "providerIDList")
@@ -45,27 +45,27 @@ func instancesWithoutNodes(p *Pool, earlier List) List {
 		return nil
 	}
 
-	if len(p.Machines) > 0 || earlier.explainSummaries() {
+	if len(p.Machines) > 0 || earlier.explainsPoolStatus() {
 		return nil
 	}
-	if slices.ContainsFunc(p.Pool.Abnormal(), tree.Condition.False) {
-		return nil // ownerCondition judges that
+	if slices.ContainsFunc(p.Pool.AbnormalConditions(), tree.Condition.False) {
+		return nil // evaluatePoolCondition handles that
 	}
 
-	requested := p.SpecWritten()
+	requested := p.SpecWrittenAt()
 	if requested.IsZero() {
 		return nil // the pool may have been scaled a moment ago
 	}
 
-	since := tree.Latest(requested, tree.LastActivity(p.Owners...))
+	since := tree.Latest(requested, tree.LastActivity(p.PoolLevelObjects...))
 	return List{{
 		Step:      JoinNode,
 		Object:    p.Pool,
 		Condition: tree.Condition{Reason: NoProgress, Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances},
 		Since:     since,
-		State:     lateOr(p.late(since, limits.PoolMachines), InTime),
+		State:     overdueOr(p.isOverdue(since, limits.PoolMachines), WithinLimit),
 		Kind:      Stalled,
-		Effect:    ProvesWork,
+		Effect:    ImpliesWork,
 		Situation: InstancesWithoutNodes,
 	}}
 }

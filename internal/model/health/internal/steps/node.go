@@ -8,23 +8,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// explainMissingNode adds what the Node or the instance says about a machine without a healthy Node.
+// explainMissingNode adds what the Node or the instance reports about a machine without a healthy Node.
 func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
 	m := u.Object
-	if situation, link := unmatchedNode(m); situation != Ordinary {
+	if situation, link := unmatchedNode(m); situation != NoSituation {
 		u.Situation = situation
-		u.Causes = []chain.Link{p.Chains().WithWarning(m.Node, link)}
+		u.Causes = []chain.Link{p.ChainReader().WithWarning(m.Node, link)}
 		return u
 	}
 
-	u.Causes = p.Chains().From(m.Node, start)
+	u.Causes = p.ChainReader().ChainOf(m.Node, start)
 	if len(u.Causes) == 0 {
-		u.Causes = instanceKnowsWhy(p, m, start)
+		u.Causes = instanceExplanation(p, m, start)
 	}
 
 	switch {
-	case m.Joined():
-		// A Node that went down needs the advice of the step.
+	case m.HasJoined():
+		// The Node went down after it joined, so the step's default advice applies.
 	case p.Manager == tree.ControlPlane && !p.EverInitialized():
 		u.Situation = FirstControlPlaneMachine
 	default:
@@ -37,10 +37,10 @@ func explainMissingNode(p *Pool, u Unmet, start time.Time) Unmet {
 	return u
 }
 
-// instanceKnowsWhy finds a provider's explanation for an instance that does not join, such as a failed bootstrap script.
-func instanceKnowsWhy(p *Pool, m *tree.Object, start time.Time) []chain.Link {
-	links := p.Chains().From(m.Infrastructure, start)
-	if !chain.Reaches(links, chain.Explained) {
+// instanceExplanation returns the provider's reason why an instance does not join, such as a failed script.
+func instanceExplanation(p *Pool, m *tree.Object, start time.Time) []chain.Link {
+	links := p.ChainReader().ChainOf(m.Infrastructure, start)
+	if !chain.CauseIsAtLeast(links, chain.Explained) {
 		return nil
 	}
 
@@ -53,43 +53,44 @@ func instanceKnowsWhy(p *Pool, m *tree.Object, start time.Time) []chain.Link {
 
 // unmatchedNode finds a Node that has registered, but without the provider ID by which Cluster API looks for it.
 func unmatchedNode(m *tree.Object) (Situation, chain.Link) {
-	if m.Node == nil || m.Joined() {
-		return Ordinary, chain.Link{}
+	if m.Node == nil || m.HasJoined() {
+		return NoSituation, chain.Link{}
 	}
 
-	link := chain.Link{Object: m.Node.Object, Since: m.Node.Created, Weight: chain.Explained}
+	link := chain.Link{Object: m.Node.Object, Since: m.Node.CreatedAt, Significance: chain.Explained}
 	registered := "it has registered with the address of Machine " + m.Name
-	wanted := tree.ProviderID(m.Object)
+	machineProviderID := tree.ProviderID(m.Object)
 
 	switch id := tree.ProviderID(m.Node.Object); {
 	case id == "":
 		link.Reason = "NoProviderID"
 		link.Message = registered + ", but has no provider ID"
 		return NodeLacksProviderID, link
-	case wanted != "" && id != wanted:
+	case machineProviderID != "" && id != machineProviderID:
 		link.Reason = "ProviderIDMismatch"
-		link.Message = chain.Printable(registered + ", but its provider ID is " + id + " instead of " + wanted)
+		link.Message = chain.Sanitize(registered + ", but its provider ID is " + id + " instead of " + machineProviderID)
 		return NodeHasOtherProviderID, link
 	}
-	return Ordinary, chain.Link{}
+	return NoSituation, chain.Link{}
 }
 
-// explainInPlaceStall finds the Node at which HyperShift's in-place update stands.
+// explainInPlaceStall finds the Node at which HyperShift's in-place update has stopped.
 func explainInPlaceStall(p *Pool, u Unmet) Unmet {
+	// A cause outside the Nodes takes precedence.
 	if len(u.Causes) > 0 && u.Causes[0].Object.Kind != "Node" {
 		return u
 	}
 
 	u.Situation = InPlaceStall
-	if chain.Reaches(u.Causes, chain.Failed) {
+	if chain.CauseIsAtLeast(u.Causes, chain.Failed) {
 		return u
 	}
 
 	for _, node := range p.Nodes {
-		current, _ := node.Annotation(tree.MachineConfig + "currentConfig")
-		desired, _ := node.Annotation(tree.MachineConfig + "desiredConfig")
-		state, _ := node.Annotation(tree.MachineConfig + "state")
-		link := chain.Link{Object: node.Object, Weight: chain.Waiting}
+		current, _ := node.Annotation(tree.MachineConfigPrefix + "currentConfig")
+		desired, _ := node.Annotation(tree.MachineConfigPrefix + "desiredConfig")
+		state, _ := node.Annotation(tree.MachineConfigPrefix + "state")
+		link := chain.Link{Object: node.Object, Significance: chain.Waiting}
 
 		switch {
 		case node.AwaitsInPlaceDrain():
@@ -98,12 +99,12 @@ func explainInPlaceStall(p *Pool, u Unmet) Unmet {
 			link.Message = "its update waits for the drain that it has requested"
 		case desired != "" && desired != current:
 			link.Reason = "UpdatePending"
-			link.Message = chain.Printable("it has not applied configuration " + desired + "; the state of its update is " + cmp.Or(state, "not reported"))
+			link.Message = chain.Sanitize("it has not applied configuration " + desired + "; the state of its update is " + cmp.Or(state, "not reported"))
 		default:
 			continue
 		}
 
-		u.Causes = append(p.Chains().From(node, u.Since), link)
+		u.Causes = append(p.ChainReader().ChainOf(node, u.Since), link)
 		return u
 	}
 	return u

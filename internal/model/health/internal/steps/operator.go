@@ -12,52 +12,52 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// stoppedReconcile judges a condition at which HyperShift's reconcile of a NodePool ends.
+// stoppedReconcile evaluates a condition at which HyperShift's operator stops reconciling a NodePool.
 func stoppedReconcile(p *Pool, u Unmet) Unmet {
 	limit := limits.Blocked
-	u.Effect = ProvesWork
-	u.explainsSummaries = true
+	u.Effect = ImpliesWork
+	u.explainsPoolStatus = true
 
 	if u.Condition.AwaitsHostedCluster() {
 		limit = limits.HostedCluster
-		u.Effect = HoldsWork
+		u.Effect = BlocksWork
 		u.Situation = AwaitsHostedCluster
 	}
 
-	u.State = lateOr(p.late(u.Since, limit), InTime)
+	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
 	if u.Situation == AwaitsHostedCluster {
 		return u
 	}
 
-	if since, late := renewedStop(p, u.Condition); late && since.Before(u.Since) {
+	if since, overdue := stopBeforeRetries(p, u.Condition); overdue && since.Before(u.Since) {
 		u.Since = since
-		u.State = Late
+		u.State = Overdue
 	}
 	return u
 }
 
-// renewedStop dates a stop without its condition. The operator sets some conditions to True and
-// then to False in one reconcile, so their time is always that of the last retry.
-func renewedStop(p *Pool, c tree.Condition) (since time.Time, late bool) {
-	if p.Lasts(c, limits.RenewedFault) {
+// stopBeforeRetries returns when the reconciles really began to fail. The operator sets some conditions
+// to True and then to False in one reconcile, so their time is always that of the last retry.
+func stopBeforeRetries(p *Pool, c tree.Condition) (since time.Time, overdue bool) {
+	if p.HasLasted(c, limits.RenewedFault) {
 		return time.Time{}, false // the operator retries sooner than that, so the time is not renewed
 	}
 
-	if since = firstRetry(p, c); !since.IsZero() && p.late(since, limits.ReconcileError) {
+	if since = firstRetry(p, c); !since.IsZero() && p.isOverdue(since, limits.ReconcileError) {
 		return since, true
 	}
 	since = unfinishedSince(p)
-	return since, !since.IsZero() && p.late(since, limits.RenewedFault)
+	return since, !since.IsZero() && p.isOverdue(since, limits.RenewedFault)
 }
 
 const (
-	// fewRetries is how many failures may be separate incidents. One that lasts has more within a minute.
+	// fewRetries is how many failures may be separate incidents. A lasting one has more within a minute.
 	fewRetries = 5
 	// longestBackoff is the longest time between two retries of a controller.
 	longestBackoff = 17 * time.Minute
 )
 
-// firstRetry is the start of the Events that repeat a condition's message, zero without any.
+// firstRetry returns the start of the Events that repeat a condition's message, or zero.
 func firstRetry(p *Pool, c tree.Condition) time.Time {
 	var first time.Time
 	for _, event := range p.Pool.Warnings {
@@ -66,30 +66,30 @@ func firstRetry(p *Pool, c tree.Condition) time.Time {
 			// It may have worked in between.
 		case c.Changed.Sub(event.LastSeen) > longestBackoff:
 			// That failure has ended.
-		case c.Message != "" && strings.Contains(conditions.Masked(event.Message), c.Message):
+		case c.Message != "" && strings.Contains(conditions.MaskMessage(event.Message), c.Message):
 			first = tree.Earliest(first, event.FirstSeen)
 		}
 	}
 	return first
 }
 
-// unfinishedSince is a time after which no reconcile has reached its end, zero if nothing shows one.
+// unfinishedSince returns a time after which no reconcile has completed, or zero if nothing shows that.
 func unfinishedSince(p *Pool) time.Time {
-	var updating, since time.Time
+	var updatingSince, since time.Time
 	for _, c := range p.Pool.Conditions() {
 		if c.Work() && c.True() {
-			updating = tree.Latest(updating, c.Changed)
+			updatingSince = tree.Latest(updatingSince, c.Changed)
 		}
 
-		// A whole reconcile would have written this one for the present spec.
-		if leftBehind(p, c) && slices.Contains(conditions.EveryPass, c.Type) {
-			since = p.Pool.Edited()
+		// A complete reconcile would have written this condition for the current spec.
+		if isForOldGeneration(p, c) && slices.Contains(conditions.AlwaysWrittenTypes, c.Type) {
+			since = p.Pool.EditedAt()
 		}
 	}
 
-	// It would also have created the token Secret of an update.
-	if payload := p.Pool.Condition("ValidGeneratedPayload"); payload.Reason == "NotFound" && !updating.IsZero() {
-		since = tree.Earliest(since, tree.Latest(updating, payload.Changed))
+	// A complete reconcile would also have created the token Secret of an update.
+	if payload := p.Pool.Condition("ValidGeneratedPayload"); payload.Reason == "NotFound" && !updatingSince.IsZero() {
+		since = tree.Earliest(since, tree.Latest(updatingSince, payload.Changed))
 	}
 	return since
 }
@@ -101,38 +101,38 @@ func incompleteReconcile(p *Pool) List {
 		return nil
 	}
 	if slices.ContainsFunc(p.Pool.Conditions(), tree.Condition.EndsPass) {
-		return nil
+		return nil // stoppedReconcile evaluates the condition at which it stops
 	}
-	where, since := reconcileEnd(p)
-	if where == "" {
+	message, since := earlyReconcileEnd(p)
+	if message == "" {
 		return nil
 	}
 
-	u := Unmet{Step: OperatorPass, Object: p.Pool, Since: since, Kind: Stalled, Effect: ProvesWork}
-	u.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: where, Value: p.Pool.Get("status", "conditions")}
+	u := Unmet{Step: OperatorReconcile, Object: p.Pool, Since: since, Kind: Stalled, Effect: ImpliesWork}
+	u.Condition = tree.Condition{Reason: "ReconcileIncomplete", Message: message, Value: p.Pool.Get("status", "conditions")}
 	limit := limits.SilentOperator
 
-	event, hasEvent := p.Chains().Warning(p.Pool, tree.Latest(since, p.Chains().Recently()))
+	event, hasEvent := p.ChainReader().LatestWarning(p.Pool, tree.Latest(since, p.ChainReader().EventRetentionStart()))
 	switch {
 	case hasEvent:
 		u.Causes = []chain.Link{event}
 		u.Since = tree.Latest(since, event.Since)
-		if !p.WhileClusterStarts(u.Since) {
+		if !p.DuringClusterStartup(u.Since) {
 			limit = limits.ReconcileError
 		}
-	case since.IsZero(), p.Owed != nil:
-		return List{u} // stall has the clock for that
+	case since.IsZero(), p.ExpectedAction != nil:
+		return List{u} // stalledWork applies the limit in this case
 	default:
 		u.Situation = OperatorSilent
 	}
 
-	u.State = lateOr(p.late(u.Since, limit), InTime)
+	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
 	return List{u}
 }
 
-// reconcileEnd says how far the operator gets, and since when more is expected. It is "" if
-// nothing shows that its reconcile ends early.
-func reconcileEnd(p *Pool) (where string, since time.Time) {
+// earlyReconcileEnd describes where the operator's reconcile ends early, and since when. The message is
+// "" if nothing shows an early end.
+func earlyReconcileEnd(p *Pool) (message string, since time.Time) {
 	pool := p.Pool
 	observed := pool.ObservedGeneration()
 	untouched := observed == 0 && len(pool.Conditions()) == 0
@@ -142,22 +142,22 @@ func reconcileEnd(p *Pool) (where string, since time.Time) {
 
 	// The operator writes its conditions in a fixed order.
 	firstAbsent := ""
-	for _, typ := range conditions.EveryPass {
+	for _, typ := range conditions.AlwaysWrittenTypes {
 		c := pool.Condition(typ)
 		if c.Type == "" {
 			firstAbsent = cmp.Or(firstAbsent, typ)
-		} else if leftBehind(p, c) {
-			return "the operator's reconcile ends before it updates condition " + typ, tree.Latest(pool.Edited(), pool.Watched)
+		} else if isForOldGeneration(p, c) {
+			return "the operator's reconcile ends before it updates condition " + typ, tree.Latest(pool.EditedAt(), pool.ProgressSeenAt)
 		}
 	}
 
-	if p.Owed != nil && p.Owed.Step == OperatorPass {
-		return p.Owed.Condition.Message, tree.LastActivity(pool, p.Workload)
+	if p.ExpectedAction != nil && p.ExpectedAction.Step == OperatorReconcile {
+		return p.ExpectedAction.Condition.Message, tree.LastActivity(pool, p.ClusterAPIPool)
 	}
 
 	machines := pool.Condition("AllMachinesReady")
 	switch {
-	case workloadExists(p), p.Empty, p.Availability == tree.Available:
+	case clusterAPIPoolExists(p), p.WantsNoMachines, p.Availability == tree.Available:
 		// The operator got as far as it had to.
 	case machines.Reason == "NotFound":
 		return "the operator has created no machines", tree.LastActivity(pool)
@@ -167,16 +167,16 @@ func reconcileEnd(p *Pool) (where string, since time.Time) {
 	return "", time.Time{}
 }
 
-// leftBehind reports whether the operator has yet to write a condition for the present spec.
-func leftBehind(p *Pool, c tree.Condition) bool {
+// isForOldGeneration reports whether the operator has yet to write a condition for the current spec.
+func isForOldGeneration(p *Pool, c tree.Condition) bool {
 	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
 	return older && !conditions.Final(c, p.Pool.Object)
 }
 
-func workloadExists(p *Pool) bool {
-	if p.Workload != nil || len(p.Machines) > 0 {
+func clusterAPIPoolExists(p *Pool) bool {
+	if p.ClusterAPIPool != nil || len(p.Machines) > 0 {
 		return true
 	}
-	// The operator copies Ready from the workload, and records a version when that is complete.
+	// The operator copies Ready from the MachineDeployment, and records a version when that is complete.
 	return p.Pool.Condition("Ready").Type != "" || p.Pool.Find("status", "version").Text() != ""
 }

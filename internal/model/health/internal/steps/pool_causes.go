@@ -14,28 +14,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses finds what says more than the condition of an owner, among the owners and behind them.
+// poolCauses returns a cause chain that explains more than the unmet step's own pool-level condition.
+// It searches the pool, its MachineSets, the provider's objects and the Nodes.
 func poolCauses(p *Pool, u Unmet) []chain.Link {
 	c := u.Condition
 	if u.Step == BootstrapData || u.Step == CreateInstance {
 		if u.Object == p.Infrastructure {
-			return p.Chains().From(u.Object, u.Since)
+			return p.ChainReader().ChainOf(u.Object, u.Since)
 		}
-		return p.Chains().FromResponsible(responsibleObject(u.Object, u.Step), c, u.Since)
+		return p.ChainReader().ChainOrSilence(responsibleObject(u.Object, u.Step), c, u.Since)
 	}
 
+	// A condition that already names a specific reason needs no further cause.
 	vague := c.Role() == conditions.Summary || c.Generic()
 	if c.Type != "" && !vague {
 		return nil
 	}
 
-	// The innermost owner comes first, and so wins a tie.
+	// The innermost object comes first, and so wins a tie.
 	var best []chain.Link
-	for _, o := range slices.Backward(p.Owners) {
-		best = chain.Heavier(best, ownerStatus(p, o, u.Since))
+	for _, o := range slices.Backward(p.PoolLevelObjects) {
+		best = chain.MoreSignificant(best, poolObjectChain(p, o, u.Since))
 	}
 	for _, node := range p.Nodes {
-		best = chain.Heavier(best, p.Chains().From(node, u.Since))
+		best = chain.MoreSignificant(best, p.ChainReader().ChainOf(node, u.Since))
 	}
 	if len(best) == 0 {
 		return append(silentProvider(p), countersDisagree(p)...)
@@ -45,50 +47,52 @@ func poolCauses(p *Pool, u Unmet) []chain.Link {
 		return best
 	}
 
-	// A summary of Machines says more than another condition that only waits.
-	onlyWaits := best[0].Type != "" && best[0].Weight < chain.Failed
+	// A summary of the Machines explains more than another condition that only waits.
+	onlyWaits := best[0].Type != "" && best[0].Significance < chain.Failed
 	if c.Role() == conditions.MachineSummary && onlyWaits {
 		return nil
 	}
 	return best
 }
 
-// ownerStatus is what an owner says beside its summaries and progress, which name no cause.
-func ownerStatus(p *Pool, o *tree.Object, since time.Time) []chain.Link {
-	chains := p.Chains()
+// poolObjectChain returns what a pool-level object reports, without summaries and progress.
+func poolObjectChain(p *Pool, o *tree.Object, since time.Time) []chain.Link {
+	chains := p.ChainReader()
 	if o == p.Infrastructure {
-		return chains.From(o, since)
+		return chains.ChainOf(o, since)
 	}
 
 	var links []chain.Link
 	if p.IsHostedControlPlane() {
-		links = chains.FromChildren(o, since)
+		links = chains.ChainOfChildren(o, since)
 	}
 
-	candidates := lists.Filter(o.Abnormal(), func(c tree.Condition) bool { return canBeCause(p, o, c) })
+	candidates := lists.Filter(o.AbnormalConditions(), func(c tree.Condition) bool { return canBeCause(p, o, c) })
 	if len(candidates) > 0 {
 		best := chain.MostInformative(candidates)
-		return append(links, chains.WithWarning(o, chain.LinkOf(o.Object, best)))
+		return append(links, chains.WithWarning(o, chain.ConditionLink(o.Object, best)))
 	}
 
-	if event, found := chains.Warning(o, chains.Recently()); found {
+	if event, found := chains.LatestWarning(o, chains.EventRetentionStart()); found {
 		return append(links, event)
 	}
 	return links
 }
 
+// canBeCause reports whether an abnormal pool-level condition can explain a problem, and does not
+// merely repeat it.
 func canBeCause(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case p.Ignores(o, c), role == conditions.Progress:
+	case p.IsLeftToCaller(o, c), role == conditions.Progress:
 		return false
 	case conditions.AwaitsInitialization(c) && len(p.Machines) == 0:
 		return true // the other summaries only say that the members are too few
 	case role == conditions.Summary && c.Generic():
 		return false
-	case role == conditions.MachineSummary && p.AllMachines:
-		return false // the Machines speak for themselves
+	case role == conditions.MachineSummary && p.HasAllMachines:
+		return false // the Machines are examined directly
 	}
-	return !p.JoinedSince(c.Changed)
+	return !p.MachineJoinedSince(c.Changed)
 }
 
 // silentProvider names the provider's object of a MachinePool that has not followed a change of size.
@@ -105,10 +109,10 @@ func silentProvider(p *Pool) []chain.Link {
 	return []chain.Link{{Object: p.Infrastructure.Object, Reason: "NoReasonGiven", Message: message}}
 }
 
-// countersDisagree speaks up if every step of every machine is done, and the pool counts too few.
+// countersDisagree returns a link if all Machines are ready, but the pool counts fewer as available.
 func countersDisagree(p *Pool) []chain.Link {
 	machines := len(p.Machines)
-	if !p.AllMachines || !tree.Exceeds(&machines, p.Counts.Available) {
+	if !p.HasAllMachines || !tree.Exceeds(&machines, p.Counts.Available) {
 		return nil
 	}
 	for _, m := range p.Machines {
@@ -122,28 +126,28 @@ func countersDisagree(p *Pool) []chain.Link {
 }
 
 func isReady(m *tree.Object) bool {
-	if !m.Joined() || m.Condition("Available", "Ready").Open() {
+	if !m.HasJoined() || m.Condition("Available", "Ready").Open() {
 		return false
 	}
 	return m.Condition("NodeHealthy", "Ready").True()
 }
 
-// wrongKubelet finds a new machine that stays outdated, because its image has another kubelet.
-func wrongKubelet(p *Pool) []chain.Link {
+// kubeletVersionMismatch finds a new machine that stays outdated, because its image has another kubelet.
+func kubeletVersionMismatch(p *Pool) []chain.Link {
 	for _, m := range p.Machines {
 		if c := m.Condition("UpToDate"); c.KubeletDiffers() {
-			return []chain.Link{chain.LinkOf(m.Object, c)}
+			return []chain.Link{chain.ConditionLink(m.Object, c)}
 		}
 	}
 	return nil
 }
 
-// DownController finds a controller that an object needs, and that has long been unavailable.
-func (p *Pool) DownController(o *model.Object) (chain.Link, bool) {
+// UnavailableController finds a controller that an object needs, and that has long been down.
+func (p *Pool) UnavailableController(o *model.Object) (chain.Link, bool) {
 	for _, ref := range p.ControllersNeededBy(o) {
 		deployment := p.Controller(ref)
-		if c := deployment.Condition("Available"); c.False() && p.Lasts(c, limits.ClusterFailure) {
-			return p.Chains().WithWarning(deployment, chain.LinkOf(deployment.Object, c)), true
+		if c := deployment.Condition("Available"); c.False() && p.HasLasted(c, limits.ClusterFailure) {
+			return p.ChainReader().WithWarning(deployment, chain.ConditionLink(deployment.Object, c)), true
 		}
 	}
 	return chain.Link{}, false

@@ -10,25 +10,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// poolDeletion finds what holds the deletion of a pool, beside its machines: a pause or a finalizer.
-func poolDeletion(p *Pool, machines List) List {
+// poolDeletion returns the pause or finalizer that blocks the deletion of a pool.
+func poolDeletion(p *Pool, machineSteps List) List {
 	if pauses := pausedDeletion(p); len(pauses) > 0 {
 		return pauses
 	}
-	if machines.Reports(Unmet.IsLate) || machineHasOwnClock(p) {
+	if machineSteps.AnyReported(Unmet.IsOverdue) || machineHasOwnLimit(p) {
 		return nil
 	}
 
-	since := tree.Latest(p.Pool.Watched, p.Pool.Deleted)
+	since := tree.Latest(p.Pool.ProgressSeenAt, p.Pool.DeletedAt)
 	limit := limits.Finalizers
 	if !p.Pool.Deleting {
-		since = p.Parent.Deleted
+		since = p.Parent.DeletedAt
 		limit = limits.ClusterDeletion
 	}
 	for _, m := range p.Machines {
-		since = tree.Latest(since, m.Deleted)
+		since = tree.Latest(since, m.DeletedAt)
 	}
-	if !p.late(since, limit) {
+	if !p.isOverdue(since, limit) {
 		return nil
 	}
 
@@ -36,38 +36,38 @@ func poolDeletion(p *Pool, machines List) List {
 	return List{{
 		Step:      RemoveFinalizers,
 		Object:    o,
-		Condition: p.Chains().Deletion(o),
+		Condition: p.ChainReader().PendingDeletion(o),
 		Causes:    finalizerCauses(p, o, since),
 		Since:     since,
-		State:     Late,
+		State:     Overdue,
 		Kind:      Stalled,
 	}}
 }
 
-// machineHasOwnClock reports whether a deleted machine may take longer than its pool's
-// finalizers. One that is silent may not.
-func machineHasOwnClock(p *Pool) bool {
+// machineHasOwnLimit reports whether a deleting machine has a limit of its own, which may be longer
+// than that of the pool's finalizers. A machine that reports nothing has none.
+func machineHasOwnLimit(p *Pool) bool {
 	for _, m := range p.Machines {
 		if !m.Deleting {
 			continue
 		}
 
-		_, c := stageOf(m.Conditions())
-		silent := c.Type == "" && m.Watched.IsZero()
-		if !silent || p.BareMetal() {
+		_, c := currentDeletionStage(m.Conditions())
+		silent := c.Type == "" && m.ProgressSeenAt.IsZero()
+		if !silent || p.IsBareMetal() {
 			return true
 		}
 	}
 	return false
 }
 
-// innermostDeleted is the object that the others of a deleted pool wait for.
+// innermostDeleted returns the deleting object that the pool's other objects wait for.
 func innermostDeleted(p *Pool) *tree.Object {
 	objects := slices.Clone(p.Machines)
 	for _, set := range p.Sets {
 		objects = append(objects, set.Object)
 	}
-	objects = append(objects, tree.Present(p.Infrastructure, p.Workload, p.Pool)...)
+	objects = append(objects, tree.DistinctNonNil(p.Infrastructure, p.ClusterAPIPool, p.Pool)...)
 
 	for _, o := range objects {
 		if o.Deleting {
@@ -77,29 +77,30 @@ func innermostDeleted(p *Pool) *tree.Object {
 	return p.Parent
 }
 
+// finalizerCauses returns why a finalizer stays: the provider's object, a Warning Event or a stopped operator.
 func finalizerCauses(p *Pool, o *tree.Object, since time.Time) []chain.Link {
 	if o.Infrastructure != nil && o.Infrastructure.Deleting {
-		return p.Chains().From(o.Infrastructure, since)
+		return p.ChainReader().ChainOf(o.Infrastructure, since)
 	}
-	if event, found := p.Chains().Warning(o, since); found {
+	if event, found := p.ChainReader().LatestWarning(o, since); found {
 		return []chain.Link{event}
 	}
 
 	for _, f := range p.Faults {
-		if f.Step == OperatorPass && o == p.Pool {
-			return []chain.Link{chain.LinkOf(o.Object, f.Condition)}
+		if f.Step == OperatorReconcile && o == p.Pool {
+			return []chain.Link{chain.ConditionLink(o.Object, f.Condition)}
 		}
 	}
 	return nil
 }
 
-// pausedDeletion finds the pauses that have held a deletion for too long. That is no wait by design.
+// pausedDeletion returns the pauses that have blocked a deletion for too long.
 func pausedDeletion(p *Pool) List {
 	var found List
-	held := Unmet{Step: Unpause, Since: p.DeletionStart(), State: Late, Kind: Stalled}
+	template := Unmet{Step: Unpause, Since: p.DeletionStart(), State: Overdue, Kind: Stalled}
 
 	if p.ClusterPaused() {
-		u := held
+		u := template
 		u.Object = p.Cluster
 		u.Situation = ClusterPausedInDeletion
 		u.Condition = tree.Condition{
@@ -111,7 +112,7 @@ func pausedDeletion(p *Pool) List {
 	}
 
 	// machineDeletions reports the pause of a deleted machine.
-	objects := append(tree.Present(p.Cluster), p.Owners...)
+	objects := append(tree.DistinctNonNil(p.Cluster), p.PoolLevelObjects...)
 	for _, m := range p.Machines {
 		if !m.Deleting {
 			objects = append(objects, m)
@@ -119,8 +120,8 @@ func pausedDeletion(p *Pool) List {
 	}
 
 	for _, o := range objects {
-		if annotation := o.Pause(); annotation.Present() {
-			u := held
+		if annotation := o.PauseAnnotation(); annotation.Present() {
+			u := template
 			u.Object = o
 			u.Condition = tree.Condition{
 				Reason:  "Paused",
@@ -131,7 +132,7 @@ func pausedDeletion(p *Pool) List {
 		}
 	}
 
-	if len(found) == 0 || !p.late(held.Since, limits.Blocked) {
+	if len(found) == 0 || !p.isOverdue(template.Since, limits.Blocked) {
 		return nil
 	}
 	return found

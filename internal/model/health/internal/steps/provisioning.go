@@ -13,13 +13,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// NoProgress is the reason of a step about which no object says anything.
+// NoProgress is the reason of a step about which no object reports anything.
 const NoProgress = "NoProgress"
 
 // clockSkew is how much earlier than its step a status may be dated, and still belong to it.
 const clockSkew = 2 * time.Minute
 
-// machineProvisioning finds the first unmet step of each machine that stays.
+// machineProvisioning returns the first unmet step of each Machine that is not being deleted.
 func machineProvisioning(p *Pool) List {
 	prerequisite := clusterPrerequisite(p)
 
@@ -29,32 +29,32 @@ func machineProvisioning(p *Pool) List {
 			continue
 		}
 
-		pause, frozen := pausedPart(p, m)
+		pause, skipOtherSteps := pauseOfObject(p, m)
 		found = append(found, pause...)
-		if frozen {
+		if skipOtherSteps {
 			continue
 		}
 
-		found = append(found, replacement(p, m)...)
+		found = append(found, blockedReplacement(p, m)...)
 		if u, unmet := machineStep(p, m, prerequisite); unmet {
 			found = append(found, u)
 		}
 	}
 
-	shown := found.Reports(func(u Unmet) bool { return u.Step == prerequisite.Step })
-	if prerequisite.Step != NoStep && !shown {
+	shownByMachine := found.AnyReported(func(u Unmet) bool { return u.Step == prerequisite.Step })
+	if prerequisite.Step != NoStep && !shownByMachine {
 		found = append(found, poolAwaitsCluster(p, prerequisite))
 	}
 	return found
 }
 
-// machineStep judges the first thing that a machine lacks.
+// machineStep evaluates the first step that a Machine has not completed, if there is one.
 func machineStep(p *Pool, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 	if u, failed := terminalFailure(p, m); failed {
-		return ofMachine(u), true
+		return withEffectOnPool(u), true
 	}
 	if neverReconciled(p, m) {
-		return ofMachine(silentMachine(p, m)), true
+		return withEffectOnPool(silentMachine(p, m)), true
 	}
 
 	step, c := provisioningStep(m)
@@ -73,36 +73,37 @@ func machineStep(p *Pool, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 	}
 
 	if awaitsCluster(u, prerequisite) {
-		return ofMachine(withPrerequisite(u, prerequisite)), true
+		return withEffectOnPool(withPrerequisite(u, prerequisite)), true
 	}
-	return ofMachine(judgeProvisioning(p, u)), true
+	return withEffectOnPool(evaluateProvisioning(p, u)), true
 }
 
-// ofMachine says what the step of a machine means for its pool. An outdated one is replaced anyway.
-func ofMachine(u Unmet) Unmet {
-	if !u.Object.Current {
+// withEffectOnPool sets what a machine's step means for its pool. An outdated machine is replaced anyway.
+func withEffectOnPool(u Unmet) Unmet {
+	if !u.Object.UpToDate {
 		u.Kind = Unhealthy
-		u.Effect = BesideWork
+		u.Effect = BlocksNothing
 	}
-	if u.State == Listed && u.Kind != Blocking {
-		u.State = InTime
+	if u.State == ListedAsBlocker && u.Kind != Blocking {
+		u.State = WithinLimit
 	}
 
-	u.explainsSummaries = u.Effect != BesideWork
+	u.explainsPoolStatus = u.Effect != BlocksNothing
 	return u
 }
 
-// provisioningStep is the first of bootstrap data, instance and Node that a machine lacks, with
-// the condition that says so. Without conditions, the phase tells.
+// provisioningStep returns the first of bootstrap data, instance and Node that a machine lacks, with
+// the condition that shows it. Without conditions, it uses the phase.
 func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 	bootstrap := m.Condition("BootstrapConfigReady", "BootstrapReady")
 	instance := m.Condition("InfrastructureReady")
 	node := m.Condition("NodeHealthy")
 
+	// Open is true for an abnormal condition, which here also includes the status Unknown.
 	switch {
 	case bootstrap.False():
 		return BootstrapData, bootstrap
-	case m.Joined():
+	case m.HasJoined():
 		return stepOfJoined(instance, node)
 	case bootstrap.Open() && !instance.True():
 		return BootstrapData, bootstrap
@@ -110,7 +111,7 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 		return CreateInstance, instance
 	case instance.True() && m.LacksInstance():
 		// A success is never a cause, so quote the condition that waits for the provider ID.
-		return CreateInstance, m.Abnormal().Get("NodeHealthy")
+		return CreateInstance, m.AbnormalConditions().Get("NodeHealthy")
 	}
 
 	phase := m.Phase()
@@ -128,7 +129,7 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 	return NoStep, tree.Condition{}
 }
 
-// stepOfJoined is for a machine that has had a Node. An Unknown instance then means nothing.
+// stepOfJoined is provisioningStep for a machine that has had a Node. It ignores an Unknown instance.
 func stepOfJoined(instance, node tree.Condition) (Step, tree.Condition) {
 	switch {
 	case instance.False():
@@ -139,7 +140,7 @@ func stepOfJoined(instance, node tree.Condition) (Step, tree.Condition) {
 	return NoStep, tree.Condition{}
 }
 
-// responsibleObject is the one that does a step of a Machine or MachinePool, nil when the input lacks it.
+// responsibleObject returns the provider's object that performs a step, or nil if the input lacks it.
 func responsibleObject(o *tree.Object, step Step) *tree.Object {
 	if step == BootstrapData {
 		return o.BootstrapConfig
@@ -147,31 +148,31 @@ func responsibleObject(o *tree.Object, step Step) *tree.Object {
 	return o.Infrastructure
 }
 
-// judgeProvisioning runs the clock of a machine's bootstrap data, instance or Node, and finds the causes.
-func judgeProvisioning(p *Pool, u Unmet) Unmet {
-	k := provisioningClock(p, u)
-	undated := k.succeeded.IsZero() && !k.hasFault
+// evaluateProvisioning applies the time limit to a provisioning step, and finds its causes.
+func evaluateProvisioning(p *Pool, u Unmet) Unmet {
+	times := provisioningTimes(p, u)
+	undated := times.lastSuccessAt.IsZero() && !times.hasFault
 	if u.Kind == Stalled && undated {
-		return u // silence without a date has no age
+		return u // without any timestamp, no limit can be applied
 	}
 
-	u.Since, u.State = k.judge(p.Clock, provisioningLimit(p, u), limits.MachineFault)
+	u.Since, u.State = times.evaluate(p.Clock, provisioningLimit(p, u), limits.MachineFault)
 	if !u.IsReported() {
 		return u
 	}
-	return explainProvisioning(p, u, k.succeeded)
+	return explainProvisioning(p, u, times.lastSuccessAt)
 }
 
-// WithCauses adds to a step that has time left the causes that it would have if it were late.
-// Find leaves them out, because a large rollout has many such steps, and one is shown.
+// WithCauses adds the causes to a step that is within its limit. Find skips them, because a large
+// rollout has many such steps, and only one is shown.
 func WithCauses(p *Pool, u Unmet) Unmet {
 	switch {
 	case len(u.Causes) > 0:
-		// Its clock needed them.
+		// They were already needed to apply the limit.
 	case u.Object.IsMachine() && slices.Contains([]Step{BootstrapData, CreateInstance, JoinNode}, u.Step):
-		return explainProvisioning(p, u, provisioningClock(p, u).succeeded)
-	case p.IsOwner(u.Object):
-		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Weight > chain.Silent })
+		return explainProvisioning(p, u, provisioningTimes(p, u).lastSuccessAt)
+	case p.IsPoolLevel(u.Object):
+		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Significance > chain.Silent })
 	}
 	return u
 }
@@ -181,50 +182,50 @@ func explainProvisioning(p *Pool, u Unmet, start time.Time) Unmet {
 		return explainMissingNode(p, u, start)
 	}
 
-	u.Causes = p.Chains().FromResponsible(responsibleObject(u.Object, u.Step), u.Condition, start)
-	if chain.Reaches(u.Causes, chain.Failed) {
+	u.Causes = p.ChainReader().ChainOrSilence(responsibleObject(u.Object, u.Step), u.Condition, start)
+	if chain.CauseIsAtLeast(u.Causes, chain.Failed) {
 		u.Kind = Blocking // even if the Machine itself is silent
 	}
 	return u
 }
 
-// provisioningClock starts when the step before was done. For a machine that has joined, it
-// starts when the condition changed.
-func provisioningClock(p *Pool, u Unmet) stepClock {
+// provisioningTimes starts at the end of the previous step or, for a machine that has joined, at the
+// condition's last change.
+func provisioningTimes(p *Pool, u Unmet) stepTimes {
 	m := u.Object
 	// Both API versions may have the condition.
-	own := lists.Filter(m.Conditions(), func(c tree.Condition) bool { return c.Type == u.Condition.Type })
+	sameType := lists.Filter(m.Conditions(), func(c tree.Condition) bool { return c.Type == u.Condition.Type })
 
-	if m.Joined() {
-		k := startClock(tree.Latest(m.Created, u.Condition.Changed))
-		k.hasFault = slices.ContainsFunc(own, tree.Condition.Fault)
-		return k
+	if m.HasJoined() {
+		times := newStepTimes(tree.Latest(m.CreatedAt, u.Condition.Changed))
+		times.hasFault = slices.ContainsFunc(sameType, tree.Condition.Fault)
+		return times
 	}
 
-	began := lastStepDone(m)
+	began := lastStepDoneAt(m)
 	if u.Step == JoinNode {
 		began = tree.Latest(began, ignitionFetched(p, m))
 	}
-	k := startClock(began)
-	k.advanced = p.ClusterReady()
+	times := newStepTimes(began)
+	times.lastProgressAt = p.ClusterReadyAt()
 
 	responsible := responsibleObject(m, u.Step)
-	for _, c := range responsible.Abnormal() {
+	for _, c := range responsible.AbnormalConditions() {
 		if provider.RoutineError(c.Type) {
-			k.routineReasons = append(k.routineReasons, c.Reason)
+			times.routineReasons = append(times.routineReasons, c.Reason)
 		}
 	}
 
-	k.observe(m, own)
+	times.observe(m, sameType)
 	if u.Step != JoinNode {
-		k.observeSubtree(responsible)
+		times.observeSubtree(responsible)
 	}
-	return k
+	return times
 }
 
-// lastStepDone is when a machine was created or unpaused, or got its bootstrap data or instance.
-func lastStepDone(m *tree.Object) time.Time {
-	last := tree.Latest(m.Created, unpaused(m))
+// lastStepDoneAt is when a machine was created or unpaused, or got its bootstrap data or instance.
+func lastStepDoneAt(m *tree.Object) time.Time {
+	last := tree.Latest(m.CreatedAt, unpausedAt(m))
 	for _, c := range m.Conditions() {
 		switch c.Type {
 		case "BootstrapConfigReady", "BootstrapReady", "InfrastructureReady":
@@ -236,16 +237,17 @@ func lastStepDone(m *tree.Object) time.Time {
 	return last
 }
 
-// unpaused is when a Machine's controller last took it up again, zero if that is not recorded.
-func unpaused(m *tree.Object) time.Time {
+// unpausedAt returns when a Machine's pause ended, or zero.
+func unpausedAt(m *tree.Object) time.Time {
 	if c := m.Condition("Paused"); c.False() {
 		return c.Changed
 	}
 	return time.Time{}
 }
 
+// provisioningLimit returns the step's time limit. A longer node startup timeout of a health check extends it.
 func provisioningLimit(p *Pool, u Unmet) time.Duration {
-	limit := provisioningRow(p, u).Duration()
+	limit := defaultProvisioningLimit(p, u).Duration()
 	if u.Step != JoinNode || !u.Object.NeverHealthy() {
 		return limit
 	}
@@ -256,20 +258,20 @@ func provisioningLimit(p *Pool, u Unmet) time.Duration {
 	return limit
 }
 
-func provisioningRow(p *Pool, u Unmet) limits.Limit {
+func defaultProvisioningLimit(p *Pool, u Unmet) limits.Limit {
 	m := u.Object
-	newInstance := u.Step == CreateInstance && !m.Joined()
+	newInstance := u.Step == CreateInstance && !m.HasJoined()
 	// A NodePool's nodes also wait for their hosted control plane.
 	awaitsNetwork := u.Step == JoinNode && (m.HasNode() || p.IsNodePool())
 
 	switch {
 	case u.Condition.Type == "":
 		return limits.SilentMachine
-	case newInstance && p.BareMetal():
+	case newInstance && p.IsBareMetal():
 		return limits.BareMetal
-	case newInstance && p.WhileClusterStarts(m.Created):
+	case newInstance && p.DuringClusterStartup(m.CreatedAt):
 		return limits.NewCluster
-	case awaitsNetwork && p.WhileClusterStarts(u.Condition.Changed):
+	case awaitsNetwork && p.DuringClusterStartup(u.Condition.Changed):
 		return limits.NewCluster
 	case updatesInPlace(p, m):
 		return limits.InPlaceUpdate
@@ -290,22 +292,22 @@ func updatesInPlace(p *Pool, m *tree.Object) bool {
 	return m.Condition("Updating").True()
 }
 
-// terminalFailure finds a failure of a Machine or an owner after which controllers do not try again.
+// terminalFailure returns the step of a Machine or pool whose failure no controller retries.
 func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
-	c, failed := conditions.Failure(o.Object)
+	c, failed := conditions.TerminalFailure(o.Object)
 	if !failed {
 		return Unmet{}, false
 	}
 
-	u := Unmet{Step: CreateInstance, Object: o, Condition: c, State: Late, Terminal: true}
+	u := Unmet{Step: CreateInstance, Object: o, Condition: c, State: Overdue, Terminal: true}
 	_, configFailed := chain.FailureOf(o.BootstrapConfig)
 	if configFailed || strings.Contains(c.Message, "referenced resource bootstrap.") {
 		u.Step = BootstrapData
 	}
 
-	links := p.Chains().From(responsibleObject(o, u.Step), time.Time{})
+	links := p.ChainReader().ChainOf(responsibleObject(o, u.Step), time.Time{})
 	switch {
-	case chain.Reaches(links, chain.Explained):
+	case chain.CauseIsAtLeast(links, chain.Explained):
 		u.Causes = links
 	case o.Condition("NodeHealthy").True():
 		u.Situation = LeftoverFailure
@@ -315,18 +317,18 @@ func terminalFailure(p *Pool, o *tree.Object) (Unmet, bool) {
 	return u, true
 }
 
-// providerHasRecovered reports whether a MachinePool has its machines, and a provider's object in order.
+// providerHasRecovered reports whether a MachinePool is available, and its provider reports no problem.
 func providerHasRecovered(p *Pool) bool {
 	if p.Infrastructure == nil || p.Availability != tree.Available {
 		return false
 	}
-	return p.Infrastructure.HasStatus() && len(p.Chains().From(p.Infrastructure, p.Chains().Recently())) == 0
+	return p.Infrastructure.HasStatus() && len(p.ChainReader().ChainOf(p.Infrastructure, p.ChainReader().EventRetentionStart())) == 0
 }
 
 // neverReconciled reports whether no controller has written a Machine's status. A dump may
 // have been stripped of those, so the pool must also count that many as unavailable.
 func neverReconciled(p *Pool, m *tree.Object) bool {
-	if m.HasStatus() || m.Created.IsZero() {
+	if m.HasStatus() || m.CreatedAt.IsZero() {
 		return false
 	}
 	if !tree.Exceeds(p.Counts.Total, p.Counts.Available) {
@@ -337,14 +339,15 @@ func neverReconciled(p *Pool, m *tree.Object) bool {
 	return withoutStatus <= *p.Counts.Total-*p.Counts.Available
 }
 
+// silentMachine returns the unmet step of a Machine that no controller has reconciled.
 func silentMachine(p *Pool, m *tree.Object) Unmet {
-	silence := p.Chains().Silence(m)
+	silence := p.ChainReader().SilenceLink(m)
 	return Unmet{
 		Step:      CreateMachine,
 		Object:    m,
 		Condition: tree.Condition{Reason: silence.Reason, Message: silence.Message, Value: m.Get("metadata", "creationTimestamp")},
-		Since:     m.Created,
-		State:     lateOr(p.late(m.Created, limits.SilentMachine), InTime),
+		Since:     m.CreatedAt,
+		State:     overdueOr(p.isOverdue(m.CreatedAt, limits.SilentMachine), WithinLimit),
 		Kind:      Stalled,
 		Situation: ControllerSilent,
 	}

@@ -14,11 +14,11 @@ import (
 )
 
 const (
-	// loopingRetries is the retry of a remediation from which it counts as a loop.
-	loopingRetries = 2
-	// loopingMarks is the same for machines that were marked unhealthy.
-	loopingMarks = 3
-	// shortestRound is the least time in which a machine is created, and given up.
+	// minRetriesForLoop is the retry count from which a remediation counts as a loop.
+	minRetriesForLoop = 2
+	// minUnhealthyEventsForLoop is the same for machines that were marked unhealthy in a row.
+	minUnhealthyEventsForLoop = 3
+	// shortestRound is the least time in which a machine is created and then marked unhealthy.
 	shortestRound = 3 * time.Minute
 )
 
@@ -26,17 +26,17 @@ const (
 // replacement looks like a normal boot, but it was created long after the pool began to wait.
 func remediationLoop(p *Pool, earlier List) List {
 	booting := oldestBooting(p)
-	if booting == nil || !p.AllMachines {
+	if booting == nil || !p.HasAllMachines {
 		return nil
 	}
-	if _, unseen := p.UnseenEdit(); unseen || !moves(p, earlier) {
+	if _, unseen := p.UnseenEdit(); unseen || !isUnsettled(p, earlier) {
 		return nil // no controller is replacing machines for the present spec
 	}
-	if isHeld(p, earlier) || earlier.Reports(explainsStandstill) {
+	if isHeld(p, earlier) || earlier.AnyReported(explainsStandstill) {
 		return nil // something else explains the long wait
 	}
 
-	since, message := signOfLoop(p, booting)
+	since, message := loopInMachineAges(p, booting)
 	if message == "" {
 		since, message = loopInEvents(p, booting)
 	}
@@ -50,7 +50,7 @@ func remediationLoop(p *Pool, earlier List) List {
 		Condition: tree.Condition{Reason: "RemediationLoop", Message: message, Value: booting.Get("metadata", "creationTimestamp")},
 		Causes:    loopCauses(p, booting, earlier),
 		Since:     since,
-		State:     Late,
+		State:     Overdue,
 		Kind:      Looping,
 		Situation: RemediationLoop,
 	}}
@@ -62,7 +62,7 @@ func oldestBooting(p *Pool) *tree.Object {
 		if !isBooting(m) {
 			continue
 		}
-		if oldest == nil || m.Created.Before(oldest.Created) {
+		if oldest == nil || m.CreatedAt.Before(oldest.CreatedAt) {
 			oldest = m
 		}
 	}
@@ -74,90 +74,92 @@ func isBooting(m *tree.Object) bool {
 	if !m.HasNode() {
 		return true
 	}
-	return m.Current && m.NeverHealthy()
+	return m.UpToDate && m.NeverHealthy()
 }
 
-// signOfLoop says what shows that a machine had predecessors that failed, "" if nothing does.
-func signOfLoop(p *Pool, booting *tree.Object) (since time.Time, message string) {
-	lacks := "node"
-	fail := "join"
+// loopInMachineAges detects a loop from the retry count, or from a machine that is much younger than
+// the pool's wait for a Node. The message is "" if there is no loop.
+func loopInMachineAges(p *Pool, booting *tree.Object) (since time.Time, message string) {
+	missing := "node"
+	goal := "join"
 	if booting.HasNode() {
-		lacks = "healthy node"
-		fail = "become healthy"
+		missing = "healthy node"
+		goal = "become healthy"
 	}
 
-	if n := remediationRetries(booting); n >= loopingRetries {
-		return since, fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), lacks, n)
+	if n := remediationRetries(booting); n >= minRetriesForLoop {
+		return since, fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), missing, n)
 	}
 
 	var lastJoined time.Time
 	for _, m := range p.Machines {
-		if m.Current && !isBooting(m) {
-			lastJoined = tree.Latest(lastJoined, m.Created)
+		if m.UpToDate && !isBooting(m) {
+			lastJoined = tree.Latest(lastJoined, m.CreatedAt)
 		}
 	}
 
-	waiting := lacksNodeSince(p, lastJoined.IsZero())
-	if waiting.IsZero() || !mayHaveRemediated(p, booting, waiting) {
+	waitingSince := lacksNodeSince(p, lastJoined.IsZero())
+	if waitingSince.IsZero() || !mayHaveRemediated(p, booting, waitingSince) {
 		return since, ""
 	}
 
 	limit := limits.RemediationLoop
-	if !lastJoined.IsZero() || p.BareMetal() {
+	if !lastJoined.IsZero() || p.IsBareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
-	since = tree.Latest(waiting, lastJoined, lastResumed(p), remediationAllowedSince(p, booting))
-	if booting.Created.Sub(since) < p.Clock.Raised(limit.Duration()) {
+	since = tree.Latest(waitingSince, lastJoined, lastResumedAt(p), remediationAllowedSince(p, booting))
+	if booting.CreatedAt.Sub(since) < p.Clock.EffectiveLimit(limit.Duration()) {
 		return since, ""
 	}
 
 	return since, fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not %s are probably replaced again and again",
-		p.Chains().AgeAndTime(since), booting.Subject(), p.Chains().Age(booting.Created), fail)
+		p.ChainReader().AgeAndTime(since), booting.Subject(), p.ChainReader().Age(booting.CreatedAt), goal)
 }
 
-// loopInEvents counts the predecessors that a health check gave up one after the other, with no
-// join between them. It shows a loop long before the times of the machines do.
+// loopInEvents detects a loop from machines that were marked unhealthy one after the other, with no
+// join between them. That shows long before the machines' ages do.
 func loopInEvents(p *Pool, booting *tree.Object) (since time.Time, message string) {
-	start := lastResumed(p)
+	start := lastResumedAt(p)
 	for _, m := range p.Machines {
 		if !isBooting(m) {
-			start = tree.Latest(start, m.Created)
+			start = tree.Latest(start, m.CreatedAt)
 		}
 	}
 
-	var marks []tree.Event
-	for _, event := range p.FormerEvents() {
-		precedes := event.LastSeen.After(start) && event.LastSeen.Before(booting.Created.Add(clockSkew))
+	var unhealthyEvents []tree.Event
+	for _, event := range p.EventsOfFormerMachines() {
+		precedes := event.LastSeen.After(start) && event.LastSeen.Before(booting.CreatedAt.Add(clockSkew))
 		if event.Reason != tree.MarkedUnhealthy || !precedes {
 			continue
 		}
 
 		// Machines that fail together, as in an outage, did not replace each other.
-		if !slices.ContainsFunc(marks, func(earlier tree.Event) bool { return sameRound(earlier, event) }) {
-			marks = append(marks, event)
+		if !slices.ContainsFunc(unhealthyEvents, func(earlier tree.Event) bool { return sameRound(earlier, event) }) {
+			unhealthyEvents = append(unhealthyEvents, event)
 		}
 	}
 
-	if len(marks) < loopingMarks || !p.late(marks[0].LastSeen, limits.Blocked) {
+	if len(unhealthyEvents) < minUnhealthyEventsForLoop || !p.isOverdue(unhealthyEvents[0].LastSeen, limits.Blocked) {
 		return since, ""
 	}
-	since = marks[0].LastSeen
+	since = unhealthyEvents[0].LastSeen
 	return since, fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",
-		len(marks), p.Chains().Age(since), tree.MarkedUnhealthy)
+		len(unhealthyEvents), p.ChainReader().Age(since), tree.MarkedUnhealthy)
 }
 
+// sameRound reports whether two Events are about the same machine, or are too close for one to be a replacement.
 func sameRound(earlier, later tree.Event) bool {
 	return earlier.Name == later.Name || later.LastSeen.Sub(earlier.LastSeen) < shortestRound
 }
 
-// mayHaveRemediated is false if the input shows that no health check has replaced a machine since
-// the pool began to wait. A person has then deleted one that was down for long.
-func mayHaveRemediated(p *Pool, booting *tree.Object, waiting time.Time) bool {
+// mayHaveRemediated is false if the input shows that no health check has replaced a machine since the
+// pool began to wait. The young machine then replaces one that a person deleted.
+func mayHaveRemediated(p *Pool, booting *tree.Object, waitingSince time.Time) bool {
 	if p.Manager == tree.Provider {
 		return true // a scaling group has health checks of its own
 	}
-	if c := p.Workload.Condition("Remediating"); c.False() && c.HasTime() {
-		return !c.Changed.Before(waiting)
+	if c := p.ClusterAPIPool.Condition("Remediating"); c.False() && c.HasTime() {
+		return !c.Changed.Before(waitingSince)
 	}
 	return !p.LacksHealthCheck(booting)
 }
@@ -166,19 +168,19 @@ func mayHaveRemediated(p *Pool, booting *tree.Object, waiting time.Time) bool {
 func remediationAllowedSince(p *Pool, m *tree.Object) time.Time {
 	var first time.Time
 	for _, check := range p.HealthChecksOf(m) {
-		first = tree.Earliest(first, check.Created)
+		first = tree.Earliest(first, check.CreatedAt)
 	}
 	return first
 }
 
-// loopCauses is what the newest replacement reports, since its predecessors probably failed in the same way.
+// loopCauses returns what the booting machine reports, as its predecessors probably failed the same way.
 func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
-	links := p.Chains().From(booting.Infrastructure, booting.Created)
-	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Weight == chain.Failed }); len(failures) > 0 {
+	links := p.ChainReader().ChainOf(booting.Infrastructure, booting.CreatedAt)
+	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.Failed }); len(failures) > 0 {
 		return failures
 	}
-	if ofGroup := p.Chains().From(p.Infrastructure, booting.Created); len(ofGroup) > 0 {
-		return ofGroup
+	if ofScalingGroup := p.ChainReader().ChainOf(p.Infrastructure, booting.CreatedAt); len(ofScalingGroup) > 0 {
+		return ofScalingGroup
 	}
 
 	for _, u := range earlier {
@@ -186,9 +188,9 @@ func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
 			continue
 		}
 
-		// That an instance waits for its Node is no news.
+		// A mere wait for the Node explains nothing.
 		u = WithCauses(p, u)
-		if booting.HasNode() || chain.Reaches(u.Causes, chain.Waiting) {
+		if booting.HasNode() || chain.CauseIsAtLeast(u.Causes, chain.Waiting) {
 			return []chain.Link{u.Cause()}
 		}
 	}
@@ -214,14 +216,14 @@ func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 	fromStart := replaces && noneJoined
 
 	var first time.Time
-	for _, o := range p.Owners {
-		for _, c := range o.Abnormal() {
+	for _, o := range p.PoolLevelObjects {
+		for _, c := range o.AbnormalConditions() {
 			if !c.HasTime() || c.Type == "ReachedIgnitionEndpoint" {
 				continue
 			}
-			datesRollout := fromStart && c.Role() == conditions.Progress
-			if datesRollout || showsMissingNode(p, o, c) {
-				first = tree.Earliest(first, tree.Latest(c.Changed, o.Created))
+			showsRolloutStart := fromStart && c.Role() == conditions.Progress
+			if showsRolloutStart || showsMissingNode(p, o, c) {
+				first = tree.Earliest(first, tree.Latest(c.Changed, o.CreatedAt))
 			}
 		}
 	}
@@ -231,12 +233,13 @@ func lacksNodeSince(p *Pool, noneJoined bool) time.Time {
 
 	// A rollback reuses an older MachineSet, whose age says nothing.
 	newest := p.NewestSet()
-	if _, reused := newest.Annotation("machinedeployment.clusters.x-k8s.io/revision-history"); newest.Current && !reused {
-		first = tree.Earliest(first, newest.Created)
+	if _, reused := newest.Annotation("machinedeployment.clusters.x-k8s.io/revision-history"); newest.UpToDate && !reused {
+		first = tree.Earliest(first, newest.CreatedAt)
 	}
 	return first
 }
 
+// showsMissingNode reports whether an abnormal pool-level condition means that the pool lacks a Node.
 func showsMissingNode(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch c.Role() {
 	case conditions.Summary, conditions.Step:
@@ -250,15 +253,15 @@ func showsMissingNode(p *Pool, o *tree.Object, c tree.Condition) bool {
 	}
 }
 
-// lastResumed is when something last changed that explains a late machine: an edit, the end of
-// a pause or of a failed check, a new MachineSet, or a step of the cluster or its control plane.
-func lastResumed(p *Pool) time.Time {
-	last := tree.Latest(p.ClusterReady(), p.ControlPlaneSettled())
-	for _, o := range p.Owners {
-		last = tree.Latest(last, o.Created, o.Edited())
+// lastResumedAt returns the last event that explains a young machine without a loop: an edit, the end
+// of a pause or of a failed check, a new MachineSet, or a step of the cluster or its control plane.
+func lastResumedAt(p *Pool) time.Time {
+	last := tree.Latest(p.ClusterReadyAt(), p.ControlPlaneStableAt())
+	for _, o := range p.PoolLevelObjects {
+		last = tree.Latest(last, o.CreatedAt, o.EditedAt())
 
 		for _, c := range o.Conditions() {
-			if canHoldNewMachines(c) {
+			if canBlockNewMachines(c) {
 				last = tree.Latest(last, c.Changed)
 			}
 		}
@@ -266,8 +269,8 @@ func lastResumed(p *Pool) time.Time {
 	return last
 }
 
-// canHoldNewMachines reports whether no machine may have been created until a condition last changed.
-func canHoldNewMachines(c tree.Condition) bool {
+// canBlockNewMachines reports whether the condition may have blocked new machines until it last changed.
+func canBlockNewMachines(c tree.Condition) bool {
 	switch c.Role() {
 	case conditions.Setting, conditions.Validity, conditions.ClusterValidity:
 		return true

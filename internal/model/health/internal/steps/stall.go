@@ -12,53 +12,53 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// NodesMissing is the reason of instances that lack a ready Node for an unknown time.
+// NodesMissing is the reason for instances that have lacked a ready Node for an unknown time.
 const NodesMissing = "NodesMissing"
 
-// explainsStandstill reports whether a step has its own finding, which says why the pool stands.
+// explainsStandstill reports whether an overdue step already explains why the pool makes no progress.
 func explainsStandstill(u Unmet) bool {
-	if u.Kind == Unhealthy || u.Effect == BesideWork {
+	if u.Kind == Unhealthy || u.Effect == BlocksNothing {
 		return false
 	}
-	return u.IsLate()
+	return u.IsOverdue()
 }
 
-// stall finds work that shows no progress, although no step is late.
-func stall(p *Pool, earlier List) List {
+// stalledWork evaluates pending work that shows no progress, although no single step is overdue.
+func stalledWork(p *Pool, earlier List) List {
 	if !expectsProgress(p, earlier) {
 		return nil
 	}
 
 	since := lastProgress(p)
 	if edit, unseen := p.UnseenEdit(); unseen {
-		return List{unseenEdit(p, edit, since)}
+		return List{evaluateUnseenEdit(p, edit, since)}
 	}
-	if earlier.explainSummaries() {
-		return nil // that step has its own clock
+	if earlier.explainsPoolStatus() {
+		return nil // an earlier step has its own limit
 	}
 	if !p.NeverAvailable() {
-		since = tree.Latest(since, firstAbnormal(p)) // a new fault does not make old work
+		since = tree.Latest(since, firstAbnormal(p)) // the work is no older than the first abnormal condition
 	}
 
 	u := Unmet{Step: CountMachines, Object: p.Pool, Since: since, Kind: Stalled}
-	limit, dated := stallLimit(p, earlier)
-	if !dated || since.IsZero() {
-		return List{undatedWork(p, u)}
+	limit, startKnown := stallLimit(p, earlier)
+	if !startKnown || since.IsZero() {
+		return List{workWithUnknownStart(p, u)}
 	}
 
-	if p.Clock.Late(since, limit) {
+	if p.Clock.IsOverdue(since, limit) {
 		u = explainStall(p, u)
 	}
 	return List{u}
 }
 
-// undatedWork judges work whose start the input does not show. It is never late, but a MachinePool
-// whose instances may have lacked their Nodes for a day is not known to be progressing either.
-func undatedWork(p *Pool, u Unmet) Unmet {
-	if !p.late(u.Since, limits.NoProgress) {
+// workWithUnknownStart evaluates work whose start the input does not show. It is never overdue, but a
+// MachinePool whose instances may have lacked Nodes for a day is not known to be progressing either.
+func workWithUnknownStart(p *Pool, u Unmet) Unmet {
+	if !p.isOverdue(u.Since, limits.NoProgress) {
 		return u
 	}
-	u.State = Undated
+	u.State = StartUnknown
 
 	c := p.Counts
 	lacksNodes := p.Manager == tree.Provider && tree.Exceeds(c.Total, c.Available)
@@ -66,7 +66,7 @@ func undatedWork(p *Pool, u Unmet) Unmet {
 		return u
 	}
 
-	if p.late(u.Since, limits.UndatedEdit) {
+	if p.isOverdue(u.Since, limits.UndatedEdit) {
 		message := "no Node is ready for " + plural.Count(*c.Total-*c.Available, "instance") + ", and the input does not show since when"
 		u.Step = JoinNode
 		u.Condition = tree.Condition{Reason: NodesMissing, Message: message, Value: p.Pool.Get("status")}
@@ -74,54 +74,56 @@ func undatedWork(p *Pool, u Unmet) Unmet {
 	return u
 }
 
+// expectsProgress reports whether the pool should be changing, with no hold or overdue step to explain a wait.
 func expectsProgress(p *Pool, earlier List) bool {
 	switch {
-	case isHeld(p, earlier), earlier.Reports(explainsStandstill), !p.HasStatus():
+	case isHeld(p, earlier), earlier.AnyReported(explainsStandstill), !p.HasStatus():
 		return false
-	case pending(p, earlier):
+	case hasPendingWork(p, earlier):
 		return true
 	}
 	// A pool that lacks machines must not stay Progressing for ever.
-	return p.Availability == tree.Unavailable && !earlier.Reports(Unmet.Degrades)
+	return p.Availability == tree.Unavailable && !earlier.AnyReported(Unmet.Degrades)
 }
 
 // lastProgress is the latest recorded time at which anything happened to the pool.
 func lastProgress(p *Pool) time.Time {
 	state, _ := updatingState(p.Infrastructure)
-	last := tree.Latest(tree.LastActivity(p.Owners...), tree.LastActivity(p.Machines...), p.Requested, p.ClusterReady(), state.Since)
+	last := tree.Latest(tree.LastActivity(p.PoolLevelObjects...), tree.LastActivity(p.Machines...), p.WorkRequestedAt, p.ClusterReadyAt(), state.Since)
 	for _, set := range p.Sets {
 		last = tree.Latest(last, tree.LastActivity(set.Object))
 	}
 	return last
 }
 
-// firstAbnormal is the time of the oldest abnormal condition of the pool's owners.
+// firstAbnormal returns the time of the oldest abnormal condition of the pool-level objects.
 func firstAbnormal(p *Pool) time.Time {
 	var first time.Time
-	for _, o := range p.Owners {
-		for _, c := range o.Abnormal() {
+	for _, o := range p.PoolLevelObjects {
+		for _, c := range o.AbnormalConditions() {
 			first = tree.Earliest(first, c.Changed)
 		}
 	}
 	return first
 }
 
+// explainStall marks the step overdue, and finds the best explanation for the lack of progress.
 func explainStall(p *Pool, u Unmet) Unmet {
-	u.State = Late
+	u.State = Overdue
 	u.Condition = tree.Condition{Reason: NoProgress, Value: p.Pool.Get("status")}
 
-	if owed := p.Owed; owed != nil {
-		u.Step = owed.Step
+	if expected := p.ExpectedAction; expected != nil {
+		u.Step = expected.Step
 		u.Situation = ControllerSilent
-		u.Remedy = owed.Remedy
-		u.Condition.Message = "for " + p.Chains().Age(u.Since) + ", " + owed.Condition.Message
+		u.Remedy = expected.Remedy
+		u.Condition.Message = "for " + p.ChainReader().Age(u.Since) + ", " + expected.Condition.Message
 		return u
 	}
 
-	u.Condition.Message = "no progress is visible for " + p.Chains().AgeAndTime(u.Since)
+	u.Condition.Message = "no progress is visible for " + p.ChainReader().AgeAndTime(u.Since)
 	u.Causes = poolCauses(p, u)
 	if len(u.Causes) == 0 {
-		u.Causes = wrongKubelet(p)
+		u.Causes = kubeletVersionMismatch(p)
 	}
 	if p.Strategy == tree.InPlace && p.Work == tree.Rollout {
 		return explainInPlaceStall(p, u)
@@ -129,53 +131,57 @@ func explainStall(p *Pool, u Unmet) Unmet {
 	return u
 }
 
-// unseenEdit judges an edit that a controller has not observed. Without its time, it may have been
-// made a moment ago or at the pool's last activity, so only a controller that is down makes it late.
-func unseenEdit(p *Pool, edit chain.Link, lastActivity time.Time) Unmet {
-	u := Unmet{Step: ObserveEdit, Object: p.Of(edit.Object), Since: tree.Latest(lastActivity, edit.Since), Kind: Stalled}
+// evaluateUnseenEdit evaluates an edit that a controller has not observed. If the edit's time is
+// unknown, it is overdue only if the controller is down.
+func evaluateUnseenEdit(p *Pool, edit chain.Link, lastActivity time.Time) Unmet {
+	u := Unmet{Step: ObserveEdit, Object: p.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), Kind: Stalled}
 	u.Condition = tree.Condition{Reason: edit.Reason, Message: edit.Message, Value: edit.Object.Get("status")}
 
 	if !edit.Since.IsZero() {
-		u.State = lateOr(p.late(u.Since, limits.UnseenEdit), InTime)
+		u.State = overdueOr(p.isOverdue(u.Since, limits.UnseenEdit), WithinLimit)
 		return u
 	}
 
-	if controller, down := p.DownController(edit.Object); down {
+	if controller, down := p.UnavailableController(edit.Object); down {
 		u.Since = controller.Since
-		u.State = Late
-	} else if !lastActivity.IsZero() && p.late(lastActivity, limits.UndatedEdit) {
-		u.State = Undated
+		u.State = Overdue
+	} else if !lastActivity.IsZero() && p.isOverdue(lastActivity, limits.UndatedEdit) {
+		u.State = StartUnknown
 	}
 	return u
 }
 
-// WorkIsDated reports whether the input shows when the pool's work began, so that it can stall.
-func WorkIsDated(p *Pool, r Result) bool {
-	_, dated := stallLimit(p, r.Reported)
-	return dated
+// WorkStartIsKnown reports whether the input shows when the pool's work began, so that it can stall.
+func WorkStartIsKnown(p *Pool, r Result) bool {
+	_, startKnown := stallLimit(p, r.Reported)
+	return startKnown
 }
 
-// stallLimit is how long the pool may show no progress. Old timestamps alone prove no stall,
-// because the pool may have been at rest until an edit a moment ago: the work needs a date.
-func stallLimit(p *Pool, earlier List) (limit time.Duration, dated bool) {
-	failing, working := datedConditions(p)
+// stallLimit returns how long the pool may show no progress, and whether the work's start is known. Old
+// timestamps alone prove no stall, because the pool may have been idle until an edit a moment ago.
+func stallLimit(p *Pool, earlier List) (limit time.Duration, startKnown bool) {
+	failing, working := timestampedConditions(p)
 	state, updating := updatingState(p.Infrastructure)
-	datedWork := working || !p.Pool.Edited().IsZero()
+	workStartKnown := working || !p.Pool.EditedAt().IsZero()
 
 	switch {
-	case p.Owed != nil && p.Owed.Limit > 0:
-		return p.Owed.Limit, true
+	case p.ExpectedAction != nil && p.ExpectedAction.Limit > 0:
+		return p.ExpectedAction.Limit, true
 	case failing:
+		// The failing condition has a time, and makes a stall likelier.
 		return max(limits.NoProgressWhileFailing.Duration(), summaryLimit(p, earlier)), true
 	case p.Work != tree.Rollout && countersDisagree(p) != nil:
+		// All Machines are ready, so only the counters have to catch up.
 		return limits.Summary.Duration() + p.MinReady(), true
-	case p.Owed != nil:
-		return limits.NoProgress.Duration(), datedWork || !p.Requested.IsZero()
-	case p.Work == tree.Rollout && !progressShows(p):
-		return limits.InvisibleProgress.Duration(), datedWork
+	case p.ExpectedAction != nil:
+		return limits.NoProgress.Duration(), workStartKnown || !p.WorkRequestedAt.IsZero()
+	case p.Work == tree.Rollout && !progressIsVisible(p):
+		// The rollout may be advancing unseen, so allow time for all of it.
+		return limits.InvisibleProgress.Duration(), workStartKnown
 	case working, updating:
 		return runningWorkLimit(p), working || !state.Since.IsZero()
-	case !p.SpecWritten().IsZero(), p.NeverAvailable(), rolloutLeftTrace(p):
+	case !p.SpecWrittenAt().IsZero(), p.NeverAvailable(), rolloutHasStarted(p):
+		// The edit, the pool's creation or a new MachineSet shows when the work began.
 		return limits.NoProgress.Duration(), true
 	}
 
@@ -184,18 +190,18 @@ func stallLimit(p *Pool, earlier List) (limit time.Duration, dated bool) {
 	return limits.InvisibleProgress.Duration(), createsMachines && p.Pool.ObservedGeneration() > 0
 }
 
-// datedConditions reports whether a condition with a time says that something fails, or that work runs.
-func datedConditions(p *Pool) (failing, working bool) {
-	for _, o := range slices.Concat(p.Owners, p.Machines) {
-		for _, c := range o.Abnormal() {
+// timestampedConditions reports whether any condition with a time shows a failure, or running work.
+func timestampedConditions(p *Pool) (failing, working bool) {
+	for _, o := range slices.Concat(p.PoolLevelObjects, p.Machines) {
+		for _, c := range o.AbnormalConditions() {
 			switch role := c.Role(); {
-			case !c.HasTime(), c.Type == "UpToDate", p.Ignores(o, c):
-				// These date nothing.
+			case !c.HasTime(), c.Type == "UpToDate", p.IsLeftToCaller(o, c):
+				// These do not show when work began.
 			case c.Activity(), c.Severity() == "Info" && p.Manager != tree.MachineSets:
 				working = true
 			case role == conditions.Validity, role == conditions.ClusterValidity:
-				// invalidSetting has the clock for these.
-			case role == conditions.Unlisted && p.JoinedSince(c.Changed):
+				// evaluateInvalidSetting applies the limit for these.
+			case role == conditions.ProviderDefined && p.MachineJoinedSince(c.Changed):
 				// It keeps no machine from joining.
 			default:
 				failing = true
@@ -205,69 +211,69 @@ func datedConditions(p *Pool) (failing, working bool) {
 	return failing, working
 }
 
-// runningWorkLimit is how long running work may leave no trace.
+// runningWorkLimit returns how long running work may show no progress.
 func runningWorkLimit(p *Pool) time.Duration {
 	// GKE's control plane is updating for as long as any of its pools is.
-	serves := p.Work == tree.NoWork && p.Readiness().True()
-	if p.IsHostedControlPlane() && serves {
+	readyAndIdle := p.Work == tree.NoWork && p.ReadinessCondition().True()
+	if p.IsHostedControlPlane() && readyAndIdle {
 		return limits.InvisibleProgress.Duration()
 	}
 
-	least := limits.NoProgress.Duration()
-	if p.Manager != tree.Provider || p.AllMachines {
-		return least // Machines would show progress
+	defaultLimit := limits.NoProgress.Duration()
+	if p.Manager != tree.Provider || p.HasAllMachines {
+		return defaultLimit // Machines would show progress
 	}
 
 	// Only a provider that has all its instances, and no failure, may be updating one after the other.
 	c := p.Counts
 	if c.Desired == nil || tree.Exceeds(c.Desired, c.Total) {
-		return least
+		return defaultLimit
 	}
 	if _, fails := chain.FailureOf(p.Infrastructure); fails {
-		return least
+		return defaultLimit
 	}
 
-	each := limits.InstanceUpdate.Duration()
-	instances := min(*c.Desired, int(limits.InvisibleProgress.Duration()/each))
-	return max(least, time.Duration(instances)*each)
+	perInstance := limits.InstanceUpdate.Duration()
+	instances := min(*c.Desired, int(limits.InvisibleProgress.Duration()/perInstance))
+	return max(defaultLimit, time.Duration(instances)*perInstance)
 }
 
-// progressShows reports whether the input would show a machine that comes, goes or reboots.
-func progressShows(p *Pool) bool {
-	for _, o := range p.Owners {
+// progressIsVisible reports whether the input would show a machine that comes, goes or reboots.
+func progressIsVisible(p *Pool) bool {
+	for _, o := range p.PoolLevelObjects {
 		for _, c := range o.Conditions() {
 			if c.Role() == conditions.MachineSummary && c.HasTime() {
 				return true
 			}
 		}
 	}
-	return p.AllMachines
+	return p.HasAllMachines
 }
 
-// rolloutLeftTrace reports whether the running rollout has made its MachineSet, or a machine.
-func rolloutLeftTrace(p *Pool) bool {
-	if p.Work != tree.Rollout || !p.AllMachines {
+// rolloutHasStarted reports whether the rollout has created its MachineSet, or a machine.
+func rolloutHasStarted(p *Pool) bool {
+	if p.Work != tree.Rollout || !p.HasAllMachines {
 		return false
 	}
 	if len(p.Sets) > 0 {
-		return len(p.Sets) > 1 && p.NewestSet().Current
+		return len(p.Sets) > 1 && p.NewestSet().UpToDate
 	}
 
-	current := len(lists.Filter(p.Machines, func(m *tree.Object) bool { return m.Current }))
-	if current == 0 {
+	upToDate := len(lists.Filter(p.Machines, func(m *tree.Object) bool { return m.UpToDate }))
+	if upToDate == 0 {
 		return false
 	}
-	return current < len(p.Machines) || p.Manager == tree.Provider
+	return upToDate < len(p.Machines) || p.Manager == tree.Provider
 }
 
-// blameOutdatedMachines lets outdated machines that are down count after all, once the rollout
-// that should replace them stands and only the pool's summaries say why.
+// blameOutdatedMachines makes outdated machines that are down the cause, once the rollout that should
+// replace them is stuck and only the pool's summary conditions say why.
 func blameOutdatedMachines(p *Pool, found List) List {
-	if !found.Reports(isOutdatedAndDown) {
+	if !found.AnyReported(isOutdatedAndDown) {
 		return found
 	}
-	stoppers := stopping(p, found)
-	if len(stoppers) == 0 || stoppers.Reports(func(u Unmet) bool { return !isSummary(p, u) }) {
+	stuck := stuckSteps(p, found)
+	if len(stuck) == 0 || stuck.AnyReported(func(u Unmet) bool { return !isSummary(p, u) }) {
 		return found
 	}
 
@@ -275,7 +281,7 @@ func blameOutdatedMachines(p *Pool, found List) List {
 	for i, u := range blamed {
 		switch {
 		case isOutdatedAndDown(u):
-			blamed[i].Effect = HoldsWork
+			blamed[i].Effect = BlocksWork
 		case isSummary(p, u):
 			blamed[i].Step = CountMachines // whichever step it mirrors
 		}
@@ -284,14 +290,15 @@ func blameOutdatedMachines(p *Pool, found List) List {
 }
 
 func isOutdatedAndDown(u Unmet) bool {
-	if !u.Object.IsMachine() || u.Effect != BesideWork {
+	if !u.Object.IsMachine() || u.Effect != BlocksNothing {
 		return false
 	}
-	return u.IsLate() && u.Step <= JoinNode
+	return u.IsOverdue() && u.Step <= JoinNode
 }
 
+// isSummary reports whether a step comes only from the pool's counters or a summary condition such as Ready.
 func isSummary(p *Pool, u Unmet) bool {
-	if !p.IsOwner(u.Object) {
+	if !p.IsPoolLevel(u.Object) {
 		return false
 	}
 	if u.Step == CountMachines {

@@ -3,7 +3,7 @@ package steps
 // Step is one thing that has to happen for a pool to be Healthy, or gone.
 type Step int
 
-// The steps, in order. A later step is no cause while an earlier one is late.
+// The steps, in order. A later step is not the cause while an earlier one is overdue.
 const (
 	NoStep Step = iota
 
@@ -11,7 +11,7 @@ const (
 	Unpause
 	ApplyClass
 	LifecycleHooks
-	OperatorPass
+	OperatorReconcile
 	ObserveEdit
 	UpdateMachines
 
@@ -41,7 +41,7 @@ const (
 	RecordCompletion
 )
 
-// The released reasons under which blockedBy lists a step.
+// The reasons under which the output field blockedBy lists a step. They must not change.
 const (
 	ByDrain          = "drain"
 	ByInfrastructure = "infrastructure"
@@ -57,13 +57,13 @@ const (
 	ByTopology       = "topology"
 )
 
-var names = map[Step]struct{ name, blockedBy string }{
-	Unpause:        {"Unpause", ByPause},
-	ApplyClass:     {"ApplyClass", ByTopology},
-	LifecycleHooks: {"LifecycleHooks", ByHook},
-	OperatorPass:   {"OperatorPass", ""},
-	ObserveEdit:    {"ObserveEdit", ""},
-	UpdateMachines: {"UpdateMachines", ByUpdate},
+var stepInfo = map[Step]struct{ name, blockedBy string }{
+	Unpause:           {"Unpause", ByPause},
+	ApplyClass:        {"ApplyClass", ByTopology},
+	LifecycleHooks:    {"LifecycleHooks", ByHook},
+	OperatorReconcile: {"OperatorPass", ""},
+	ObserveEdit:       {"ObserveEdit", ""},
+	UpdateMachines:    {"UpdateMachines", ByUpdate},
 
 	ClusterInfrastructure:  {"ClusterInfrastructure", ByInfrastructure},
 	InitializeControlPlane: {"InitializeControlPlane", ByBootstrap},
@@ -88,7 +88,7 @@ var names = map[Step]struct{ name, blockedBy string }{
 	RecordCompletion: {"RecordCompletion", ""},
 }
 
-func (s Step) String() string { return names[s].name }
+func (s Step) String() string { return stepInfo[s].name }
 
-// OfDeletion reports whether a step belongs to the deletion of a machine or pool.
-func OfDeletion(s Step) bool { return s >= DeletionHooks && s <= RemoveFinalizers }
+// IsDeletion reports whether a step belongs to the deletion of a machine or pool.
+func IsDeletion(s Step) bool { return s >= DeletionHooks && s <= RemoveFinalizers }

@@ -11,73 +11,72 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Pool is a tree with the time, and with what only the caller can know. health.Input documents the fields.
+// Pool is a pool's objects, the clock, and the caller's facts, which health.Input documents.
 type Pool struct {
 	*tree.Tree
 	Clock limits.Clock
 
-	Faults      []Fault
-	Holds       []Hold
-	Owed        *Fault
-	Requested   time.Time
-	InputEdited time.Time
-	// Other assesses a pool that this one waits for.
-	Other func(*model.Object) OtherPool
+	Faults          []Fault
+	Holds           []Hold
+	ExpectedAction  *Fault
+	WorkRequestedAt time.Time
+	InputEditedAt   time.Time
+	// AssessOther assesses a pool that this one waits for.
+	AssessOther func(*model.Object) OtherPool
 }
 
-// Chains reads what objects report, at the pool's time.
-func (p *Pool) Chains() chain.Reader { return chain.Reader{Timer: p.Clock.Timer} }
+// ChainReader returns a builder of cause chains that uses the pool's clock.
+func (p *Pool) ChainReader() chain.Reader { return chain.Reader{Timer: p.Clock.Timer} }
 
-// Lasts reports whether a condition has been as it is for a limit.
-func (p *Pool) Lasts(c tree.Condition, limit limits.Limit) bool { return p.late(c.Changed, limit) }
-
-func (p *Pool) late(since time.Time, limit limits.Limit) bool {
-	return p.Clock.Late(since, limit.Duration())
+// HasLasted reports whether a condition has been unchanged for the limit.
+func (p *Pool) HasLasted(c tree.Condition, limit limits.Limit) bool {
+	return p.isOverdue(c.Changed, limit)
 }
 
-// OtherPool is the answer about a pool that this one waits for.
+func (p *Pool) isOverdue(since time.Time, limit limits.Limit) bool {
+	return p.Clock.IsOverdue(since, limit.Duration())
+}
+
+// OtherPool is the assessment of a pool that this one waits for.
 type OtherPool struct {
-	Standing Standing
-	Since    time.Time
-	Chain    []chain.Link
-	Advice   []string
+	State  OtherState
+	Since  time.Time
+	Chain  []chain.Link
+	Advice []string
 }
 
-// Standing is what the health of another pool means for one that waits for it.
-type Standing int
+// OtherState is the health of another pool, reduced to what matters to a pool that waits for it.
+type OtherState int
 
-// The standings.
+// The states. OtherFailing is Stuck or Degraded.
 const (
-	Undecided Standing = iota
-	// Failing is Stuck or Degraded.
-	Failing
-	// Advancing is Progressing.
-	Advancing
-	// InOrder is Healthy.
-	InOrder
+	OtherUnknown OtherState = iota
+	OtherFailing
+	OtherProgressing
+	OtherHealthy
 )
 
-// Result is what Find found.
+// Result holds the unmet steps of a pool.
 type Result struct {
-	// Reported are the steps that are Listed or Late, the first step first.
+	// Reported are the steps that are overdue or listed as blockers, in step order.
 	Reported List
-	// Stopping are those among them that make a pool with pending work Stuck.
-	Stopping List
-	// Waiting are the steps that are InTime or Undated.
+	// StuckSteps are those among them that make a pool with pending work Stuck.
+	StuckSteps List
+	// Waiting are the steps that are within their limit, or whose start is unknown.
 	Waiting List
-	// Holding are the steps for which the pool waits by design, beside the caller's holds.
-	Holding List
+	// HoldSteps are the waits by design, besides the caller's holds.
+	HoldSteps List
 
-	// Pending is true while machines have to be created, replaced or removed.
-	Pending bool
-	// Moves is true while machines are outdated, too few, too many or unavailable.
-	Moves bool
+	// HasPendingWork is true while machines have to be created, replaced or removed.
+	HasPendingWork bool
+	// Unsettled is true while machines are outdated, too few, too many or unavailable.
+	Unsettled bool
 }
 
-// Find goes through all steps of a pool.
+// Find returns the unmet steps of a pool: work that its controllers have not finished.
 func Find(p *Pool) Result {
 	found := findUnmet(p)
-	result := Result{Pending: pending(p, found), Moves: moves(p, found)}
+	result := Result{HasPendingWork: hasPendingWork(p, found), Unsettled: isUnsettled(p, found)}
 
 	for _, u := range found {
 		if u.IsReported() {
@@ -86,23 +85,23 @@ func Find(p *Pool) Result {
 			result.Waiting = append(result.Waiting, u)
 		}
 		if u.Hold != NoHold {
-			result.Holding = append(result.Holding, u)
+			result.HoldSteps = append(result.HoldSteps, u)
 		}
 	}
 
 	slices.SortStableFunc(result.Reported, compareUnmet)
-	result.Stopping = stopping(p, result.Reported)
+	result.StuckSteps = stuckSteps(p, result.Reported)
 	return result
 }
 
 func findUnmet(p *Pool) List {
-	// A machine is deleted in the same steps, whether or not its pool stays.
+	// A machine is deleted in the same steps, whether or not its pool is deleted too.
 	found := machineDeletions(p)
 	if p.Deleting() {
 		return append(found, poolDeletion(p, found)...)
 	}
 
-	// Machines tell most, so they come first. A MachinePool may have none.
+	// Machines are the most specific source, so they come first. A MachinePool may have none.
 	found = append(found, machineProvisioning(p)...)
 	found = append(found, poolBootstrapData(p, found)...)
 	found = append(found, instancesWithoutNodes(p, found)...)
@@ -110,50 +109,51 @@ func findUnmet(p *Pool) List {
 	// The topology controller and HyperShift's operator act before any machine does.
 	found = append(found, callerFaults(p)...)
 	found = append(found, incompleteReconcile(p)...)
-	found = append(found, ignition(p, found)...)
+	found = append(found, ignitionStep(p, found)...)
 
 	// The conditions of the pool itself count where nothing above explains them.
 	found = append(found, pausedCluster(p, found)...)
-	found = append(found, ownerSteps(p, found)...)
+	found = append(found, poolLevelSteps(p, found)...)
 	found = blameIgnition(found)
 
-	// What remains has no late step to blame.
+	// Last, look for a lack of progress that no overdue step explains.
 	found = append(found, remediationLoop(p, found)...)
-	found = append(found, stall(p, found)...)
+	found = append(found, stalledWork(p, found)...)
 	return blameOutdatedMachines(p, found)
 }
 
-// compareUnmet puts the first step first. Within a step, the object that says most comes first.
+// compareUnmet sorts by step, then the most significant cause first, then the oldest.
 func compareUnmet(a, b Unmet) int {
 	if a.Step != b.Step {
 		return cmp.Compare(a.Step, b.Step)
 	}
-	return cmp.Or(cmp.Compare(b.Cause().Weight, a.Cause().Weight), a.Since.Compare(b.Since))
+	return cmp.Or(cmp.Compare(b.Cause().Significance, a.Cause().Significance), a.Since.Compare(b.Since))
 }
 
-// stopping picks the steps that make a pool with pending work Stuck.
-func stopping(p *Pool, found List) List {
+// stuckSteps picks the steps that make a pool with pending work Stuck.
+func stuckSteps(p *Pool, found List) List {
 	held := isHeld(p, found)
 
 	var out List
 	for _, u := range found {
-		if stops(p, u, held) {
+		if makesStuck(p, u, held) {
 			out = append(out, u)
 		}
 	}
 	return out
 }
 
-func stops(p *Pool, u Unmet, held bool) bool {
+// makesStuck reports whether a step makes the pool Stuck. held is true if the pool also waits by design.
+func makesStuck(p *Pool, u Unmet, held bool) bool {
 	switch {
-	case !u.IsLate(), u.Effect == BesideWork, u.Effect == ByDesign:
+	case !u.IsOverdue(), u.Effect == BlocksNothing, u.Effect == WaitsByDesign:
 		return false
 	case p.Deleting():
 		return true
 	case p.ClusterPaused():
 		return false // no controller updates the conditions
 	case held:
-		return u.Kind == Blocking || u.Kind == Ruled // the hold explains silence
+		return u.Kind == Blocking || u.Kind == ReportedByCaller // a hold excuses a lack of progress, but not an error
 	}
 	return true
 }

@@ -11,51 +11,51 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ownerCondition judges an abnormal condition of an owner that names no blocker. Where the
-// pool's own status is all there is, these conditions stand for the steps of its machines.
-func ownerCondition(p *Pool, u Unmet, earlier List) List {
+// evaluatePoolCondition evaluates an abnormal condition of a pool or MachineSet that names no blocker.
+// If the input has no Machines, these conditions stand in for their steps. earlier is the steps found so far.
+func evaluatePoolCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	hasAge := c.HasTime() || c.Fault()
 	if !hasAge && !isPreflight(c) {
 		return nil
 	}
 	if c.Work() {
-		return nil // stall judges that
+		return nil // stalledWork evaluates running work
 	}
 
-	u.Step = mirroredStep(p, u.Object, c)
+	u.Step = stepOfCondition(p, u.Object, c)
 	u.Kind = Unhealthy
-	u.Since = tree.Latest(c.Changed, u.Object.Created)
+	u.Since = tree.Latest(c.Changed, u.Object.CreatedAt)
 
 	var found List
 	switch c.Role() {
 	case conditions.Validity, conditions.ClusterValidity:
-		found = invalidSetting(p, u)
+		found = evaluateInvalidSetting(p, u)
 	case conditions.Preflight:
 		found = unhealthyMembers(p, u, earlier)
 	default:
-		found = readiness(p, u, earlier)
+		found = readinessCondition(p, u, earlier)
 	}
 
-	// One blocker speaks for the pool.
-	hasBlocker := earlier.Reports(func(other Unmet) bool { return other.Kind == Blocking && p.IsOwner(other.Object) })
+	// Report only one pool-level blocker.
+	hasBlocker := earlier.AnyReported(func(other Unmet) bool { return other.Kind == Blocking && p.IsPoolLevel(other.Object) })
 	for i := range found {
 		if hasBlocker && found[i].Kind == Blocking {
 			found[i].Kind = Unhealthy
-			found[i].State = lateOr(found[i].IsLate(), InTime)
+			found[i].State = overdueOr(found[i].IsOverdue(), WithinLimit)
 		}
 	}
 	return found
 }
 
-// mirroredStep is the step that a condition of an owner speaks of.
-func mirroredStep(p *Pool, o *tree.Object, c tree.Condition) Step {
+// stepOfCondition returns the step that a pool-level condition is about.
+func stepOfCondition(p *Pool, o *tree.Object, c tree.Condition) Step {
 	ofMachines := c.Role() == conditions.MachineSummary
 
 	switch {
 	case c.Type == "ValidGeneratedPayload":
 		return ServePayload
-	case conditions.OnlyDrains(c):
+	case conditions.AllReasonsAreDrains(c):
 		return Drain
 	case ofMachines && c.Reason == "NotFound":
 		return CreateMachine
@@ -75,46 +75,48 @@ func mirroredStep(p *Pool, o *tree.Object, c tree.Condition) Step {
 	return PoolConditions
 }
 
-func invalidSetting(p *Pool, u Unmet) List {
+// evaluateInvalidSetting evaluates a condition that reports a wrong configuration. Only a few block machines.
+func evaluateInvalidSetting(p *Pool, u Unmet) List {
 	c := u.Condition
 	u.Kind = Invalid
 
 	neededByMachines := c.Type == "ValidGeneratedPayload" || c.Type == "CertificatesAvailable"
 	if !neededByMachines {
-		u.Effect = BesideWork
+		u.Effect = BlocksNothing
 	}
 
 	limit := limits.PoolCondition
 	if c.Role() == conditions.ClusterValidity {
 		limit = limits.HostedCluster
 	}
-	u.State = lateOr(p.late(u.Since, limit), InTime)
+	u.State = overdueOr(p.isOverdue(u.Since, limit), WithinLimit)
 	return List{u}
 }
 
+// unhealthyMembers evaluates a control plane's etcd and component conditions, unless a Machine explains them.
 func unhealthyMembers(p *Pool, u Unmet, earlier List) List {
-	if earlier.explainSummaries() {
+	if earlier.explainsPoolStatus() {
 		return nil
 	}
 
 	u.Kind = Blocking
 	u.Situation = UnhealthyControlPlane
 	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Machines...))
-	u.State = lateOr(p.Clock.Late(u.Since, membersLimit(p, earlier)), InTime)
+	u.State = overdueOr(p.Clock.IsOverdue(u.Since, membersLimit(p, earlier)), WithinLimit)
 	return List{u}
 }
 
-// readiness judges a condition that says whether the pool or its machines are ready.
-func readiness(p *Pool, u Unmet, earlier List) List {
+// readinessCondition evaluates a condition that says whether the pool or its machines are ready.
+func readinessCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	u.Since = readinessStart(p, u)
 
 	switch {
-	case isProviderError(p, u.Object, c) && !earlier.explainSummaries():
+	case isProviderError(p, u.Object, c) && !earlier.explainsPoolStatus():
 		return providerError(p, u)
-	case p.Empty && p.IsControlPlane() && merelyNotReady(c):
+	case p.WantsNoMachines && p.IsControlPlane() && merelyNotReady(c):
 		return nil // a hosted control plane without replicas is never ready
-	case c.Role() == conditions.Unlisted:
+	case c.Role() == conditions.ProviderDefined:
 		return providerCondition(p, u, earlier)
 	}
 	return summaryCondition(p, u, earlier)
@@ -123,21 +125,22 @@ func readiness(p *Pool, u Unmet, earlier List) List {
 // merelyNotReady is true for a condition that is named like Ready, and reports no fault.
 func merelyNotReady(c tree.Condition) bool { return c.Goal() && !c.Fault() }
 
-// readinessStart leaves out the time in which the pool could not have been ready.
+// readinessStart returns when the wait began, without the time in which the pool could not have been ready.
 func readinessStart(p *Pool, u Unmet) time.Time {
 	start := u.Since
 	if !u.Condition.Fault() && p.Availability != tree.Available {
-		start = tree.Latest(start, p.ClusterReady())
+		start = tree.Latest(start, p.ClusterReadyAt())
 	}
 
 	// A hosted control plane that wakes up has not been ready since it was scaled to zero.
 	scalable := p.IsHostedControlPlane() && poolspec.SizeOf(p.Pool.Object).Replicas.Exists()
 	if scalable && merelyNotReady(u.Condition) {
-		start = tree.Latest(start, p.Pool.Edited())
+		start = tree.Latest(start, p.Pool.EditedAt())
 	}
 	return start
 }
 
+// isProviderError reports whether a condition shows a failure of a provider-managed pool or control plane.
 func isProviderError(p *Pool, o *tree.Object, c tree.Condition) bool {
 	switch {
 	case !p.ProviderManaged():
@@ -150,140 +153,141 @@ func isProviderError(p *Pool, o *tree.Object, c tree.Condition) bool {
 		return provider.PoolFailure(c.Reason)
 	}
 
-	// Azure gives a failed scale set the severity Info, so the state tells, and the condition dates it.
+	// Azure gives a failed scale set the severity Info, so only its state field shows the failure.
 	_, failed := chain.FailedState(p.Infrastructure)
 	return failed && o == p.Infrastructure
 }
 
 func providerError(p *Pool, u Unmet) List {
 	u.Kind = Blocking
-	u.State = Listed
+	u.State = ListedAsBlocker
 	u.Situation = ProviderFailure
 	u.blockedBy = ByInfrastructure
 
 	// No counter shows a change to a scaling group that the provider cannot apply.
-	if u.Object == p.Infrastructure && p.Lasts(u.Condition, limits.InfrastructureFault) {
-		u.Effect = ProvesWork
+	if u.Object == p.Infrastructure && p.HasLasted(u.Condition, limits.InfrastructureFault) {
+		u.Effect = ImpliesWork
 	}
-	return judgeReadiness(p, u, limits.InfrastructureFault.Duration())
+	return applyLimit(p, u, limits.InfrastructureFault.Duration())
 }
 
-// providerCondition judges a condition type that only a provider knows.
+// providerCondition evaluates a condition type that only a provider knows.
 func providerCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	available := p.Availability == tree.Available
 
 	if c.Severity() == "Info" {
 		_, updating := providerUpdate(p)
-		servesMeanwhile := u.Object == p.Infrastructure && available
-		if updating || servesMeanwhile {
+		poolWorksMeanwhile := u.Object == p.Infrastructure && available
+		if updating || poolWorksMeanwhile {
 			return nil
 		}
 	}
 
-	// It does not hold work that it only names, or that goes on without it.
-	goesOnWithout := available || earlier.explainSummaries()
-	if c.Activity() || goesOnWithout {
-		u.Effect = BesideWork
+	// The condition blocks nothing if it only names an activity, or the pool works without it.
+	notTheObstacle := available || earlier.explainsPoolStatus()
+	if c.Activity() || notTheObstacle {
+		u.Effect = BlocksNothing
 	}
 
-	limit, judged := unlistedLimit(c)
-	if !judged {
+	limit, hasLimit := providerConditionLimit(c)
+	if !hasLimit {
 		return nil
 	}
-	return judgeReadiness(p, u, limit)
+	return applyLimit(p, u, limit)
 }
 
-// summaryCondition judges a condition that sums up machines. It can be abnormal throughout a
-// healthy rollout, so it is late only if the machines have not changed either.
+// summaryCondition evaluates a condition that summarizes machines. It can be abnormal throughout a
+// healthy rollout, so it is overdue only if the machines have not changed either.
 func summaryCondition(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
-	if earlier.explainSummaries() {
+	if earlier.explainsPoolStatus() {
 		return nil
 	}
 	if c.Fault() {
 		u.Since = summaryStart(p, u.Since)
-		return judgeReadiness(p, u, limits.PoolCondition.Duration())
+		return applyLimit(p, u, limits.PoolCondition.Duration())
 	}
 
-	if p.Empty && !c.NamesMachines() {
+	if p.WantsNoMachines && !c.NamesMachines() {
 		return nil
 	}
 	if _, updating := providerUpdate(p); updating {
-		return nil // stall judges that
+		return nil // stalledWork evaluates the update
 	}
 
 	u.Since = summaryStart(p, u.Since)
-	hasWork := pending(p, earlier)
+	hasWork := hasPendingWork(p, earlier)
 	if hasWork {
-		u.Since = tree.Latest(u.Since, lastSuccess(p.Owners))
+		u.Since = tree.Latest(u.Since, lastSuccess(p.PoolLevelObjects))
 	}
 	if p.Work == tree.Rollout {
-		return judgeReadiness(p, u, limits.RolloutSummary.Duration())
+		return applyLimit(p, u, limits.RolloutSummary.Duration())
 	}
 
 	if awaitsFirstInstance(p, u) {
-		return judgeReadiness(p, u, limits.Instance.Duration())
+		return applyLimit(p, u, limits.Instance.Duration())
 	}
 
-	// The counters are in order, so the next rollout would meet it.
-	atRest := !hasWork && !moves(p, earlier)
-	if atRest && isWorkloadNotReady(p, u) {
+	// The counters are fine, so this condition would only block the next rollout.
+	idle := !hasWork && !isUnsettled(p, earlier)
+	if idle && isClusterAPIPoolNotReady(p, u) {
 		u.Kind = Blocking
-		return judgeReadiness(p, u, limits.PoolCondition.Duration())
+		return applyLimit(p, u, limits.PoolCondition.Duration())
 	}
-	return judgeReadiness(p, u, summaryLimit(p, earlier))
+	return applyLimit(p, u, summaryLimit(p, earlier))
 }
 
-// awaitsFirstInstance reports whether a NodePool's summary spans only one step of its machines:
-// none has come before them, and a provider says why their instances are missing.
+// awaitsFirstInstance reports whether a NodePool has no machine yet, and its provider says why the
+// instances are missing. The summary then covers only that one step.
 func awaitsFirstInstance(p *Pool, u Unmet) bool {
 	switch {
 	case u.Condition.Type != "AllMachinesReady", u.Step != CreateInstance, u.Condition.Generic():
 		return false
-	case p.HasAvailableMachines(), p.BareMetal():
+	case p.HasAvailableMachines(), p.IsBareMetal():
 		return false
 	}
-	return p.Parent != nil && !p.WhileClusterStarts(u.Since)
+	return p.Parent != nil && !p.DuringClusterStartup(u.Since)
 }
 
-func isWorkloadNotReady(p *Pool, u Unmet) bool {
-	if u.Object != p.Workload {
+func isClusterAPIPoolNotReady(p *Pool, u Unmet) bool {
+	if u.Object != p.ClusterAPIPool {
 		return false
 	}
 	return u.Condition.Role() == conditions.Summary && u.Condition.False()
 }
 
+// summaryStart returns since when a summary condition has been abnormal with no change in the machines.
 func summaryStart(p *Pool, changed time.Time) time.Time {
-	start := tree.Latest(changed, tree.LastActivity(p.Machines...), p.Pool.Watched)
+	start := tree.Latest(changed, tree.LastActivity(p.Machines...), p.Pool.ProgressSeenAt)
 
 	// A NodePool's summaries stay False from the time it is scaled to zero until it has a node again.
 	mayHaveBeenEmpty := p.IsNodePool() && !p.HasAvailableMachines()
-	if ready := p.Readiness(); mayHaveBeenEmpty && ready.False() {
+	if ready := p.ReadinessCondition(); mayHaveBeenEmpty && ready.False() {
 		start = tree.Latest(start, ready.Changed)
 	}
 	return start
 }
 
-// summaryLimit is for all steps of a machine together.
+// summaryLimit returns the limit for all steps of a machine together.
 func summaryLimit(p *Pool, earlier List) time.Duration {
-	hidesHosts := p.BareMetal() && !p.AllMachines
-	if hidesHosts && pending(p, earlier) {
+	hostsNotInInput := p.IsBareMetal() && !p.HasAllMachines
+	if hostsNotInInput && hasPendingWork(p, earlier) {
 		return limits.BareMetalSummary.Duration() + p.MinReady()
 	}
 	return limits.Summary.Duration() + p.MinReady()
 }
 
-// judgeReadiness applies a limit, and finds the causes once it has passed.
-func judgeReadiness(p *Pool, u Unmet, limit time.Duration) List {
-	if !p.Clock.Late(u.Since, limit) {
+// applyLimit marks the step overdue, and finds its causes, if the limit has passed.
+func applyLimit(p *Pool, u Unmet, limit time.Duration) List {
+	if !p.Clock.IsOverdue(u.Since, limit) {
 		return List{u}
 	}
 
-	u.State = Late
+	u.State = Overdue
 	u.Causes = poolCauses(p, u)
-	onlySilence := len(u.Causes) > 0 && u.Causes[0].Weight == chain.Silent
-	if u.Kind == Unhealthy && onlySilence {
+	noReasonGiven := len(u.Causes) > 0 && u.Causes[0].Significance == chain.Silent
+	if u.Kind == Unhealthy && noReasonGiven {
 		u.Kind = Stalled
 	}
 	return List{u}

@@ -9,19 +9,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Unmet is a step that is not done.
+// Unmet is a step that is not done, such as a drain or the creation of an instance.
 type Unmet struct {
 	Step Step
-	// Object shows it: a Machine, the pool, or one of its parts.
+	// Object reports the step: a Machine, the pool, or one of its parts.
 	Object *tree.Object
-	// Condition is what Object says. It has no type where the words are ours.
+	// Condition is what Object reports. It has no type if this plugin wrote the message.
 	Condition tree.Condition
 	// Causes is what the objects responsible for the step report, the deepest first.
 	Causes []chain.Link
-	// Since is when the step began or last advanced, zero when that is not recorded.
+	// Since is when the step began or last made progress, or zero if unknown.
 	Since time.Time
-	// TimesOut is when Cluster API gives up a step that would be late without its longer timeout, else zero.
-	TimesOut time.Time
+	// TimeoutAt is when Cluster API gives up the step. It is set only if that timeout keeps it from being overdue.
+	TimeoutAt time.Time
 
 	State  State
 	Kind   Kind
@@ -31,29 +31,27 @@ type Unmet struct {
 	// Hold is set if the pool waits by design for this step.
 	Hold HoldKind
 
-	// Situation selects other advice than that of the step, and Remedy replaces both.
+	// Situation selects more specific advice than the step's, and Remedy replaces both.
 	Situation Situation
 	Remedy    string
-	// blockedBy replaces the reason of the step.
+	// blockedBy overrides the step's default reason in the output field blockedBy.
 	blockedBy string
 
-	// explainsSummaries is true if the pool's own conditions and counters only repeat this step.
-	explainsSummaries bool
+	// explainsPoolStatus is true if the pool's own conditions and counters only repeat this step.
+	explainsPoolStatus bool
 }
 
-// State is where an unmet step stands on its clock.
+// State says whether an unmet step is within its time limit.
 type State int
 
-// The states. Only Listed and Late are reported.
+// The states. Only ListedAsBlocker and Overdue are reported.
 const (
-	// InTime is a normal wait.
-	InTime State = iota
-	// Undated may be a moment or a month old, so no limit applies.
-	Undated
-	// Listed is a fault, a pause or a routine wait within its limit. It is in blockedBy, but changes no health.
-	Listed
-	// Late is past its limit.
-	Late
+	WithinLimit State = iota
+	// StartUnknown may be a moment or a month old, so no limit applies.
+	StartUnknown
+	// ListedAsBlocker is a failure, pause or routine wait within its limit. It changes no health.
+	ListedAsBlocker
+	Overdue
 )
 
 // Kind decides which finding reports an unmet step.
@@ -61,18 +59,18 @@ type Kind int
 
 // The kinds.
 const (
-	// Blocking says itself that it holds the pool.
+	// Blocking is a step whose object reports that it blocks the pool.
 	Blocking Kind = iota
 	// Looping is a machine that is replaced again and again.
 	Looping
-	// Stalled is silence past a limit.
+	// Stalled is a step that shows no progress and no reason.
 	Stalled
 	// Unhealthy is any other condition that has been abnormal for too long.
 	Unhealthy
 	// Invalid is a setting that is wrong. No other step explains it.
 	Invalid
-	// Ruled has a rule of the caller.
-	Ruled
+	// ReportedByCaller is a step for which the caller has a rule.
+	ReportedByCaller
 )
 
 // Effect is what an unmet step means for the pool's work.
@@ -80,22 +78,22 @@ type Effect int
 
 // The effects.
 const (
-	// HoldsWork makes a pool Stuck if it has work, and else Degraded.
-	HoldsWork Effect = iota
-	// ProvesWork exists only because something has to change, whatever the counters say.
-	ProvesWork
-	// BesideWork holds nothing, like the dead node of a machine that is replaced anyway.
-	BesideWork
-	// ByDesign is a wait on purpose.
-	ByDesign
+	// BlocksWork makes a pool Stuck if it has work, and else Degraded.
+	BlocksWork Effect = iota
+	// ImpliesWork shows that the pool has pending work, whatever its counters say.
+	ImpliesWork
+	// BlocksNothing is harmless, like the dead Node of a machine that is replaced anyway.
+	BlocksNothing
+	// WaitsByDesign is intended, like a pause.
+	WaitsByDesign
 )
 
-// Situation is a case of a step that needs its own advice. Package text has the words.
+// Situation is a special case of a step that needs its own advice, which package text has.
 type Situation int
 
 // The situations.
 const (
-	Ordinary Situation = iota
+	NoSituation Situation = iota
 	ControllerSilent
 	OperatorSilent
 	AwaitsHostedCluster
@@ -125,19 +123,18 @@ const (
 	OverdueDeletion
 )
 
-// IsLate reports whether the limit has passed.
-func (u Unmet) IsLate() bool { return u.State == Late }
+// IsOverdue reports whether the limit has passed.
+func (u Unmet) IsOverdue() bool { return u.State == Overdue }
 
-// AwaitsTimeout reports whether the step takes longer than in a normal rollout, but its timeout allows that.
-func (u Unmet) AwaitsTimeout() bool { return !u.TimesOut.IsZero() }
+// AwaitsTimeout reports whether the step is unusually slow, but its Machine's timeout allows that.
+func (u Unmet) AwaitsTimeout() bool { return !u.TimeoutAt.IsZero() }
 
 // IsReported reports whether findings and blockedBy may show the step.
-func (u Unmet) IsReported() bool { return u.State == Listed || u.State == Late }
+func (u Unmet) IsReported() bool { return u.State == ListedAsBlocker || u.State == Overdue }
 
-// IsRoutine reports whether a listed step is a wait that normal rollouts have, and has time left.
-// blockedBy and its rule have it, but nobody has to act yet.
+// IsRoutine reports whether a blocker is a wait that normal rollouts have, and is within its limit.
 func (u Unmet) IsRoutine() bool {
-	if u.State != Listed || u.AwaitsTimeout() {
+	if u.State != ListedAsBlocker || u.AwaitsTimeout() {
 		return false
 	}
 
@@ -154,27 +151,27 @@ func (u Unmet) IsRoutine() bool {
 }
 
 // Degrades reports whether the step makes a pool without pending work Degraded.
-func (u Unmet) Degrades() bool { return u.IsLate() && u.Effect != ByDesign }
+func (u Unmet) Degrades() bool { return u.IsOverdue() && u.Effect != WaitsByDesign }
 
 // BlockedBy is the reason under which the step is listed.
-func (u Unmet) BlockedBy() string { return cmp.Or(u.blockedBy, names[u.Step].blockedBy) }
+func (u Unmet) BlockedBy() string { return cmp.Or(u.blockedBy, stepInfo[u.Step].blockedBy) }
 
-// Resembles reports whether objects of one kind are at the same step for the same reason.
-func (u Unmet) Resembles(other Unmet) bool {
+// IsSimilar reports whether objects of one kind are at the same step for the same reason.
+func (u Unmet) IsSimilar(other Unmet) bool {
 	if u.Step != other.Step || u.Object.Kind != other.Object.Kind {
 		return false
 	}
 	return u.Condition.Type == other.Condition.Type && u.Condition.Reason == other.Condition.Reason
 }
 
-// Chain leads from the cause of the step to its object.
+// Chain returns the cause chain, from the root cause to the step's own object.
 func (u Unmet) Chain() []chain.Link {
 	links := slices.Clone(u.Causes)
-	own := u.ownLink()
-	if len(links) > 0 && links[len(links)-1].SameCondition(own) {
-		return links // the causes end in it, with its Event
+	stepLink := u.stepLink()
+	if len(links) > 0 && links[len(links)-1].SameCondition(stepLink) {
+		return links // the last cause is the same condition, with its Event added
 	}
-	return append(links, own)
+	return append(links, stepLink)
 }
 
 // Cause is the first link of Chain.
@@ -182,20 +179,20 @@ func (u Unmet) Cause() chain.Link {
 	if len(u.Causes) > 0 {
 		return u.Causes[0]
 	}
-	return u.ownLink()
+	return u.stepLink()
 }
 
-func (u Unmet) ownLink() chain.Link {
-	link := chain.LinkOf(u.Object.Object, u.Condition)
+func (u Unmet) stepLink() chain.Link {
+	link := chain.ConditionLink(u.Object.Object, u.Condition)
 	link.Since = u.Since
 	return link
 }
 
-// List is some unmet steps.
+// List is a list of unmet steps.
 type List []Unmet
 
-// Reports tells whether a reported step matches.
-func (l List) Reports(match func(Unmet) bool) bool {
+// AnyReported reports whether a step that is overdue or listed as a blocker matches.
+func (l List) AnyReported(match func(Unmet) bool) bool {
 	for i := range l {
 		if l[i].IsReported() && match(l[i]) {
 			return true
@@ -204,21 +201,19 @@ func (l List) Reports(match func(Unmet) bool) bool {
 	return false
 }
 
-// explainSummaries reports whether a step that the pool needs is unmet, late or not. The pool's
-// own conditions and counters then say nothing new.
-func (l List) explainSummaries() bool {
+// explainsPoolStatus reports whether any step explains the pool's own abnormal conditions and counters.
+func (l List) explainsPoolStatus() bool {
 	for i := range l {
-		if l[i].explainsSummaries {
+		if l[i].explainsPoolStatus {
 			return true
 		}
 	}
 	return false
 }
 
-// lateOr is Late if a limit has passed, and else another state.
-func lateOr(late bool, otherwise State) State {
-	if late {
-		return Late
+func overdueOr(overdue bool, otherwise State) State {
+	if overdue {
+		return Overdue
 	}
 	return otherwise
 }

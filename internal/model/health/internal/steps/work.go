@@ -11,34 +11,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// EditNotObserved is the reason of UnseenEdit.
+// EditNotObserved is the reason of the link that UnseenEdit returns.
 const EditNotObserved = "EditNotObserved"
 
 // reconcileDelay is how soon after an edit a controller has looked at it.
 const reconcileDelay = 2 * time.Minute
 
-// moves reports whether machines are outdated, too few, too many or unavailable. The counters
-// can lag, so a machine that is blocked on its way counts too.
-func moves(p *Pool, found List) bool {
-	if p.Work != tree.NoWork || p.DeletesMachines() {
+// isUnsettled reports whether machines are outdated, too few, too many or unavailable. The counters can
+// lag, so a blocked new machine counts too.
+func isUnsettled(p *Pool, found List) bool {
+	if p.Work != tree.NoWork || p.HasDeletingMachines() {
 		return true
 	}
-	return found.Reports(blocksChange)
+	return found.AnyReported(blocksChange)
 }
 
+// blocksChange reports whether a step blocks an update or a new machine.
 func blocksChange(u Unmet) bool {
 	if u.Kind != Blocking {
 		return false
 	}
-	if u.Effect == ProvesWork || u.Terminal {
+	if u.Effect == ImpliesWork || u.Terminal {
 		return true
 	}
 	return u.Object.IsMachine() && !u.Object.HasNode()
 }
 
-// pending reports whether machines have to be created, replaced or removed. A machine that
-// has joined and is down now is no such work.
-func pending(p *Pool, found List) bool {
+// hasPendingWork reports whether machines have to be created, replaced or removed. A machine that has
+// joined and is now down does not count.
+func hasPendingWork(p *Pool, found List) bool {
 	_, unseen := p.UnseenEdit()
 	c := p.Counts
 
@@ -47,9 +48,9 @@ func pending(p *Pool, found List) bool {
 		return true
 	case tree.Differ(c.Desired, c.Total):
 		return true
-	case p.DeletesMachines(), len(p.RunningWork()) > 0:
+	case p.HasDeletingMachines(), len(p.RunningWork()) > 0:
 		return true
-	case found.Reports(func(u Unmet) bool { return u.IsLate() && u.Effect == ProvesWork }):
+	case found.AnyReported(func(u Unmet) bool { return u.IsOverdue() && u.Effect == ImpliesWork }):
 		return true
 	}
 	return awaitsFirstNode(p)
@@ -64,14 +65,14 @@ func awaitsFirstNode(p *Pool) bool {
 		return true
 	case p.Availability == tree.NotReported:
 		return p.IsHostedControlPlane() && p.NeverAvailable()
-	case p.AllMachines:
+	case p.HasAllMachines:
 		return false
 	}
 
-	// Without the Machines, the owners' summaries tell.
+	// Without the Machines, use the pool's summary conditions.
 	lostNode := false
-	for _, o := range p.Owners {
-		for _, c := range o.Abnormal() {
+	for _, o := range p.PoolLevelObjects {
+		for _, c := range o.AbnormalConditions() {
 			if c.LostNode() {
 				lostNode = true
 			} else if c.AwaitsNode() {
@@ -90,43 +91,43 @@ func awaitsFirstNode(p *Pool) bool {
 
 // UnseenEdit finds an edit that a controller has not observed.
 func (p *Pool) UnseenEdit() (chain.Link, bool) {
-	edited := []*tree.Object{p.Pool, p.Workload}
+	edited := []*tree.Object{p.Pool, p.ClusterAPIPool}
 	if p.IsNodePool() {
 		edited = append(edited, p.Parent)
 	}
 
-	for _, o := range tree.Present(edited...) {
+	for _, o := range tree.DistinctNonNil(edited...) {
 		observed := o.ObservedGeneration()
 		if observed > 0 && observed < o.Generation() {
 			return chain.Link{
 				Object:  o.Object,
 				Reason:  EditNotObserved,
 				Message: fmt.Sprintf("its controller has not seen the latest edit: the spec is at generation %d, the status at %d", o.Generation(), observed),
-				Since:   tree.Latest(o.Edited(), o.Watched),
+				Since:   tree.Latest(o.EditedAt(), o.ProgressSeenAt),
 			}, true
 		}
 	}
 
-	// A reconcile that changes nothing leaves no trace, so an older edit has been seen.
-	if p.Clock.Timer.Reached(p.InputEdited.Add(reconcileDelay)) {
+	// A reconcile that changes nothing leaves no trace, so assume that an older edit has been seen.
+	if p.Clock.Timer.Reached(p.InputEditedAt.Add(reconcileDelay)) {
 		return chain.Link{}, false
 	}
 	return chain.Link{
 		Object:  p.Pool.Object,
 		Reason:  EditNotObserved,
 		Message: "its configuration was edited after the last recorded reconcile",
-		Since:   p.InputEdited,
+		Since:   p.InputEditedAt,
 	}, true
 }
 
 // RunningWork lists the conditions with which the pool says that work is running.
 func (p *Pool) RunningWork() []chain.Link {
 	var running []chain.Link
-	for _, o := range tree.Present(p.Pool, p.Workload, p.Infrastructure) {
-		for _, c := range o.Abnormal() {
+	for _, o := range tree.DistinctNonNil(p.Pool, p.ClusterAPIPool, p.Infrastructure) {
+		for _, c := range o.AbnormalConditions() {
 			// Resized is also False while a node is down.
 			if c.Work() && c.Type != "Resized" {
-				running = append(running, chain.LinkOf(o.Object, c))
+				running = append(running, chain.ConditionLink(o.Object, c))
 			}
 		}
 	}
@@ -137,8 +138,8 @@ func (p *Pool) RunningWork() []chain.Link {
 	return running
 }
 
-// providerUpdate finds the status with which a provider calls its work on a MachinePool or a
-// managed control plane routine, while no counter shows it.
+// providerUpdate finds the status with which a provider reports a routine update of a MachinePool or
+// managed control plane, which no counter shows.
 func providerUpdate(p *Pool) (chain.Link, bool) {
 	var o *tree.Object
 	switch {
@@ -159,25 +160,26 @@ func providerUpdate(p *Pool) (chain.Link, bool) {
 		o = p.Pool
 		c = o.Condition("InfrastructureReady")
 	}
-	return chain.LinkOf(o.Object, c), c.False() && c.Severity() == "Info"
+	return chain.ConditionLink(o.Object, c), c.False() && c.Severity() == "Info"
 }
 
-// providerReadiness is Ready or, for a provider that has no such summary, an abnormal condition
-// that is named like it. A pool of no machines never fulfils that one.
+// providerReadiness returns Ready or, if there is none, an abnormal condition with a similar name. A
+// pool without machines never meets the latter, so it is skipped there.
 func providerReadiness(p *Pool, o *tree.Object) tree.Condition {
 	ready := o.Condition("Ready")
-	if ready.Type != "" || p.Empty {
+	if ready.Type != "" || p.WantsNoMachines {
 		return ready
 	}
 
-	if i := slices.IndexFunc(o.Abnormal(), tree.Condition.Goal); i >= 0 {
-		return o.Abnormal()[i]
+	// Goal is true for a type that ends in Ready, Healthy or a similar word.
+	if i := slices.IndexFunc(o.AbnormalConditions(), tree.Condition.Goal); i >= 0 {
+		return o.AbnormalConditions()[i]
 	}
 	return ready
 }
 
-// updatingState reads the field in which a provider gives the state of a pool, which may be nil.
-// The state can change without an edit, so only the last write of the status dates it.
+// updatingState returns the provider's state field, if it shows an update. o may be nil. The state can
+// change without an edit, so its time is the last write of the status.
 func updatingState(o *tree.Object) (chain.Link, bool) {
 	if o == nil {
 		return chain.Link{}, false

@@ -1,5 +1,5 @@
-// Package text has the sentences about an assessed pool of any kind: the summary, the headline,
-// the advice and what happens next. It decides nothing.
+// Package text writes the sentences about an assessed pool: the summary, the headline, the advice and
+// what happens next. It decides neither the health nor the cause.
 package text
 
 import (
@@ -16,59 +16,59 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Advice never sends a reader to logs without saying where they are. expand fills in these placeholders.
+// Placeholders in advice, which expandPlaceholders fills in, so that advice says exactly where to look.
 const (
-	// logs is the command that shows the logs of the controller responsible for the step.
-	logs = "{logs}"
-	// coreLogs is the same for Cluster API itself, and clusterName names the pool's Cluster.
-	coreLogs    = "{core logs}"
-	clusterName = "{cluster}"
-	// host names the instance of the Machine.
-	host = "{host}"
-	// onNode narrows a list of pods to the Node of the Machine.
-	onNode = "{node}"
-	// timeout is the field that limits a step of a deletion.
-	timeout = "{timeout}"
-	// raiseStartup says how a new machine gets more time from its health check.
-	raiseStartup = "{raise startup}"
+	// logsPlaceholder is the command that shows the logs of the responsible controller.
+	logsPlaceholder = "{logs}"
+	// coreLogsPlaceholder is the same for Cluster API itself.
+	coreLogsPlaceholder = "{core logs}"
+	clusterPlaceholder  = "{cluster}"
+	// hostPlaceholder names the instance of the Machine.
+	hostPlaceholder = "{host}"
+	// nodePlaceholder narrows a list of pods to the Node of the Machine.
+	nodePlaceholder = "{node}"
+	// timeoutPlaceholder is the field that limits a step of a deletion.
+	timeoutPlaceholder = "{timeout}"
+	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
+	raiseStartupPlaceholder = "{raise startup}"
 )
 
 const (
-	fixCondition        = "fix what the condition reports, and read the logs of the controller that writes it" + logs
-	readLogs            = "check that the pool's controllers are running, and read their logs" + logs
+	fixCondition        = "fix what the condition reports, and read the logs of the controller that writes it" + logsPlaceholder
+	readLogs            = "check that the pool's controllers are running, and read their logs" + logsPlaceholder
 	checkController     = "check that its controller is running, and read its logs"
 	findNodes           = "some machines have no ready Node: check their console and kubelet logs; to find them, run in the workload cluster: kubectl get nodes"
-	limitWait           = "; to limit the wait, set " + timeout
-	joinedWithoutConfig = "the machine has joined, but is not available until its bootstrap config is ready: check that and its provider's logs" + logs
-	failedBoot          = "the boot did not succeed: check the console and bootstrap logs on " + host + " (/var/log/cloud-init-output.log, journalctl -u kubelet)"
+	timeoutHint         = "; to limit the wait, set " + timeoutPlaceholder
+	joinedWithoutConfig = "the machine has joined, but is not available until its bootstrap config is ready: check that and its provider's logs" + logsPlaceholder
+	failedBoot          = "the boot did not succeed: check the console and bootstrap logs on " + hostPlaceholder + " (/var/log/cloud-init-output.log, journalctl -u kubelet)"
 )
 
-// stepAdvice says what to do if a step is late.
+// stepAdvice says what to do if a step is overdue.
 var stepAdvice = map[steps.Step]string{
-	steps.Unpause:        "remove the annotation " + conditions.PausedAnnotation + " to let the controller continue",
-	steps.ApplyClass:     "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
-	steps.LifecycleHooks: "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names",
-	steps.OperatorPass:   "fix what the operator reports; until then it does not reconcile the pool",
-	steps.ObserveEdit:    checkController + logs,
-	steps.UpdateMachines: "the update extension failed or is blocking the rollout: check it, and the logs of Cluster API" + logs,
+	steps.Unpause:           "remove the annotation " + conditions.PausedAnnotation + " to let the controller continue",
+	steps.ApplyClass:        "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
+	steps.LifecycleHooks:    "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names",
+	steps.OperatorReconcile: "fix what the operator reports; until then it does not reconcile the pool",
+	steps.ObserveEdit:       checkController + logsPlaceholder,
+	steps.UpdateMachines:    "the update extension failed or is blocking the rollout: check it, and the logs of Cluster API" + logsPlaceholder,
 
-	steps.ClusterInfrastructure:  "no machine starts before the cluster's infrastructure is ready: check it and the provider's logs" + logs,
-	steps.InitializeControlPlane: "no worker starts before the control plane is initialized: check it and its provider's logs" + logs,
-	steps.CreateMachine:          "no Machine can be created: check the templates that the pool names, and the logs of its controller" + logs,
-	steps.BootstrapData:          "the machine is waiting for bootstrap data: check its bootstrap config and that provider's logs" + logs,
-	steps.CreateInstance:         "the provider has not provisioned the machine: check the infrastructure object and the provider's logs" + logs,
+	steps.ClusterInfrastructure:  "no machine starts before the cluster's infrastructure is ready: check it and the provider's logs" + logsPlaceholder,
+	steps.InitializeControlPlane: "no worker starts before the control plane is initialized: check it and its provider's logs" + logsPlaceholder,
+	steps.CreateMachine:          "no Machine can be created: check the templates that the pool names, and the logs of its controller" + logsPlaceholder,
+	steps.BootstrapData:          "the machine is waiting for bootstrap data: check its bootstrap config and that provider's logs" + logsPlaceholder,
+	steps.CreateInstance:         "the provider has not provisioned the machine: check the infrastructure object and the provider's logs" + logsPlaceholder,
 	steps.ServePayload:           "new machines cannot boot without the ignition payload: fix what the condition reports",
 	steps.FetchIgnition:          "check the instances' console logs, then DNS, routes, firewalls and proxies between them and the ignition endpoint",
-	steps.JoinNode:               "the machine has no healthy node: check the console and kubelet logs on " + host,
+	steps.JoinNode:               "the machine has no healthy node: check the console and kubelet logs on " + hostPlaceholder,
 	steps.MachineConditions:      fixCondition,
 	steps.Remediate:              "the unhealthy machine is replaced first",
 
 	steps.DeletionHooks:    "the hook's owner must remove its annotation from the Machine",
-	steps.Drain:            "the drain continues once the node's pods are gone: check those that remain, and their PodDisruptionBudgets" + limitWait,
-	steps.DetachVolumes:    "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver" + limitWait,
-	steps.DeleteInstance:   "the provider has not deleted the machine: check the infrastructure object and the provider's logs" + logs,
+	steps.Drain:            "the drain continues once the node's pods are gone: check those that remain, and their PodDisruptionBudgets" + timeoutHint,
+	steps.DetachVolumes:    "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver" + timeoutHint,
+	steps.DeleteInstance:   "the provider has not deleted the machine: check the infrastructure object and the provider's logs" + logsPlaceholder,
 	steps.DeleteNode:       "Cluster API cannot delete the Node: check that the workload cluster's API server answers",
-	steps.RemoveFinalizers: "removing a finalizer by hand can leave an instance running, so read the logs of the controller that owns it" + logs,
+	steps.RemoveFinalizers: "removing a finalizer by hand can leave an instance running, so read the logs of the controller that owns it" + logsPlaceholder,
 
 	steps.PoolConditions:   fixCondition,
 	steps.CountMachines:    readLogs,
@@ -78,7 +78,7 @@ var stepAdvice = map[steps.Step]string{
 // situationAdvice replaces the advice of the step.
 var situationAdvice = map[steps.Situation]string{
 	steps.ControllerSilent:    readLogs,
-	steps.OperatorSilent:      "read the operator's logs" + logs,
+	steps.OperatorSilent:      "read the operator's logs" + logsPlaceholder,
 	steps.HostedClusterPaused: "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly",
 	steps.PreflightCheck:      "no machine is added or removed until the preflight check passes",
 	steps.VersionSkew: "no machine is added until the pool's version fits the control plane's: " +
@@ -88,12 +88,12 @@ var situationAdvice = map[steps.Situation]string{
 	steps.ControlPlaneLooksStable: "the control plane reports no problem: check that its status.version is set and equals its spec.version; " +
 		"annotation machineset.cluster.x-k8s.io/skip-preflight-checks: ControlPlaneIsStable skips the check",
 	steps.SelectorMismatch: "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
-	steps.ProviderFailure:  "the provider reports a failure: check the conditions of this object and the provider's logs" + logs,
+	steps.ProviderFailure:  "the provider reports a failure: check the conditions of this object and the provider's logs" + logsPlaceholder,
 	steps.LeftoverFailure:  "its Node is healthy, but the failure is terminal and is never cleared: delete the Machine so that it is replaced",
 
-	steps.FirstControlPlaneMachine: "the control plane has never answered: check the console and bootstrap logs (cloud-init, kubeadm init) on " + host +
+	steps.FirstControlPlaneMachine: "the control plane has never answered: check the console and bootstrap logs (cloud-init, kubeadm init) on " + hostPlaceholder +
 		", and that the control plane endpoint reaches it",
-	steps.NodeNeverJoined: "check the console and bootstrap logs on " + host + "; if the node has joined, compare its spec.providerID with the Machine's: " +
+	steps.NodeNeverJoined: "check the console and bootstrap logs on " + hostPlaceholder + "; if the node has joined, compare its spec.providerID with the Machine's: " +
 		"the cloud controller manager or the kubelet sets it",
 	steps.NodeLacksProviderID: "the cloud controller manager sets the provider ID, or else the kubelet's --provider-id: " +
 		"check that it is installed and runs, and in its logs that it reaches the provider's API; in the workload cluster: kubectl get pods -A",
@@ -103,17 +103,17 @@ var situationAdvice = map[steps.Situation]string{
 		"check the Node's pods and their PodDisruptionBudgets; in the hosted cluster: kubectl get pdb -A",
 	steps.InstancesWithoutNodes: "check the instances' console and bootstrap logs; if their nodes have joined, " +
 		"compare spec.providerID of each with the pool's spec.providerIDList",
-	steps.RemediationLoop: "read the console and bootstrap logs on " + host + " before it is deleted; " +
-		"if machines are merely slow, " + raiseStartup,
+	steps.RemediationLoop: "read the console and bootstrap logs on " + hostPlaceholder + " before it is deleted; " +
+		"if machines are merely slow, " + raiseStartupPlaceholder,
 	steps.UnhealthyMember: "check that component's pod and the kubelet on the machine's node, and that the management cluster reaches the API server",
 
-	steps.ControlPlaneHook: "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logs,
+	steps.ControlPlaneHook: "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs" + logsPlaceholder,
 	steps.HostRelease:      stepAdvice[steps.DeleteInstance],
-	steps.DrainOfDeadNode:  "the Node is unhealthy or unreachable, so its pods may never terminate: check the kubelet on " + host + limitWait,
+	steps.DrainOfDeadNode:  "the Node is unhealthy or unreachable, so its pods may never terminate: check the kubelet on " + hostPlaceholder + timeoutHint,
 	steps.OverdueDeletion:  "add the pool's Machines to the input, or run explain against the cluster, to see what holds the deletion",
 }
 
-// Advice says what to do about a diagnosis.
+// Advice returns what the user should do about a pool's diagnosis.
 func Advice(in cause.Input, d cause.Diagnosis) []string {
 	switch {
 	case d.Unmet != nil:
@@ -124,7 +124,7 @@ func Advice(in cause.Input, d cause.Diagnosis) []string {
 		return adviceForUnknown(in.Tree, d)
 	}
 
-	if conflict := replicasConflict(in.Tree); conflict != "" && resizes(in, d.Health) {
+	if conflict := replicasConflict(in.Tree); conflict != "" && isScaling(in, d.Health) {
 		return []string{conflict}
 	}
 	return nil
@@ -132,20 +132,20 @@ func Advice(in cause.Input, d cause.Diagnosis) []string {
 
 // adviceForFailure puts the fix of a known error before the advice on where to look.
 func adviceForFailure(t *tree.Tree, d cause.Diagnosis) []string {
-	fix := expand(t, *d.Unmet, symptomOf(d).Fix)
+	fix := expandPlaceholders(t, *d.Unmet, symptomOf(d).Fix)
 	if d.Chain[0].Reason == chain.PoolExhausted {
 		return []string{fix} // no log tells more
 	}
-	if d.Outside != nil {
-		return []string{cmp.Or(fix, adviceForOutsideCause(t, d.Chain[0]))}
+	if d.ExternalCause != nil {
+		return []string{cmp.Or(fix, adviceForExternalCause(t, d.Chain[0]))}
 	}
 
 	advice := adviceForStep(t, d)
 	if d.Unmet.Situation == steps.RemediationLoop && lacksNetwork(*d.Unmet) {
-		fix = expand(t, *d.Unmet, repairNetwork(t))
+		fix = expandPlaceholders(t, *d.Unmet, repairNetwork(t))
 	}
 
-	// The advice of another pool, or that for a quota, has it already.
+	// Skip the fix if the advice already contains it, as that of another pool or for a quota does.
 	action, _, _ := strings.Cut(fix, ";")
 	if fix == "" || strings.Contains(advice[0], action) {
 		return advice
@@ -160,37 +160,37 @@ func adviceForHealthCheck(t *tree.Tree, d cause.Diagnosis) []string {
 	if t.IsControlPlane() {
 		return nil // deleting a member can cost etcd its quorum
 	}
-	if !slices.ContainsFunc(d.Also, func(l chain.Link) bool { return l.Reason == "TooManyUnhealthy" }) {
+	if !slices.ContainsFunc(d.OtherFailures, func(l chain.Link) bool { return l.Reason == "TooManyUnhealthy" }) {
 		return nil
 	}
 	return []string{"too many machines are unhealthy for the health check to replace any: once their common cause is fixed, delete those that stay down"}
 }
 
 func adviceForStep(t *tree.Tree, d cause.Diagnosis) []string {
-	own := []string{adviceForCause(t, *d.Unmet, d.StepCause)}
-	unseen := adviceForUnseenInfrastructure(t, d.Also)
+	causeAdvice := []string{adviceForCause(t, *d.Unmet, d.StepCause)}
+	infrastructureAdvice := adviceForMissingInfrastructure(t, d.OtherFailures)
 
-	// Deleting a cluster's manifests at once removes its infrastructure first. Otherwise a partial dump is likelier.
-	if steps.OfDeletion(d.Unmet.Step) {
-		return slices.Concat(unseen, own)
+	// Deleting all of a cluster's manifests removes its infrastructure first. Otherwise a partial dump is likelier.
+	if steps.IsDeletion(d.Unmet.Step) {
+		return slices.Concat(infrastructureAdvice, causeAdvice)
 	}
-	return slices.Concat(own, unseen[:min(len(unseen), 1)])
+	return slices.Concat(causeAdvice, infrastructureAdvice[:min(len(infrastructureAdvice), 1)])
 }
 
-func adviceForOutsideCause(t *tree.Tree, link chain.Link) string {
+func adviceForExternalCause(t *tree.Tree, link chain.Link) string {
 	switch {
 	case link.Reason == cause.InfrastructureDeleted:
 		return restoreInfrastructure(t)
 	case link.Object == t.Pool.Object:
-		return strings.ReplaceAll(fixCondition, logs, logsOf(t, link.Object.Reference()))
+		return strings.ReplaceAll(fixCondition, logsPlaceholder, logsOf(t, link.Object.Reference()))
 	case link.Object.GroupKind() == tree.DeploymentKind:
-		return "repair " + name(link.Object) + " first; its pods tell why it is down: kubectl describe pods -n " + link.Object.Namespace + " " + link.Object.Name
+		return "repair " + kindAndName(link.Object) + " first; its pods tell why it is down: kubectl describe pods -n " + link.Object.Namespace + " " + link.Object.Name
 	}
-	return "repair " + name(link.Object) + " first; the pool then continues by itself"
+	return "repair " + kindAndName(link.Object) + " first; the pool then continues by itself"
 }
 
-func adviceForUnseenInfrastructure(t *tree.Tree, also []chain.Link) []string {
-	if !slices.ContainsFunc(also, func(l chain.Link) bool { return l.Reason == cause.InfrastructureNotFound }) {
+func adviceForMissingInfrastructure(t *tree.Tree, otherFailures []chain.Link) []string {
+	if !slices.ContainsFunc(otherFailures, func(l chain.Link) bool { return l.Reason == cause.InfrastructureNotFound }) {
 		return nil
 	}
 
@@ -206,42 +206,46 @@ func restoreInfrastructure(t *tree.Tree) string {
 	return "restore " + ref.Kind + " " + ref.Name + "; to end a deletion without it, delete the instances at the provider, then remove the finalizers of their objects"
 }
 
-// adviceForCause is the advice of a step, pointed at the object that is its cause.
+// adviceForCause returns a step's advice, adapted to the object that is its cause.
 func adviceForCause(t *tree.Tree, u steps.Unmet, link chain.Link) string {
 	u = stepOfCause(t, u, link)
-	advice := Template(t, u)
-	ordinary := advice == stepAdvice[u.Step]
-	liesDeeper := link.Object != u.Object.Object && link.Object.Kind != "Node"
+	advice := AdviceTemplate(t, u)
+	isDefaultAdvice := advice == stepAdvice[u.Step]
+	causeIsOtherObject := link.Object != u.Object.Object && link.Object.Kind != "Node"
 
 	switch {
-	case u.Terminal, u.Remedy != "", u.Situation != steps.Ordinary:
+	case u.Terminal, u.Remedy != "", u.Situation != steps.NoSituation:
 		// These have their own advice.
 	case link.Reason == "Paused":
 		advice = stepAdvice[steps.Unpause]
-	case steps.OfDeletion(u.Step):
-		// What holds a deletion is the step, whichever object shows it.
+	case steps.IsDeletion(u.Step):
+		// The advice for a deletion depends only on its step.
 	case u.Step == steps.ClusterInfrastructure && hasTerminalFailure(link.Object):
-		advice = "the failure is terminal: fix the cause, then remove failureReason and failureMessage from " + name(link.Object) +
+		advice = "the failure is terminal: fix the cause, then remove failureReason and failureMessage from " + kindAndName(link.Object) +
 			" and its Cluster, with kubectl edit --subresource=status"
-	case ordinary && liesDeeper:
-		advice = "check " + name(link.Object) + " and the logs of its controller" + logs
+	case isDefaultAdvice && causeIsOtherObject:
+		advice = "check " + kindAndName(link.Object) + " and the logs of its controller" + logsPlaceholder
 	}
-	return expand(t, u, advice)
+	return expandPlaceholders(t, u, advice)
 }
 
 func hasTerminalFailure(o *model.Object) bool {
-	_, failed := conditions.Failure(o)
+	_, failed := conditions.TerminalFailure(o)
 	return failed
 }
 
-// StepAdvice says what ends an unmet step.
-func StepAdvice(t *tree.Tree, u steps.Unmet) string { return expand(t, u, Template(t, u)) }
+// StepAdvice returns the advice for an unmet step.
+func StepAdvice(t *tree.Tree, u steps.Unmet) string {
+	return expandPlaceholders(t, u, AdviceTemplate(t, u))
+}
 
-// Remedy is the advice for the situation of an unmet step, "" if that of the step applies.
-func Remedy(t *tree.Tree, u steps.Unmet) string { return expand(t, u, remedyTemplate(t, u)) }
+// Remedy returns the advice for a step's special situation, or "" if the default advice applies.
+func Remedy(t *tree.Tree, u steps.Unmet) string {
+	return expandPlaceholders(t, u, remedyTemplate(t, u))
+}
 
-// Template is StepAdvice with its placeholders, and so the same for machines that need the same.
-func Template(t *tree.Tree, u steps.Unmet) string {
+// AdviceTemplate is StepAdvice with its placeholders, and so is equal for machines with the same problem.
+func AdviceTemplate(t *tree.Tree, u steps.Unmet) string {
 	if remedy := remedyTemplate(t, u); remedy != "" {
 		return remedy
 	}
@@ -256,16 +260,16 @@ func Template(t *tree.Tree, u steps.Unmet) string {
 	case u.Terminal && u.Object.IsMachine(), neverRetried(t, u):
 		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
 	case u.Terminal:
-		return "the failure is terminal: fix the cause, then check the controller's logs" + logs
+		return "the failure is terminal: fix the cause, then check the controller's logs" + logsPlaceholder
 	case u.Step == steps.CreateInstance && NamesQuota(u.Cause().Message):
 		return "raise the quota or free up capacity; the provider retries automatically"
 	case bootFailed(u):
 		return failedBoot
 	case u.Step == steps.BootstrapData && u.Object.HasNode():
 		return joinedWithoutConfig
-	case neverAnswered(t, u):
+	case apiServerNeverAnswered(t, u):
 		return situationAdvice[steps.FirstControlPlaneMachine]
-	case lacksUnnamedNodes(t, u):
+	case lacksNodesByPoolStatus(t, u):
 		return findNodes
 	}
 	return stepAdvice[u.Step]
@@ -275,16 +279,16 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	switch {
 	case u.Remedy != "":
 		return u.Remedy
-	case u.Situation == steps.Ordinary && u.Step == steps.Drain:
-		return adviceForDrain(conditions.ReadDrain(u.Condition.Message))
+	case u.Situation == steps.NoSituation && u.Step == steps.Drain:
+		return adviceForDrain(conditions.ParseDrainMessage(u.Condition.Message))
 	case u.Situation == steps.UnhealthyMember && staticPod(u) != "":
 		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
 			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(u)
 	case u.Situation == steps.UnhealthyMember && u.Condition.Status == "Unknown":
-		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterName +
-			"-kubeconfig reaches the API server; the error is in the controller's logs" + logs
-	case u.Situation == steps.RemediationLoop && u.Cause().Weight == chain.Failed:
-		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logs
+		return "the controller cannot inspect that component: check its pod and the kubelet, and that the kubeconfig in Secret " + clusterPlaceholder +
+			"-kubeconfig reaches the API server; the error is in the controller's logs" + logsPlaceholder
+	case u.Situation == steps.RemediationLoop && u.Cause().Significance == chain.Failed:
+		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logsPlaceholder
 	case u.Situation == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
 			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"
@@ -294,7 +298,7 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 		return "the pool waits for its control plane, which the input lacks; add that with its Machines and the Cluster, or read the cluster: " +
 			"kubectl rollout-pin explain cluster/" + t.Pool.Find("spec", "clusterName").Text() + " -n " + t.Pool.Namespace
 	case u.Situation == steps.LeftoverPoolFailure:
-		return "its machines are available and " + name(t.Infrastructure.Object) + " reports no failure, but Cluster API never clears an old one; " +
+		return "its machines are available and " + kindAndName(t.Infrastructure.Object) + " reports no failure, but Cluster API never clears an old one; " +
 			"remove failureReason and failureMessage: kubectl edit machinepools.cluster.x-k8s.io " + t.Pool.Name + " -n " + t.Pool.Namespace + " --subresource=status"
 	case u.Situation == steps.ClusterPausedInDeletion:
 		return "set spec.paused of Cluster " + u.Object.Name + " to false; the deletion then continues"
@@ -305,7 +309,7 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 func adviceForHolds(holds []steps.Hold, failingPool *model.Object) []string {
 	advice := lists.Distinct(lists.Map(holds, func(h steps.Hold) string { return h.Advice }))
 	if failingPool != nil {
-		advice = slices.Insert(advice, 0, "repair "+name(failingPool)+", which this pool waits for")
+		advice = slices.Insert(advice, 0, "repair "+kindAndName(failingPool)+", which this pool waits for")
 	}
 	return advice
 }
@@ -327,4 +331,4 @@ func adviceForUnknown(t *tree.Tree, d cause.Diagnosis) []string {
 	return nil
 }
 
-func name(o *model.Object) string { return o.Kind + " " + o.Name }
+func kindAndName(o *model.Object) string { return o.Kind + " " + o.Name }

@@ -12,7 +12,7 @@ import (
 // deliveryTools are the field managers that apply a manifest again whenever it drifts or syncs.
 var deliveryTools = []string{"argocd-controller", "argocd-application-controller", "kustomize-controller", "helm-controller"}
 
-// replicasConflict says what undoes the autoscaler's decisions, or is "".
+// replicasConflict returns advice if a topology or a GitOps tool overwrites the autoscaler's replicas, or "".
 func replicasConflict(t *tree.Tree) string {
 	if t.IsNodePool() {
 		return "" // its API refuses replicas beside autoScaling
@@ -35,8 +35,8 @@ func replicasConflict(t *tree.Tree) string {
 	return ""
 }
 
-// resizes reports whether such a conflict can be the reason for the pool's work. Otherwise it is a note.
-func resizes(in cause.Input, h cause.Health) bool {
+// isScaling reports whether a replicas conflict can explain the pool's work. Otherwise it is a note.
+func isScaling(in cause.Input, h cause.Health) bool {
 	return h == cause.Progressing && in.Work != tree.Rollout
 }
 
@@ -49,13 +49,13 @@ func topologyEntry(t *tree.Tree) model.Value {
 		label = "topology.cluster.x-k8s.io/pool-name"
 	}
 
-	wanted, inTopology := t.Pool.Label(label)
+	entryName, inTopology := t.Pool.Label(label)
 	if !inTopology || t.Cluster == nil {
 		return model.Value{}
 	}
 
 	for _, entry := range t.Cluster.Find("spec", "topology", "workers", list).Items() {
-		if entry.Find("name").Text() == wanted {
+		if entry.Find("name").Text() == entryName {
 			return entry
 		}
 	}

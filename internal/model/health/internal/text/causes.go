@@ -12,27 +12,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file recognizes the causes that need other words than their step.
+// This file recognizes causes that need more specific text and advice than their step has.
 
-// stepOfCause is the step that a pool's summary speaks of, if that summary is the cause.
+// stepOfCause refines the step if its cause is a pool's summary that names a failed instance or a drain.
 func stepOfCause(t *tree.Tree, u steps.Unmet, link chain.Link) steps.Unmet {
 	switch {
 	case repeatsInstanceFailure(t, u, link):
 		u.Step = steps.CreateInstance
-	case u.Step == steps.CountMachines && conditions.OnlyDrains(tree.Condition{Reason: link.Reason}):
+	case u.Step == steps.CountMachines && conditions.AllReasonsAreDrains(tree.Condition{Reason: link.Reason}):
 		u.Step = steps.Drain
 	default:
 		return u
 	}
 
-	u.Condition = t.Of(link.Object).Condition(link.Type)
+	u.Condition = t.ObjectFor(link.Object).Condition(link.Type)
 	u.Causes = nil
 	return u
 }
 
 // lacksNetwork reports whether a Node has registered, and waits for its network plugin.
 func lacksNetwork(u steps.Unmet) bool {
-	if steps.OfDeletion(u.Step) || u.Terminal {
+	if steps.IsDeletion(u.Step) || u.Terminal {
 		return false
 	}
 	return conditions.LacksNetwork(u.Cause().Message)
@@ -40,12 +40,12 @@ func lacksNetwork(u steps.Unmet) bool {
 
 func repairNetwork(t *tree.Tree) string {
 	if t.IsNodePool() {
-		return "check the network operator, and the pods of the network plugin (CNI) on the Node; in the hosted cluster: kubectl get pods -A -o wide" + onNode
+		return "check the network operator, and the pods of the network plugin (CNI) on the Node; in the hosted cluster: kubectl get pods -A -o wide" + nodePlaceholder
 	}
-	return "install the network plugin (CNI), or find out why its pod does not run on the Node; in the workload cluster: kubectl get pods -A -o wide" + onNode
+	return "install the network plugin (CNI), or find out why its pod does not run on the Node; in the workload cluster: kubectl get pods -A -o wide" + nodePlaceholder
 }
 
-// lacksAgent reports whether the Agent provider finds no host. Summaries have its reason in their message.
+// lacksAgent reports whether the Agent provider finds no host. A summary has the reason in its message.
 func lacksAgent(u steps.Unmet) bool { return strings.Contains(u.Cause().Text(), "NoSuitableAgents") }
 
 // neverRetried reports whether the provider has given up an instance, although its Machine does not say so.
@@ -55,7 +55,7 @@ func neverRetried(t *tree.Tree, u steps.Unmet) bool {
 	}
 
 	for _, part := range u.Object.Infrastructure.Subtree() {
-		if _, failed := conditions.Failure(part.Object); failed {
+		if _, failed := conditions.TerminalFailure(part.Object); failed {
 			return true
 		}
 	}
@@ -63,10 +63,10 @@ func neverRetried(t *tree.Tree, u steps.Unmet) bool {
 	return provider.TerminalReason(t.InstanceReference(u.Object).Kind, reason)
 }
 
-// repeatsInstanceFailure reports whether the cause is a pool's summary with a provider's reason. In
-// v1beta1 only that reason shows the step, and a provider's words may choose no more than the advice.
+// repeatsInstanceFailure reports whether the cause is a pool's summary with a provider's failure
+// reason. In v1beta1 only that reason shows the step.
 func repeatsInstanceFailure(t *tree.Tree, u steps.Unmet, link chain.Link) bool {
-	if !t.IsOwner(u.Object) || link.Object != u.Object.Object {
+	if !t.IsPoolLevel(u.Object) || link.Object != u.Object.Object {
 		return false
 	}
 
@@ -74,7 +74,7 @@ func repeatsInstanceFailure(t *tree.Tree, u steps.Unmet, link chain.Link) bool {
 	return conditions.QuotesMachine(c) && conditions.NamesInstanceFailure(c)
 }
 
-// instanceIsLost reports whether the instance of a Machine was stopped or deleted behind Cluster API's back.
+// instanceIsLost reports whether the instance of a Machine was stopped or deleted outside Cluster API.
 // The provider of a MachinePool replaces such an instance by itself.
 func instanceIsLost(t *tree.Tree, u steps.Unmet) bool {
 	if u.Step != steps.CreateInstance || t.ProviderManaged() {
@@ -88,28 +88,28 @@ func replaceLostInstance(t *tree.Tree, o *tree.Object) string {
 
 	switch checks := t.HealthChecksOf(o); {
 	case len(checks) > 0:
-		return replace + "; " + name(checks[0].Object) + " has not done that"
+		return replace + "; " + kindAndName(checks[0].Object) + " has not done that"
 	case t.IsNodePool():
 		return replace + "; spec.management.autoRepair can do that automatically"
 	}
 	return replace + "; a MachineHealthCheck can do that automatically"
 }
 
-// neverAnswered reports whether only a control plane's own status shows that its first machine has not
-// come up. There is no workload cluster to ask for its Nodes then.
-func neverAnswered(t *tree.Tree, u steps.Unmet) bool {
+// apiServerNeverAnswered reports whether the status of a control plane, whose Machines are not in the
+// input, shows that its first machine has not come up.
+func apiServerNeverAnswered(t *tree.Tree, u steps.Unmet) bool {
 	if t.Manager != tree.ControlPlane || len(t.Machines) > 0 {
 		return false
 	}
 
-	if lacksUnnamedNodes(t, u) {
-		return slices.ContainsFunc(t.Pool.Abnormal(), conditions.AwaitsInitialization)
+	if lacksNodesByPoolStatus(t, u) {
+		return slices.ContainsFunc(t.Pool.AbnormalConditions(), conditions.AwaitsInitialization)
 	}
 	return conditions.AwaitsInitialization(t.Pool.Condition(u.Cause().Type)) && tree.Exceeds(t.Counts.Total, new(0))
 }
 
-// lacksUnnamedNodes reports whether only the pool's own status shows that machines which exist are not ready.
-func lacksUnnamedNodes(t *tree.Tree, u steps.Unmet) bool {
+// lacksNodesByPoolStatus reports whether only the pool's own status shows that machines which exist are not ready.
+func lacksNodesByPoolStatus(t *tree.Tree, u steps.Unmet) bool {
 	if len(t.Machines) > 0 || len(u.Causes) > 0 {
 		return false
 	}
@@ -132,10 +132,10 @@ func bootFailed(u steps.Unmet) bool {
 	return provider.BootCondition(link.Type) && !strings.HasPrefix(link.Reason, "WaitingFor")
 }
 
-// NamesQuota reports whether a provider's words blame a quota. That chooses the advice and the
-// released reason of a blocker, never the health or the cause.
+// NamesQuota reports whether a provider's message blames a quota. That selects the advice and the
+// reason in blockedBy, never the health or the cause.
 func NamesQuota(message string) bool {
-	// The names of objects, and paths, have hyphens or slashes.
+	// Skip words with hyphens or slashes: they are object names and paths.
 	words := lists.Filter(strings.Fields(strings.ToLower(message)), func(word string) bool { return !strings.ContainsAny(word, "-/") })
 	joined := strings.Join(words, "")
 

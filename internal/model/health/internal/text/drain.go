@@ -10,19 +10,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// adviceForDrain is "" if the message names no obstacle.
+// adviceForDrain returns the advice for a drain's obstacle, or "" if its message names none.
 func adviceForDrain(d conditions.Drain) string {
 	switch d.Obstacle {
 	case conditions.OverlappingBudgets:
-		return "the API server never evicts a pod that two PodDisruptionBudgets select: delete one, or narrow its selector" + limitWait
+		return "the API server never evicts a pod that two PodDisruptionBudgets select: delete one, or narrow its selector" + timeoutHint
 	case conditions.BudgetRefuses:
-		return adviceForBudget(d) + limitWait
+		return adviceForBudget(d) + timeoutHint
 	case conditions.EvictionFails:
-		return "fix the error of the eviction: check the admission webhooks for pods/eviction, and the workload cluster's API server" + limitWait
+		return "fix the error of the eviction: check the admission webhooks for pods/eviction, and the workload cluster's API server" + timeoutHint
 	case conditions.PodsMustComplete:
-		return "the drain waits for pods to complete, as their label cluster.x-k8s.io/drain or a MachineDrainRule asks: let them finish, or delete them" + limitWait
+		return "the drain waits for pods to complete, as their label cluster.x-k8s.io/drain or a MachineDrainRule asks: let them finish, or delete them" + timeoutHint
 	case conditions.PodsTerminate:
-		return "the drain continues once the node's pods are gone: check why those that remain do not terminate" + limitWait
+		return "the drain continues once the node's pods are gone: check why those that remain do not terminate" + timeoutHint
 	default:
 		return ""
 	}
@@ -38,7 +38,7 @@ func adviceForBudget(d conditions.Drain) string {
 	return "the drain continues once the pods can be evicted: add replicas or relax the PodDisruptionBudget"
 }
 
-func gistOfDrain(d conditions.Drain, machine string) Gist {
+func summarizeDrain(d conditions.Drain, machine string) CauseSummary {
 	pod := "a pod"
 	if d.Pod != "" {
 		pod = "pod " + d.Namespace + "/" + d.Pod
@@ -46,29 +46,29 @@ func gistOfDrain(d conditions.Drain, machine string) Gist {
 
 	switch d.Obstacle {
 	case conditions.OverlappingBudgets:
-		return Gist{"several PodDisruptionBudgets select " + pod + ", which blocks the drain of " + machine, "overlapping budgets block a drain"}
+		return CauseSummary{"several PodDisruptionBudgets select " + pod + ", which blocks the drain of " + machine, "overlapping budgets block a drain"}
 	case conditions.BudgetRefuses:
-		return gistOfBudget(d, machine)
+		return summarizeBudget(d, machine)
 	case conditions.EvictionFails:
-		return Gist{"the eviction of " + pod + " fails, which blocks the drain of " + machine, "cannot evict " + pod}
+		return CauseSummary{"the eviction of " + pod + " fails, which blocks the drain of " + machine, "cannot evict " + pod}
 	case conditions.PodsMustComplete:
-		return Gist{"the drain of " + machine + " waits for " + pod + " to complete", "a drain waits for " + pod}
+		return CauseSummary{"the drain of " + machine + " waits for " + pod + " to complete", "a drain waits for " + pod}
 	case conditions.PodsTerminate:
-		return Gist{"the drain of " + machine + " waits for " + pod + " to terminate", "a drain waits for " + pod}
+		return CauseSummary{"the drain of " + machine + " waits for " + pod + " to terminate", "a drain waits for " + pod}
 	default:
-		return Gist{}
+		return CauseSummary{}
 	}
 }
 
-func gistOfBudget(d conditions.Drain, machine string) Gist {
+func summarizeBudget(d conditions.Drain, machine string) CauseSummary {
 	if d.Budget == "" {
-		return Gist{"a PodDisruptionBudget blocks the drain of " + machine, "a budget blocks a drain"}
+		return CauseSummary{"a PodDisruptionBudget blocks the drain of " + machine, "a budget blocks a drain"}
 	}
 
 	budget := strings.TrimPrefix(d.Namespace+"/"+d.Budget, "/")
 	sentence := "PodDisruptionBudget " + budget + " blocks the drain of " + machine
 	switch {
-	case !d.Counted:
+	case !d.HasPodCounts:
 		// The message gives no numbers.
 	case d.BudgetCannotCount():
 		sentence += ": it cannot tell how many pods there should be"
@@ -77,13 +77,13 @@ func gistOfBudget(d conditions.Drain, machine string) Gist {
 	default:
 		sentence += fmt.Sprintf(": it needs %s and has %d", plural.Count(d.Needed, "healthy pod"), d.Healthy)
 	}
-	return Gist{sentence, "budget " + budget + " blocks a drain"}
+	return CauseSummary{sentence, "budget " + budget + " blocks a drain"}
 }
 
-// DrainFix is the advice for an obstacle that the workload cluster shows.
+// DrainFix appends the hint about the drain timeout to a fix, if the step is a drain.
 func DrainFix(t *tree.Tree, u steps.Unmet, fix string) string {
 	if u.Step != steps.Drain {
 		return fix // the timeout is that of Cluster API's drain
 	}
-	return fix + expand(t, u, limitWait)
+	return fix + expandPlaceholders(t, u, timeoutHint)
 }

@@ -9,28 +9,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Work says in a sentence what the pool is doing.
-func Work(in cause.Input, plan Plan) string {
+// WorkSentence says in a sentence what the pool is doing.
+func WorkSentence(in cause.Input, plan Plan) string {
 	switch {
 	case in.Tree.Pool.Deleting:
 		return "The pool is being deleted."
 	case in.Deleting():
-		return name(in.Parent.Object) + " is being deleted, and the pool with it."
+		return kindAndName(in.Parent.Object) + " is being deleted, and the pool with it."
 	case in.Paused && in.Work == tree.Rollout:
-		return "The pool is paused with a pending change" + progress(in.Counts, plan)
+		return "The pool is paused with a pending change" + progressClause(in.Counts, plan)
 	case in.Paused:
 		return "The pool is paused, and the input shows no pending change."
 	case in.Work == tree.Rollout:
-		return rollout(plan) + progress(in.Counts, plan)
+		return rolloutSentence(plan) + progressClause(in.Counts, plan)
 	case plan.Stage != NoRollout:
 		return "The input does not show whether a rollout is pending."
 	case in.Work == tree.Scaling:
-		return scaling(in.Counts)
+		return scalingSentence(in.Counts)
 	}
-	return atRest(in)
+	return idleSentence(in)
 }
 
-func rollout(plan Plan) string {
+func rolloutSentence(plan Plan) string {
 	switch plan.Stage {
 	case Held:
 		return "The rollout is waiting by design"
@@ -48,8 +48,8 @@ func rollout(plan Plan) string {
 	}
 }
 
-// progress ends a sentence about a rollout.
-func progress(c tree.Counts, plan Plan) string {
+// progressClause ends a sentence about a rollout.
+func progressClause(c tree.Counts, plan Plan) string {
 	switch {
 	case tree.Exceeds(c.Total, c.UpToDate):
 		return ": " + someMachinesAre(*c.UpToDate, *c.Total) + " up to date."
@@ -59,8 +59,8 @@ func progress(c tree.Counts, plan Plan) string {
 	return "."
 }
 
-// scaling says what is missing where no machine is outdated.
-func scaling(c tree.Counts) string {
+// scalingSentence describes a pool whose machines are up to date, but too few, too many or unavailable.
+func scalingSentence(c tree.Counts) string {
 	switch {
 	case tree.Differ(c.Desired, c.Total):
 		return fmt.Sprintf("All machines are up to date; the pool has %d and should have %d.", *c.Total, *c.Desired)
@@ -70,16 +70,16 @@ func scaling(c tree.Counts) string {
 	return "All machines are up to date, but the pool is not complete yet."
 }
 
-// atRest says "nothing rolls" only if no fault may keep a change from the pool.
-func atRest(in cause.Input) string {
+// idleSentence says "nothing rolls" only if no fault may keep a change from reaching the pool.
+func idleSentence(in cause.Input) string {
 	topologyFails := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return f.Step == steps.ApplyClass })
-	// An advisory fault may be over, but a hook holds the changes of a whole topology.
+	// An advisory fault may be over, but a lifecycle hook blocks the changes of the whole topology.
 	mayHoldChange := slices.ContainsFunc(in.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
 
 	switch {
 	case topologyFails:
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
-	case in.Pending:
+	case in.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
 	case len(in.Reported) > 0, mayHoldChange, in.Counts.Available == nil:
 		return "No rollout is in progress."

@@ -10,13 +10,13 @@ import (
 )
 
 const (
-	// startupAnnotation is what HyperShift's operator copies into the health check, which it overwrites.
+	// startupAnnotation is copied into the health check by HyperShift's operator, which reverts direct edits.
 	startupAnnotation = "hypershift.openshift.io/machine-health-check-node-startup-timeout"
 	// defaultStartup is the timeout of a MachineHealthCheck that sets none.
 	defaultStartup = 10 * time.Minute
 )
 
-// raiseStartupTimeout gives the timeout that a Machine has, and the place at which an edit of it lasts.
+// raiseStartupTimeout returns advice that names a Machine's node startup timeout, and where to edit it.
 func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
 	var check *tree.Object
 	var shortest time.Duration
@@ -42,7 +42,7 @@ func raiseStartupTimeout(t *tree.Tree, m *tree.Object) string {
 	case check == nil:
 		return raise
 	case check.Version() == "v1beta2":
-		return raise + ": spec.checks.nodeStartupTimeoutSeconds of " + name(check.Object)
+		return raise + ": spec.checks.nodeStartupTimeoutSeconds of " + kindAndName(check.Object)
 	}
-	return raise + ": spec.nodeStartupTimeout of " + name(check.Object)
+	return raise + ": spec.nodeStartupTimeout of " + kindAndName(check.Object)
 }

@@ -7,22 +7,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// Machine says in a sentence where one machine stands.
-func Machine(m *tree.Object, chains chain.Reader) string {
+// MachineSentence describes a Machine's phase, age and Node.
+func MachineSentence(m *tree.Object, chains chain.Reader) string {
 	sentence := "it is in phase " + cmp.Or(m.Phase(), "Unknown")
-	if !m.Created.IsZero() {
-		sentence += ", " + chains.Age(m.Created) + " old"
+	if !m.CreatedAt.IsZero() {
+		sentence += ", " + chains.Age(m.CreatedAt) + " old"
 	}
 
 	switch {
-	case m.Current:
+	case m.UpToDate:
 		sentence += " and up to date"
 	case m.Condition("UpToDate").False():
 		sentence += " and outdated"
 	}
 
 	if !m.HasNode() {
-		return chain.Printable(sentence + ", and has no Node")
+		return chain.Sanitize(sentence + ", and has no Node")
 	}
-	return chain.Printable(sentence + "; its Node is " + m.Find("status", "nodeRef", "name").Text())
+	return chain.Sanitize(sentence + "; its Node is " + m.Find("status", "nodeRef", "name").Text())
 }

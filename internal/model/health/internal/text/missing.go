@@ -8,34 +8,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// subject is the Machine at a step or, if only the pool reports it, "a machine".
-const subject = "{machine}"
+// machinePlaceholder becomes the Machine's name or, if only the pool reports the step, "a machine".
+const machinePlaceholder = "{machine}"
 
-// missingAtStep has a sentence for each step, which holds whether or not it is late.
+// missingAtStep describes each unmet step, whether or not it is overdue.
 var missingAtStep = map[steps.Step]string{
-	steps.Unpause:        "a pause holds the pool",
-	steps.ApplyClass:     "the Cluster's topology is not applied",
-	steps.LifecycleHooks: "a lifecycle hook holds the Cluster's topology",
-	steps.OperatorPass:   "the operator does not finish reconciling the NodePool",
-	steps.ObserveEdit:    "the latest edit has not reached the pool",
-	steps.UpdateMachines: "the update of the machines is held up",
+	steps.Unpause:           "a pause holds the pool",
+	steps.ApplyClass:        "the Cluster's topology is not applied",
+	steps.LifecycleHooks:    "a lifecycle hook holds the Cluster's topology",
+	steps.OperatorReconcile: "the operator does not finish reconciling the NodePool",
+	steps.ObserveEdit:       "the latest edit has not reached the pool",
+	steps.UpdateMachines:    "the update of the machines is held up",
 
 	steps.ClusterInfrastructure:  "the cluster's infrastructure is not ready",
 	steps.InitializeControlPlane: "the control plane has not come up",
 	steps.CreateMachine:          "the pool cannot add a machine",
-	steps.BootstrapData:          subject + " has no bootstrap data",
-	steps.CreateInstance:         subject + " has no ready instance",
+	steps.BootstrapData:          machinePlaceholder + " has no bootstrap data",
+	steps.CreateInstance:         machinePlaceholder + " has no ready instance",
 	steps.ServePayload:           "new machines have no ignition payload to boot from",
 	steps.FetchIgnition:          "new machines have not fetched their configuration",
-	steps.JoinNode:               subject + " has no healthy Node",
-	steps.MachineConditions:      subject + " has joined, but is not in order",
-	steps.Remediate:              subject + " is unhealthy, and has not been replaced",
+	steps.JoinNode:               machinePlaceholder + " has no healthy Node",
+	steps.MachineConditions:      machinePlaceholder + " has joined, but is not in order",
+	steps.Remediate:              machinePlaceholder + " is unhealthy, and has not been replaced",
 
-	steps.DeletionHooks:    "a hook holds the deletion of " + subject,
-	steps.Drain:            subject + " is still being drained",
-	steps.DetachVolumes:    subject + " waits for its volumes to detach",
-	steps.DeleteInstance:   subject + " waits for its instance to be deleted",
-	steps.DeleteNode:       subject + " waits for its Node to be deleted",
+	steps.DeletionHooks:    "a hook holds the deletion of " + machinePlaceholder,
+	steps.Drain:            machinePlaceholder + " is still being drained",
+	steps.DetachVolumes:    machinePlaceholder + " waits for its volumes to detach",
+	steps.DeleteInstance:   machinePlaceholder + " waits for its instance to be deleted",
+	steps.DeleteNode:       machinePlaceholder + " waits for its Node to be deleted",
 	steps.RemoveFinalizers: "the deletion waits for a finalizer",
 
 	steps.PoolConditions:   "the pool's own status reports an open condition",
@@ -52,14 +52,14 @@ var missingInSituation = map[steps.Situation]string{
 	steps.ControlPlaneLooksStable:  "the pool waits for a control plane that reports no problem",
 	steps.SelectorMismatch:         "a MachineSet does not select its own Machines",
 	steps.ProviderFailure:          "the provider reports a failure",
-	steps.LeftoverFailure:          subject + " works, but keeps an old failure",
+	steps.LeftoverFailure:          machinePlaceholder + " works, but keeps an old failure",
 	steps.LeftoverPoolFailure:      "the pool works, but keeps an old failure",
-	steps.FirstControlPlaneMachine: subject + " runs, but the cluster's API server has not answered",
-	steps.NodeNeverJoined:          subject + " has an instance, but no Node",
-	steps.NodeLacksProviderID:      "the Node of " + subject + " has joined without a provider ID",
-	steps.NodeHasOtherProviderID:   "the Node of " + subject + " has joined with another provider ID",
-	steps.UnhealthyMember:          "a control plane component on " + subject + " is not healthy",
-	steps.OverdueDeletion:          subject + " is still being deleted",
+	steps.FirstControlPlaneMachine: machinePlaceholder + " runs, but the cluster's API server has not answered",
+	steps.NodeNeverJoined:          machinePlaceholder + " has an instance, but no Node",
+	steps.NodeLacksProviderID:      "the Node of " + machinePlaceholder + " has joined without a provider ID",
+	steps.NodeHasOtherProviderID:   "the Node of " + machinePlaceholder + " has joined with another provider ID",
+	steps.UnhealthyMember:          "a control plane component on " + machinePlaceholder + " is not healthy",
+	steps.OverdueDeletion:          machinePlaceholder + " is still being deleted",
 }
 
 func whatIsMissing(t *tree.Tree, u steps.Unmet) string {
@@ -72,29 +72,28 @@ func whatIsMissing(t *tree.Tree, u steps.Unmet) string {
 	case u.Cause().Reason == "CountersDisagree":
 		sentence = "the machines are ready, but the pool does not count them"
 	case u.Terminal:
-		sentence = name(u.Object.Object) + " has a terminal failure"
+		sentence = kindAndName(u.Object.Object) + " has a terminal failure"
 	case u.Step == steps.BootstrapData && u.Object.HasNode():
-		sentence = "the bootstrap config of " + subject + " is not ready"
+		sentence = "the bootstrap config of " + machinePlaceholder + " is not ready"
 	case u.Step == steps.BootstrapData && !u.Object.IsMachine():
 		sentence = "new machines get no bootstrap data"
-	case u.Step == steps.CreateInstance && t.ProviderManaged() && t.IsOwner(u.Object):
+	case u.Step == steps.CreateInstance && t.ProviderManaged() && t.IsPoolLevel(u.Object):
 		sentence = "the pool is not ready at the provider"
 	}
 
 	machine := "a machine"
 	if u.Object.IsMachine() {
-		machine = name(u.Object.Object)
+		machine = kindAndName(u.Object.Object)
 	}
-	return strings.ReplaceAll(sentence, subject, machine)
+	return strings.ReplaceAll(sentence, machinePlaceholder, machine)
 }
 
-// AdviceWhileWaiting is the fix for a step that has time left, or "" if its report names no known cause.
+// AdviceWhileWaiting returns the fix for a step within its limit, or "" unless its cause is a known error.
 func AdviceWhileWaiting(in cause.Input, d cause.Diagnosis) string {
 	u := *d.Unmet
-	switch {
-	case symptomOf(d).Fix != "", d.Outside != nil, lacksNetwork(u), lacksAgent(u):
-	case u.Situation == steps.NodeLacksProviderID, u.Situation == steps.NodeHasOtherProviderID:
-	default:
+	knownError := symptomOf(d).Fix != "" || d.ExternalCause != nil || lacksNetwork(u) || lacksAgent(u)
+	wrongProviderID := u.Situation == steps.NodeLacksProviderID || u.Situation == steps.NodeHasOtherProviderID
+	if !knownError && !wrongProviderID {
 		return ""
 	}
 	return Advice(in, d)[0]

@@ -29,7 +29,7 @@ func Next(in cause.Input, d cause.Diagnosis, plan Plan) []string {
 	return []string{"it waits for " + WaitingFor(in, d)}
 }
 
-// routineWaits continue the name of an object that is at a routine step.
+// routineWaits describe normal waits. Each follows the name of the waiting object.
 var routineWaits = map[steps.Step]string{
 	steps.CreateMachine: "waits for a preflight check to pass",
 	steps.Remediate:     "has failed its health check, and waits to be replaced",
@@ -100,7 +100,7 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 	case d.Health == cause.Unknown && d.Chain[0].Reason != steps.NodesMissing:
 		return "a controller to report its status"
 	case in.Deleting() && tree.Exceeds(c.Total, new(0)):
-		return machines(*c.Total) + " to be deleted"
+		return countMachines(*c.Total) + " to be deleted"
 	case in.Deleting():
 		return "its finalizers to be removed"
 	case d.Health == cause.Suspended:
@@ -110,11 +110,11 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 	case tree.Exceeds(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
 	case tree.Exceeds(c.Desired, c.Total):
-		return machines(*c.Desired-*c.Total) + " to be created"
+		return countMachines(*c.Desired-*c.Total) + " to be created"
 	case tree.Exceeds(c.Desired, c.Available):
-		return machines(*c.Desired-*c.Available) + " to become available"
+		return countMachines(*c.Desired-*c.Available) + " to become available"
 	case tree.Exceeds(c.Total, c.Desired):
-		return machines(*c.Total-*c.Desired) + " to be deleted"
+		return countMachines(*c.Total-*c.Desired) + " to be deleted"
 	case d.Health != cause.Progressing:
 		return d.Chain[0].Subject() + " to recover"
 	case in.Work == tree.Rollout:
@@ -126,18 +126,18 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 // Notes name the status fields that cannot be read, and times that the input lacks.
 func Notes(in cause.Input, health cause.Health) []string {
 	notes := in.UnreadableFields()
-	if conflict := replicasConflict(in.Tree); conflict != "" && !resizes(in, health) {
+	if conflict := replicasConflict(in.Tree); conflict != "" && !isScaling(in, health) {
 		notes = append(notes, conflict)
 	}
 
-	undated := slices.ContainsFunc(in.Waiting, func(u steps.Unmet) bool { return u.State == steps.Undated })
+	undated := slices.ContainsFunc(in.Waiting, func(u steps.Unmet) bool { return u.State == steps.StartUnknown })
 	if undated && health == cause.Progressing {
 		notes = append(notes, "the input does not show when this work began, so a stall would not show either: add --show-managed-fields to kubectl get")
 	}
 	return notes
 }
 
-// Hold words a step for which the pool waits by design.
+// Hold describes a step at which the pool waits by design.
 func Hold(t *tree.Tree, u steps.Unmet) steps.Hold {
 	hold := steps.Hold{Kind: u.Hold, Object: u.Object.Object, Condition: u.Condition}
 
@@ -153,7 +153,7 @@ func Hold(t *tree.Tree, u steps.Unmet) steps.Hold {
 	return hold
 }
 
-// OnDeleteHold is the wait of a pool with the strategy OnDelete, whose Machines are in a namespace.
+// OnDeleteHold describes the wait of a pool with the strategy OnDelete. namespace is that of its Machines.
 func OnDeleteHold(pool *model.Object, namespace string) steps.Hold {
 	return steps.Hold{
 		Kind:      steps.HoldOnDelete,

@@ -6,8 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 )
 
-// Plan is what the caller's comparison of a pool with its machines says about its rollout.
-// It chooses sentences, never the health.
+// Plan is the caller's prediction of a pool's rollout. It only selects sentences, never the health.
 type Plan struct {
 	Stage Stage
 	// Replaced and InPlace count the machines that have yet to be replaced, or updated in place.
@@ -16,9 +15,9 @@ type Plan struct {
 	InPlace  int
 	// Version is one that a topology has yet to give the pool.
 	Version string
-	// Waits are what a Held rollout waits for. They suspend the pool only once no machine comes or goes.
+	// Waits are what a Held rollout waits for. They suspend the pool only once no machine is changing.
 	Waits []steps.Hold
-	// Scheduled is the time of a rollout that the field ScheduledBy requests, zero without one.
+	// Scheduled is the time of a future rollout, or zero. ScheduledBy names the field that requests it.
 	Scheduled   time.Time
 	ScheduledBy string
 }
@@ -36,6 +35,6 @@ const (
 	// AboutToBegin starts at the next reconcile.
 	AboutToBegin
 	Running
-	// ByProvider is an update that no Machine shows.
+	// ByProvider is an update that the provider performs, and no Machine shows.
 	ByProvider
 )

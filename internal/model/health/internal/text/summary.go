@@ -8,17 +8,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// Summary gives the counts in a sentence.
+// Summary describes a pool's machine counts in a sentence.
 func Summary(t *tree.Tree, health cause.Health) string {
 	c := t.Counts
 	switch {
 	case !t.HasStatus():
 		return "The input has no status for this pool."
 	case t.Deleting() && c.Total != nil:
-		return "It is being deleted, with " + machines(*c.Total) + " left."
+		return "It is being deleted, with " + countMachines(*c.Total) + " left."
 	case t.Deleting():
 		return "It is being deleted."
-	case t.IsHostedControlPlane() && t.Empty:
+	case t.IsHostedControlPlane() && t.WantsNoMachines:
 		return "It is scaled to zero."
 	case t.Manager == tree.NoMachines:
 		return "It manages no machines."
@@ -27,30 +27,30 @@ func Summary(t *tree.Tree, health cause.Health) string {
 	case c.Desired == nil:
 		return someMachinesAre(*c.Available, *c.Available) + " available."
 	case c.Available == nil:
-		return "It should have " + machines(*c.Desired) + "; the input does not say how many are available."
+		return "It should have " + countMachines(*c.Desired) + "; the input does not say how many are available."
 	case *c.Desired == 0 && *c.Available == 0:
 		return emptySummary(c)
 	}
 
 	available := someMachinesAre(*c.Available, *c.Desired) + " available"
 	if *c.Available > *c.Desired {
-		available = fmt.Sprintf("%s available, %d wanted", machines(*c.Available), *c.Desired)
+		available = fmt.Sprintf("%s available, %d wanted", countMachines(*c.Available), *c.Desired)
 	}
 	if health == cause.Healthy {
 		return available + " and up to date."
 	}
-	return available + outdated(c) + "."
+	return available + rolloutProgress(c) + "."
 }
 
 func emptySummary(c tree.Counts) string {
 	if c.Total == nil || *c.Total == 0 {
 		return "It is scaled to zero."
 	}
-	return "It is scaling to zero, with " + machines(*c.Total) + " left."
+	return "It is scaling to zero, with " + countMachines(*c.Total) + " left."
 }
 
-// outdated continues the summary with the progress of a rollout.
-func outdated(c tree.Counts) string {
+// rolloutProgress continues the summary with the progress of a rollout.
+func rolloutProgress(c tree.Counts) string {
 	if !tree.Exceeds(c.Total, c.UpToDate) {
 		return ""
 	}
@@ -63,7 +63,7 @@ func outdated(c tree.Counts) string {
 	return "; " + progress
 }
 
-func machines(n int) string { return plural.Count(n, "machine") }
+func countMachines(n int) string { return plural.Count(n, "machine") }
 
 func machinesAre(n int) string { return plural.Are(n, "machine") }
 

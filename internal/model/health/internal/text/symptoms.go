@@ -14,26 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Symptom is a kind of error that many controllers report, each in its own words. It chooses the
-// plain sentence and the advice, never the health or the cause.
+// Symptom is a kind of error that controllers report in different words, such as an exceeded quota. It
+// selects the explanation and the advice, never the health or the cause.
 type Symptom struct {
-	// Phrases are found in any case. Each has a character that the name of an object cannot have.
+	// Phrases match in any case. Each has a character that an object's name cannot have.
 	Phrases []string `json:"phrases"`
-	// Codes are found as written. Each has a capital letter, for the same reason.
+	// Codes match case-sensitively. Each has a capital letter, so no object's name matches.
 	Codes []string `json:"codes"`
 	// Steps limits it to some steps, if the words mean something else at others.
 	Steps []string `json:"steps"`
-	// OnlyCreation marks an error that cannot hold a deletion, although a deleted object still reports it.
+	// OnlyCreation marks an error that cannot block a deletion, even if a deleted object reports it.
 	OnlyCreation bool `json:"onlyCreation"`
 
-	Means string `json:"means"`
-	Fix   string `json:"fix"`
+	Meaning string `json:"means"`
+	Fix     string `json:"fix"`
 }
 
 //go:embed symptoms.yaml
 var symptomsFile []byte
 
-// Symptoms lists all, the most specific first.
+// Symptoms returns all known symptoms, the most specific first.
 var Symptoms = sync.OnceValue(func() []Symptom {
 	var all []Symptom
 	if err := yaml.UnmarshalStrict(symptomsFile, &all); err != nil {
@@ -42,13 +42,13 @@ var Symptoms = sync.OnceValue(func() []Symptom {
 	return all
 })
 
-// SymptomIn is zero if a message has none.
+// SymptomIn returns the first symptom that matches the message and applies to the step, or zero.
 func SymptomIn(message string, step steps.Step) Symptom {
-	for _, s := range recentSymptoms.Get(message, symptomsIn) {
+	for _, s := range recentSymptoms.Get(message, matchingSymptoms) {
 		if len(s.Steps) > 0 && !slices.Contains(s.Steps, step.String()) {
 			continue
 		}
-		if s.OnlyCreation && steps.OfDeletion(step) {
+		if s.OnlyCreation && steps.IsDeletion(step) {
 			continue
 		}
 		return s
@@ -58,8 +58,7 @@ func SymptomIn(message string, step steps.Step) Symptom {
 
 var recentSymptoms memo.Cache[[]Symptom]
 
-// symptomsIn lists those of all steps.
-func symptomsIn(message string) []Symptom {
+func matchingSymptoms(message string) []Symptom {
 	lower := strings.ToLower(message)
 
 	var found []Symptom
@@ -71,22 +70,22 @@ func symptomsIn(message string) []Symptom {
 	return found
 }
 
-// symptomOf takes the deepest link that has one: a silent object often stands below the error.
+// symptomOf returns the symptom of the first link in the cause chain that has one.
 func symptomOf(d cause.Diagnosis) Symptom {
 	switch d.Unmet.Situation {
 	case steps.LeftoverFailure, steps.LeftoverPoolFailure:
-		return Symptom{} // that error is over
+		return Symptom{} // the error is no longer current
 	default:
 	}
 
-	if d.Clue != nil {
-		return symptomOfLink(*d.Clue, d.Unmet.Step) // the chain has none
+	if d.LikelyReason != nil {
+		return symptomOfLink(*d.LikelyReason, d.Unmet.Step) // the chain has none
 	}
 
 	for _, link := range d.Chain {
 		s := symptomOfLink(link, d.Unmet.Step)
-		if s.Means != "" || link.Weight == chain.Failed {
-			return s // what stands above an error is its consequence
+		if s.Meaning != "" || link.Significance == chain.Failed {
+			return s // later links only report the consequences of this error
 		}
 	}
 	return Symptom{}
@@ -96,8 +95,10 @@ func symptomOfLink(link chain.Link, step steps.Step) Symptom {
 	return SymptomIn(link.Reason+": "+link.Message, step)
 }
 
-// Recognizes reports whether a link has a symptom.
-func Recognizes(link chain.Link, step steps.Step) bool { return symptomOfLink(link, step).Means != "" }
+// HasSymptom reports whether an object's report matches a known kind of error.
+func HasSymptom(link chain.Link, step steps.Step) bool {
+	return symptomOfLink(link, step).Meaning != ""
+}
 
 func containsAny(message string, parts []string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(message, part) })

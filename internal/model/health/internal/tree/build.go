@@ -13,8 +13,8 @@ import (
 
 const clusterGroup = "cluster.x-k8s.io"
 
-// ClusterAPI is a kind of Cluster API's core group.
-func ClusterAPI(kind string) model.GroupKind {
+// ClusterAPIKind returns a kind of Cluster API's core group.
+func ClusterAPIKind(kind string) model.GroupKind {
 	return model.GroupKind{Group: clusterGroup, Kind: kind}
 }
 
@@ -36,23 +36,23 @@ func Build(in Input) *Tree {
 		b.addNodes(in.Relations.nodes)
 	}
 
-	if in.Whole {
-		b.addSurroundings()
+	if in.IncludeAll {
+		b.addRelatedObjects()
 	}
 
 	// Whether a wait is stale can depend on the Cluster, which is read last.
 	for _, m := range t.Machines {
-		b.silenceStaleWaits(m)
+		b.dropStaleWaits(m)
 	}
 	if t.Pool.Kind == "MachinePool" || t.IsControlPlane() {
-		b.silenceStaleWaits(t.Pool)
+		b.dropStaleWaits(t.Pool)
 	}
 	if t.ControlPlane != nil {
-		b.silenceStaleWaits(t.ControlPlane)
+		b.dropStaleWaits(t.ControlPlane)
 	}
 
-	t.Owners = t.owners()
-	t.Empty = t.wantsNoMachines()
+	t.PoolLevelObjects = t.poolLevelObjects()
+	t.WantsNoMachines = t.wantsNoMachines()
 	t.Availability = t.availability()
 	return t
 }
@@ -62,11 +62,11 @@ type builder struct{ *Tree }
 
 func (b builder) addPool() {
 	b.Pool = b.add(b.in.Pool)
-	b.Workload = b.add(b.in.Workload)
+	b.ClusterAPIPool = b.add(b.in.ClusterAPIPool)
 	b.Infrastructure = b.addWithChildren(b.in.Infrastructure)
 
 	if b.Pool.Kind == "MachinePool" {
-		b.addParts(b.Pool, b.Pool.Find("spec", "template", "spec"))
+		b.addBootstrapAndInfrastructure(b.Pool, b.Pool.Find("spec", "template", "spec"))
 	}
 	if b.IsHostedControlPlane() {
 		b.addWithChildren(b.in.Pool)
@@ -77,16 +77,16 @@ func (b builder) addMachines() {
 	for _, source := range b.in.Machines {
 		m := b.add(source)
 
-		// Most machines of a fleet are settled, and nothing behind those can be a cause.
-		if b.in.Whole || !m.settled() {
-			b.addParts(m, m.Find("spec"))
+		// Most machines are provisioned, and the provider's objects of those cannot explain a problem.
+		if b.in.IncludeAll || !m.isProvisioned() {
+			b.addBootstrapAndInfrastructure(m, m.Find("spec"))
 		}
 		b.Machines = append(b.Machines, m)
 	}
 
-	for _, in := range b.in.Sets {
-		set := Set{Object: b.add(in.Object), Counted: in.Counted}
-		for _, m := range in.Machines {
+	for _, inputSet := range b.in.Sets {
+		set := Set{Object: b.add(inputSet.Object), Counted: inputSet.Counted}
+		for _, m := range inputSet.Machines {
 			set.Machines = append(set.Machines, b.add(m))
 		}
 		b.Sets = append(b.Sets, set)
@@ -114,19 +114,18 @@ func (b builder) addCluster() {
 	}
 }
 
-// addParts adds the bootstrap config and the infrastructure object of a Machine or MachinePool.
-func (b builder) addParts(o *Object, spec model.Value) {
-	o.BootstrapConfig = b.follow(o, reference(o, spec.Find("bootstrap", "configRef")))
-	o.Infrastructure = b.follow(o, reference(o, spec.Find("infrastructureRef")))
+func (b builder) addBootstrapAndInfrastructure(o *Object, spec model.Value) {
+	o.BootstrapConfig = b.follow(o, parseReference(o, spec.Find("bootstrap", "configRef")))
+	o.Infrastructure = b.follow(o, parseReference(o, spec.Find("infrastructureRef")))
 }
 
-// add reads an object, which may be nil, unless the tree has it.
+// add reads an object into the tree once. It returns nil for nil.
 func (b builder) add(source *model.Object) *Object {
 	o, known := b.objects[source]
 	if !known && source != nil {
 		o = b.in.read(source)
 		b.objects[source] = o
-		b.read = append(b.read, o)
+		b.orderedObjects = append(b.orderedObjects, o)
 	}
 	return o
 }
@@ -134,10 +133,10 @@ func (b builder) add(source *model.Object) *Object {
 // addWithChildren also adds what a provider's object names or owns, at any depth.
 func (b builder) addWithChildren(source *model.Object) *Object {
 	o := b.add(source)
-	if o == nil || o.expanded {
+	if o == nil || o.childrenAdded {
 		return o
 	}
-	o.expanded = true // owner references can form a cycle
+	o.childrenAdded = true // owner references can form a cycle
 
 	var children []*Object
 	for _, link := range provider.Links() {
@@ -149,18 +148,19 @@ func (b builder) addWithChildren(source *model.Object) *Object {
 		children = append(children, b.addWithChildren(owned))
 	}
 
-	o.Children = Present(children...)
+	o.Children = DistinctNonNil(children...)
 	b.addAddressPool(o)
 	return o
 }
 
-// addAddressPool adds no child: a pool serves many machines, so its times and addresses say nothing about one.
+// addAddressPool links an unfulfilled IPAddressClaim to its pool. The pool is not a child, because it
+// serves many machines, and its times say nothing about one.
 func (b builder) addAddressPool(claim *Object) {
 	if claim.Kind != "IPAddressClaim" || claim.Find("status", "addressRef", "name").Text() != "" {
 		return
 	}
 
-	ref := reference(claim, claim.Find("spec", "poolRef"))
+	ref := parseReference(claim, claim.Find("spec", "poolRef"))
 	switch ref.Kind {
 	case "InClusterIPPool":
 	case "GlobalInClusterIPPool":
@@ -169,14 +169,14 @@ func (b builder) addAddressPool(claim *Object) {
 		return // other providers count their addresses elsewhere
 	}
 
-	// A file gives a namespace to every kind that it does not know to have none.
+	// List instead of Get: an unknown cluster-scoped kind gets a namespace when it is read from a file.
 	for _, pool := range b.in.Snapshot.List(ref.GroupKind, ref.Namespace) {
 		if pool.Name == ref.Name {
 			claim.AddressPool = b.add(pool)
 			return
 		}
 	}
-	claim.missing = append(claim.missing, b.Lacking(ref)...)
+	claim.unresolved = append(claim.unresolved, b.NotInInput(ref)...)
 }
 
 // follow adds the object that a reference names, or records that the input lacks it.
@@ -184,23 +184,24 @@ func (b builder) follow(from *Object, ref model.Reference) *Object {
 	if target, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found && ref.Name != "" {
 		return b.addWithChildren(target)
 	}
-	from.missing = append(from.missing, b.Lacking(ref)...)
+	from.unresolved = append(from.unresolved, b.NotInInput(ref)...)
 	return nil
 }
 
-// reference reads a reference of Cluster API. It is zero if it names nothing.
-func reference(from *Object, v model.Value) model.Reference {
-	return named(model.RefKind(v), from.Namespace, v.Find("name").Text())
+// parseReference parses a reference in the namespace of from. It is zero if it has no name.
+func parseReference(from *Object, v model.Value) model.Reference {
+	return referenceIfNamed(model.RefKind(v), from.Namespace, v.Find("name").Text())
 }
 
-func named(kind model.GroupKind, namespace, name string) model.Reference {
+func referenceIfNamed(kind model.GroupKind, namespace, name string) model.Reference {
 	if name == "" {
 		return model.Reference{}
 	}
 	return model.Reference{GroupKind: kind, Namespace: namespace, Name: name}
 }
 
-// linkReference is where a provider's link leads. That to owned objects has no name.
+// linkReference returns the object that an entry of provider/links.yaml leads to. For owned objects,
+// the reference has no name.
 func linkReference(from *Object, link provider.Link) model.Reference {
 	kind := targetOf(link)
 	field := from.Find(link.Ref...)
@@ -209,34 +210,34 @@ func linkReference(from *Object, link provider.Link) model.Reference {
 	case link.Owned:
 		return model.Reference{GroupKind: kind, Namespace: from.Namespace}
 	case len(link.Ref) == 0:
-		return named(kind, from.Namespace, from.Name)
+		return referenceIfNamed(kind, from.Namespace, from.Name)
 	case field.IsMap():
-		return named(kind, cmp.Or(field.Find("namespace").Text(), from.Namespace), field.Find("name").Text())
+		return referenceIfNamed(kind, cmp.Or(field.Find("namespace").Text(), from.Namespace), field.Find("name").Text())
 	}
 
 	namespace, name, _ := strings.Cut(field.Text(), "/")
-	return named(kind, namespace, name)
+	return referenceIfNamed(kind, namespace, name)
 }
 
 func classReference(cluster *Object) model.Reference {
 	topology := cluster.Find("spec", "topology")
 	namespace := cmp.Or(topology.Find("classRef", "namespace").Text(), topology.Find("classNamespace").Text(), cluster.Namespace)
 	name := cmp.Or(topology.Find("classRef", "name").Text(), topology.Find("class").Text())
-	return named(ClusterAPI("ClusterClass"), namespace, name)
+	return referenceIfNamed(ClusterAPIKind("ClusterClass"), namespace, name)
 }
 
-// owners leaves out old, empty MachineSets, whose conditions are leftovers.
-func (t *Tree) owners() []*Object {
-	owners := []*Object{t.Pool, t.Workload, t.Infrastructure}
+// poolLevelObjects leaves out old, empty MachineSets, whose conditions are stale.
+func (t *Tree) poolLevelObjects() []*Object {
+	owners := []*Object{t.Pool, t.ClusterAPIPool, t.Infrastructure}
 	for _, set := range t.Sets {
-		if set.Current || !set.empty() {
+		if set.UpToDate || !set.isEmpty() {
 			owners = append(owners, set.Object)
 		}
 	}
-	return Present(owners...)
+	return DistinctNonNil(owners...)
 }
 
-func (s Set) empty() bool {
+func (s Set) isEmpty() bool {
 	desired, _ := poolspec.SizeIn(s.Value).Replicas.Int()
 	return max(desired, s.Counted, len(s.Machines)) == 0
 }
@@ -244,21 +245,21 @@ func (s Set) empty() bool {
 // read parses one object without following its references.
 func (in *Input) read(source *model.Object) *Object {
 	o := &Object{
-		Object:   source,
-		Created:  source.Find("metadata", "creationTimestamp").Time(),
-		Deleted:  source.Find("metadata", "deletionTimestamp").Time(),
-		Deleting: conditions.Deleting(source),
-		Watched:  in.Advanced[source.Reference()],
-		Current:  in.Current[source],
-		Warnings: in.Relations.warningsOf(source),
+		Object:         source,
+		CreatedAt:      source.Find("metadata", "creationTimestamp").Time(),
+		DeletedAt:      source.Find("metadata", "deletionTimestamp").Time(),
+		Deleting:       conditions.Deleting(source),
+		ProgressSeenAt: in.ProgressSeenAt[source.Reference()],
+		UpToDate:       in.UpToDate[source],
+		Warnings:       in.Relations.warningsOf(source),
 	}
 
-	// A working Node has warnings too, so they are listed, but are no cause.
-	if source.GroupKind() == nodeKind && !in.Whole {
+	// A working Node has warnings too, so they are only read for the full listing.
+	if source.GroupKind() == nodeKind && !in.IncludeAll {
 		o.Warnings = nil
 	}
 
-	o.setConditions(slices.DeleteFunc(conditions.Of(source), func(c Condition) bool { return in.meaningless(source, c) }))
+	o.setConditions(slices.DeleteFunc(conditions.Of(source), func(c Condition) bool { return in.isFalseAlarm(source, c) }))
 	return o
 }
 
@@ -267,8 +268,8 @@ func (o *Object) setConditions(all conditions.List) {
 	o.abnormal = abnormalConditions(all)
 }
 
-// meaningless is true for conditions that stay abnormal on a pool that is in order.
-func (in *Input) meaningless(o *model.Object, c Condition) bool {
+// isFalseAlarm reports whether a condition stays abnormal even on a healthy pool.
+func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
 	// HyperShift gives Machines the version of OpenShift, which no kubelet has.
 	if in.Pool.Kind == "NodePool" && c.KubeletDiffers() {
 		return c.Role() == conditions.Progress
@@ -281,15 +282,16 @@ func (in *Input) meaningless(o *model.Object, c Condition) bool {
 	return false
 }
 
-// abnormalConditions counts a type that both API versions have once: in its newer form,
-// unless only the older one has the severity of an error, or a reason.
+// abnormalConditions returns the abnormal conditions, each type once. If both API versions have a type,
+// the newer form wins, unless only the older one reports a failure or has a reason.
 func abnormalConditions(all conditions.List) conditions.List {
 	var abnormal conditions.List
 	for i, c := range all {
 		if !c.Open() {
 			continue
 		}
-		if all[:i].Get(c.Type).Type == "" {
+		isFirstOfType := all[:i].Get(c.Type).Type == ""
+		if isFirstOfType {
 			abnormal = append(abnormal, c)
 			continue
 		}
@@ -298,7 +300,7 @@ func abnormalConditions(all conditions.List) conditions.List {
 		if newer < 0 || abnormal[newer].Fault() {
 			continue
 		}
-		if c.Fault() || saysMore(c, abnormal[newer]) {
+		if c.Fault() || isMoreSpecific(c, abnormal[newer]) {
 			c.Changed = Earliest(c.Changed, abnormal[newer].Changed)
 			abnormal[newer] = c
 		}

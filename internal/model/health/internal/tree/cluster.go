@@ -21,7 +21,7 @@ func (t *Tree) clusterReference(field string) model.Reference {
 	if t.Cluster == nil {
 		return model.Reference{}
 	}
-	return reference(t.Cluster, t.Cluster.Find("spec", field))
+	return parseReference(t.Cluster, t.Cluster.Find("spec", field))
 }
 
 // ClusterPaused reports whether the Cluster stops the reconciliation of all its objects.
@@ -29,7 +29,7 @@ func (t *Tree) ClusterPaused() bool {
 	return t.Cluster != nil && poolspec.ClusterPause(t.Cluster.Object).Active()
 }
 
-// ClusterInfrastructureProvisioned reads the Cluster's field of both API versions.
+// ClusterInfrastructureProvisioned reports the Cluster's status field, in either API version.
 func (t *Tree) ClusterInfrastructureProvisioned() bool {
 	if t.Cluster == nil {
 		return false
@@ -42,14 +42,14 @@ func (t *Tree) ClusterInfrastructureProvisioned() bool {
 
 // EverInitialized reports whether the cluster is known to have had an API server.
 func (t *Tree) EverInitialized() bool {
-	if initialized, _ := t.initialized(); initialized {
+	if initialized, _ := t.controlPlaneInitialized(); initialized {
 		return true
 	}
 	return t.Cluster.Condition("ControlPlaneInitialized").True() || slices.ContainsFunc(t.Machines, (*Object).HasNode)
 }
 
-// ClusterReady is when the cluster last did a step that machines wait for.
-func (t *Tree) ClusterReady() time.Time {
+// ClusterReadyAt returns when the cluster last completed a step that machines wait for.
+func (t *Tree) ClusterReadyAt() time.Time {
 	var last time.Time
 	for _, c := range t.Cluster.Conditions() {
 		awaited := c.Type == "InfrastructureReady" || c.Type == "ControlPlaneInitialized"
@@ -60,9 +60,9 @@ func (t *Tree) ClusterReady() time.Time {
 	return last
 }
 
-// ControlPlaneSettled is when the control plane last ended work that workers wait for. Their
-// preflight check leaves no trace once it passes.
-func (t *Tree) ControlPlaneSettled() time.Time {
+// ControlPlaneStableAt returns when the control plane last finished work that workers wait for. Their
+// preflight check leaves no timestamp once it passes.
+func (t *Tree) ControlPlaneStableAt() time.Time {
 	var last time.Time
 	if t.IsControlPlane() {
 		return last
@@ -72,23 +72,23 @@ func (t *Tree) ControlPlaneSettled() time.Time {
 		last = c.Changed
 	}
 	for _, c := range t.ControlPlane.Conditions() {
-		if c.Work() && !c.Open() {
+		finishedWork := c.Work() && !c.Open()
+		if finishedWork {
 			last = Latest(last, c.Changed)
 		}
 	}
 	return last
 }
 
-// clusterStart is how long a cluster counts as new.
-const clusterStart = 30 * time.Minute
+const clusterStartupPeriod = 30 * time.Minute
 
-// WhileClusterStarts reports whether something happened while the cluster was new.
-func (t *Tree) WhileClusterStarts(moment time.Time) bool {
+// DuringClusterStartup reports whether the cluster was still new at that moment.
+func (t *Tree) DuringClusterStartup(moment time.Time) bool {
 	cluster := cmp.Or(t.Parent, t.Cluster)
 	if cluster == nil || moment.IsZero() {
 		return false
 	}
 
-	began := Latest(cluster.Created, t.Cluster.Condition("ControlPlaneInitialized").Changed)
-	return moment.Sub(began) < clusterStart
+	began := Latest(cluster.CreatedAt, t.Cluster.Condition("ControlPlaneInitialized").Changed)
+	return moment.Sub(began) < clusterStartupPeriod
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// DeploymentKind is that of the controllers' Deployments.
+// DeploymentKind is the kind of the controllers' Deployments.
 var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 type installedController struct {
@@ -29,11 +29,11 @@ func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 
 	// Each hosted cluster runs its own Cluster API.
 	if t.IsNodePool() && group == clusterGroup {
-		return named(DeploymentKind, o.Namespace, "cluster-api")
+		return referenceIfNamed(DeploymentKind, o.Namespace, "cluster-api")
 	}
 	ofProvider := strings.HasSuffix(group, clusterGroup) || strings.HasPrefix(group, "capi-provider.")
 	if t.IsNodePool() && ofProvider {
-		return named(DeploymentKind, o.Namespace, "capi-provider")
+		return referenceIfNamed(DeploymentKind, o.Namespace, "capi-provider")
 	}
 
 	relations := t.in.Relations
@@ -57,7 +57,7 @@ func (r *Relations) findController(kind, group string) model.Reference {
 
 	// The input lacks it, so assume the provider's default installation.
 	namespace, name, _ := strings.Cut(defaultDeployment(kind, group), "/")
-	return named(DeploymentKind, namespace, name)
+	return referenceIfNamed(DeploymentKind, namespace, name)
 }
 
 func defaultDeployment(kind, group string) string {
@@ -69,7 +69,7 @@ func defaultDeployment(kind, group string) string {
 	return provider.DefaultDeployment(kind)
 }
 
-// reconciles tells the bootstrap, control plane and infrastructure providers of one name apart.
+// reconciles reports whether c manages the kind. A bootstrap provider never manages a control plane.
 func reconciles(c *provider.Controller, kind, group string) bool {
 	if strings.HasPrefix(group, "controlplane.") && strings.HasPrefix(c.Name, "bootstrap-") {
 		return false
@@ -81,20 +81,20 @@ func reconciles(c *provider.Controller, kind, group string) bool {
 func (t *Tree) ControllersNeededBy(o *model.Object) []model.Reference {
 	refs := make([]model.Reference, 0, 2+len(conditions.HostedComponents))
 	refs = append(refs, t.ControllerOf(o.Reference()), t.ControllerOf(t.Pool.Reference()))
-	if t.IsNodePool() && t.Workload != nil {
+	if t.IsNodePool() && t.ClusterAPIPool != nil {
 		for _, name := range conditions.HostedComponents {
-			refs = append(refs, named(DeploymentKind, t.Workload.Namespace, name))
+			refs = append(refs, referenceIfNamed(DeploymentKind, t.ClusterAPIPool.Namespace, name))
 		}
 	}
 	return refs
 }
 
-// Controller reads a Deployment, nil when the input lacks it. Build leaves these out, because
-// only the cause tells which one matters.
+// Controller reads a controller's Deployment, or returns nil if the input lacks it. Build skips
+// Deployments, because the cause decides which one matters.
 func (t *Tree) Controller(ref model.Reference) *Object {
 	source, found := t.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if !found {
 		return nil
 	}
-	return t.Of(source)
+	return t.ObjectFor(source)
 }

@@ -1,17 +1,17 @@
 // Package tree reads a pool and the objects that belong to it, once. The other packages of
 // health only read the result.
 //
-//	Parent, Cluster    ClusterInfrastructure, ControlPlane, Class, MachineHealthChecks
-//	  Pool, Workload   Infrastructure and BootstrapConfig of a MachinePool
+//	Parent, Cluster          ClusterInfrastructure, ControlPlane, Class, MachineHealthChecks
+//	  Pool, ClusterAPIPool   Infrastructure and BootstrapConfig of a MachinePool
 //	    Sets
-//	      Machines     BootstrapConfig, Infrastructure and its Children, Node
+//	      Machines           BootstrapConfig, Infrastructure and its Children, Node
 //
 // # Stale waits
 //
 // A condition that waits for bootstrap data, the cluster's infrastructure or an initialized control
 // plane is stale once that step is done. On a control plane, a Machine, a MachinePool and their
-// bootstrap and infrastructure objects, such a condition is dropped unless it is a fault, so the
-// object reports nothing. A dataSecretName without a configRef does not prove that the data exists.
+// bootstrap and infrastructure objects, such a condition is dropped unless it reports a failure.
+// A dataSecretName without a configRef does not prove that the data exists.
 //
 // # The Node of a Machine
 //

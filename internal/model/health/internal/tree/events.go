@@ -10,10 +10,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// EventKind is that of Events. The group events.k8s.io serves the same objects.
+// EventKind is the kind of core Events. The group events.k8s.io serves the same objects.
 var EventKind = model.GroupKind{Kind: "Event"}
 
-// MarkedUnhealthy is the reason of the Normal Event with which a health check gives up a Machine.
+// MarkedUnhealthy is the reason of the Normal Event with which a health check fails a Machine.
 const MarkedUnhealthy = "MachineMarkedUnhealthy"
 
 // Event is an Event of either API.
@@ -34,7 +34,7 @@ func isEvent(kind model.GroupKind) bool {
 	return kind == EventKind || kind == model.GroupKind{Group: "events.k8s.io", Kind: "Event"}
 }
 
-// IsRoutineEvent is true for an Event that no cause can use: one that tells of no failure, or is about a Pod.
+// IsRoutineEvent reports whether an Event cannot explain a problem: it is not a warning, or is about a Pod.
 func IsRoutineEvent(o *model.Object) bool {
 	if o.Kind != "Event" || !isEvent(o.GroupKind()) {
 		return false
@@ -66,7 +66,7 @@ func (r *Relations) addEvent(event *model.Object) {
 		name:      about.Find("name").Text(),
 	}
 	if key.kind == nodeKind.Kind {
-		key.namespace = "" // only its Event has one
+		key.namespace = "" // Nodes are cluster-scoped, although their Events are not
 	}
 	if isWarning(event) {
 		r.events[key] = append(r.events[key], event)
@@ -74,8 +74,8 @@ func (r *Relations) addEvent(event *model.Object) {
 
 	// A Machine's bootstrap config and infrastructure object have its name.
 	if strings.HasSuffix(key.kind, "Machine") || strings.HasSuffix(key.kind, "Config") {
-		base := objectKey{namespace: key.namespace, name: generatedFrom(key.name)}
-		r.machineEvents[base] = append(r.machineEvents[base], event)
+		prefixKey := objectKey{namespace: key.namespace, name: generatedNamePrefix(key.name)}
+		r.machineEvents[prefixKey] = append(r.machineEvents[prefixKey], event)
 	}
 }
 
@@ -85,17 +85,17 @@ const (
 	randomLength  = 5
 )
 
-// generatedFrom is the prefix to which a random suffix was added.
-func generatedFrom(name string) string {
+// generatedNamePrefix returns a name without its random suffix.
+func generatedNamePrefix(name string) string {
 	if len(name) == longestPrefix+randomLength {
 		return name[:longestPrefix]
 	}
 	return name[:strings.LastIndexByte(name, '-')+1]
 }
 
-// FormerEvents lists the Events about machines of the pool that are gone, the oldest first. Only
-// their names show whose they were.
-func (t *Tree) FormerEvents() []Event {
+// EventsOfFormerMachines returns the Events about machines of the pool that no longer exist, the oldest
+// first. They are matched by name prefix.
+func (t *Tree) EventsOfFormerMachines() []Event {
 	creators := lists.Map(t.Sets, func(s Set) *Object { return s.Object })
 	if t.Manager == ControlPlane {
 		creators = append(creators, t.Pool)
@@ -118,7 +118,7 @@ func (t *Tree) FormerEvents() []Event {
 }
 
 func (t *Tree) hasObjectNamed(name string) bool {
-	return slices.ContainsFunc(t.read, func(o *Object) bool { return o.Name == name })
+	return slices.ContainsFunc(t.orderedObjects, func(o *Object) bool { return o.Name == name })
 }
 
 func (r *Relations) warningsOf(o *model.Object) []Event {
@@ -133,12 +133,12 @@ func (r *Relations) warningsOf(o *model.Object) []Event {
 
 // aboutPredecessor reports whether an Event is about an earlier object of the same name.
 func aboutPredecessor(event, o *model.Object) bool {
-	about := regarding(event).Find("uid").Text()
-	own := o.Find("metadata", "uid").Text()
-	if about == "" || own == "" {
+	eventUID := regarding(event).Find("uid").Text()
+	objectUID := o.Find("metadata", "uid").Text()
+	if eventUID == "" || objectUID == "" {
 		return false
 	}
-	return about != own
+	return eventUID != objectUID
 }
 
 func readEvent(e *model.Object) Event {

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// MachineConfig begins the annotations in which OpenShift reports the update of a Node.
-const MachineConfig = "machineconfiguration.openshift.io/"
+// MachineConfigPrefix begins the annotations in which OpenShift reports the update of a Node.
+const MachineConfigPrefix = "machineconfiguration.openshift.io/"
 
 var nodeKind = model.GroupKind{Kind: "Node"}
 
@@ -47,29 +47,29 @@ func indexNodes(nodes, machines []*model.Object) nodeIndex {
 	return x
 }
 
-// of is the Node that can only be this Machine's, or nil.
-func (x nodeIndex) of(m *Object) *model.Object {
+// nodeOf returns the Node that can only be this Machine's, or nil.
+func (x nodeIndex) nodeOf(m *Object) *model.Object {
 	if len(x.byName) == 0 {
 		return nil
 	}
 
 	for _, node := range x.candidates(m.Object) {
-		if !slices.ContainsFunc(x.claims[node], func(other *model.Object) bool { return contests(other, m) }) {
+		if !slices.ContainsFunc(x.claims[node], func(other *model.Object) bool { return hasCompetingClaim(other, m) }) {
 			return node
 		}
 	}
 	return nil
 }
 
-// contests reports whether another Machine has as good a claim to a Node. A name beats an address.
-func contests(other *model.Object, m *Object) bool {
+// hasCompetingClaim reports whether other has as good a claim to a Node as m. A name beats an address.
+func hasCompetingClaim(other *model.Object, m *Object) bool {
 	if other == m.Object {
 		return false
 	}
 	return nodeName(other) != "" || !m.HasNode()
 }
 
-// candidates are the Nodes that nothing shows to be another Machine's.
+// candidates returns the Nodes that match a Machine by name or address, with nothing to contradict it.
 func (x nodeIndex) candidates(m *model.Object) []*model.Object {
 	if name := nodeName(m); name != "" {
 		node := x.byName[name]
@@ -93,14 +93,14 @@ func (x nodeIndex) candidates(m *model.Object) []*model.Object {
 	return lists.Distinct(found)
 }
 
-// annotatedForAnother reads what Cluster API writes on a Node once it has found its Machine.
+// annotatedForAnother reports whether Cluster API's annotations assign the Node to another Machine.
 func annotatedForAnother(node, m *model.Object) bool {
-	own := map[string]string{
+	expected := map[string]string{
 		"cluster-name":      m.Find("spec", "clusterName").Text(),
 		"cluster-namespace": m.Namespace,
 		"machine":           m.Name,
 	}
-	for key, value := range own {
+	for key, value := range expected {
 		if written, _ := node.Annotation(clusterGroup + "/" + key); contradicts(written, value) {
 			return true
 		}
@@ -116,7 +116,7 @@ func contradicts(a, b string) bool {
 	return !strings.EqualFold(a, b)
 }
 
-// predates is true for the Node of an earlier holder of an address.
+// predates reports whether the Node is older than the Machine, whose address was then reused.
 func predates(node, m *model.Object) bool {
 	registered := node.Find("metadata", "creationTimestamp").Time()
 	return !registered.IsZero() && registered.Before(m.Find("metadata", "creationTimestamp").Time())
@@ -124,7 +124,7 @@ func predates(node, m *model.Object) bool {
 
 func nodeName(m *model.Object) string { return m.Find("status", "nodeRef", "name").Text() }
 
-// ProviderID is that of a Machine or Node.
+// ProviderID returns spec.providerID of a Machine or Node.
 func ProviderID(o *model.Object) string { return o.Find("spec", "providerID").Text() }
 
 func addresses(o *model.Object) []string {
@@ -139,16 +139,16 @@ func addresses(o *model.Object) []string {
 
 func (b builder) addNodes(index nodeIndex) {
 	for _, m := range b.Machines {
-		m.Node = b.addWithChildren(index.of(m))
+		m.Node = b.addWithChildren(index.nodeOf(m))
 		if m.Node != nil {
 			b.Nodes = append(b.Nodes, m.Node)
 		}
 	}
 }
 
-// AwaitsInPlaceDrain reports whether a Node has asked for the drain before its update, and that is not done.
+// AwaitsInPlaceDrain reports whether a Node still waits for the drain before its in-place update.
 func (o *Object) AwaitsInPlaceDrain() bool {
-	desired, _ := o.Annotation(MachineConfig + "desiredDrain")
-	applied, _ := o.Annotation(MachineConfig + "lastAppliedDrain")
+	desired, _ := o.Annotation(MachineConfigPrefix + "desiredDrain")
+	applied, _ := o.Annotation(MachineConfigPrefix + "lastAppliedDrain")
 	return strings.HasPrefix(desired, "drain-") && desired != applied
 }

@@ -19,32 +19,32 @@ type Condition = conditions.Condition
 type Object struct {
 	*model.Object
 
-	Created  time.Time
-	Deleted  time.Time
-	Deleting bool
-	// Watched is when a caller that watches last saw the object advance.
-	Watched time.Time
-	// Current is true for a Machine or MachineSet that matches the pool's spec.
-	Current bool
+	CreatedAt time.Time
+	DeletedAt time.Time
+	Deleting  bool
+	// ProgressSeenAt is when a watching command last saw the object make progress.
+	ProgressSeenAt time.Time
+	// UpToDate is true for a Machine or MachineSet that matches the pool's spec.
+	UpToDate bool
 	// Warnings are its Warning Events.
 	Warnings []Event
 
-	// BootstrapConfig and Infrastructure are the parts of a MachinePool, or of a Machine that is not settled.
+	// BootstrapConfig and Infrastructure are set for a MachinePool, and for a Machine that is not provisioned.
 	BootstrapConfig *Object
 	Infrastructure  *Object
-	// Node is that of a Machine. Until the Machine names one, it is the Node that has its address.
+	// Node is a Machine's Node. Until the Machine names one, it is matched by address.
 	Node *Object
 	// Children are what a provider's object names or owns. provider/links.yaml lists the links.
 	Children []*Object
 	// AddressPool is the pool that an IPAddressClaim still waits for.
 	AddressPool *Object
 
-	conditions conditions.List
-	abnormal   conditions.List
-	missing    []model.Reference
-	expanded   bool
-	edited     time.Time
-	readEdited sync.Once
+	conditions    conditions.List
+	abnormal      conditions.List
+	unresolved    []model.Reference
+	childrenAdded bool
+	editedAt      time.Time
+	editedOnce    sync.Once
 }
 
 // Conditions lists all conditions of an object, which may be nil.
@@ -55,27 +55,27 @@ func (o *Object) Conditions() conditions.List {
 	return o.conditions
 }
 
-// Abnormal lists the conditions that differ from those of a healthy object at rest. The object may be nil.
-func (o *Object) Abnormal() conditions.List {
+// AbnormalConditions returns those that a healthy, idle object would not have. o may be nil.
+func (o *Object) AbnormalConditions() conditions.List {
 	if o == nil {
 		return nil
 	}
 	return o.abnormal
 }
 
-// Condition finds the first of some types. It is zero when the object has none, or is nil.
+// Condition returns the first of the types that the object has, or zero. o may be nil.
 func (o *Object) Condition(types ...string) Condition { return o.Conditions().Get(types...) }
 
-// MostSpecific is a condition of the object or, if that says nothing, its form in the other API version.
+// MostSpecific returns c, or its counterpart in the other API version if only that has a reason.
 func (o *Object) MostSpecific(c Condition) Condition {
-	if other := o.abnormal.Get(c.Type); saysMore(other, c) {
+	if other := o.abnormal.Get(c.Type); isMoreSpecific(other, c) {
 		return other
 	}
 	return c
 }
 
-// saysMore reports whether a condition has a reason where its form in the other API version has no words at all.
-func saysMore(c, other Condition) bool {
+// isMoreSpecific reports whether c has a specific reason, while other has neither that nor a message.
+func isMoreSpecific(c, other Condition) bool {
 	if c.Generic() {
 		return false
 	}
@@ -88,10 +88,10 @@ func (o *Object) Subject() string { return o.Kind + "/" + o.Name }
 // HasStatus reports whether a controller has written a status.
 func (o *Object) HasStatus() bool { return conditions.HasStatus(o.Object) }
 
-// Pause is the annotation that stops the object's controller. It is absent if there is none.
-func (o *Object) Pause() model.Value { return poolspec.PauseAnnotation(o.Value) }
+// PauseAnnotation returns the annotation that stops the object's controller, which may be absent.
+func (o *Object) PauseAnnotation() model.Value { return poolspec.PauseAnnotation(o.Value) }
 
-// Generation is that of the spec.
+// Generation returns metadata.generation.
 func (o *Object) Generation() int {
 	generation, _ := o.Find("metadata", "generation").Int()
 	return generation
@@ -103,13 +103,13 @@ func (o *Object) ObservedGeneration() int {
 	return observed
 }
 
-// Edited is when the spec was last written, also by an autoscaler.
-func (o *Object) Edited() time.Time {
+// EditedAt is when the spec was last written, also by an autoscaler.
+func (o *Object) EditedAt() time.Time {
 	// Reading managedFields is slow, and few healthy pools need it.
-	o.readEdited.Do(func() {
-		o.edited = Latest(conditions.Edited(o.Object, "spec"), conditions.Written(o.Object, "scale"))
+	o.editedOnce.Do(func() {
+		o.editedAt = Latest(conditions.Edited(o.Object, "spec"), conditions.Written(o.Object, "scale"))
 	})
-	return o.edited
+	return o.editedAt
 }
 
 // HostState is where a physical host is in its provisioning, "" for other objects.
@@ -117,9 +117,9 @@ func HostState(o *model.Object) string {
 	return cmp.Or(o.Find("status", "provisioning", "state").Text(), o.Find("spec", "status", "provisioningState").Text())
 }
 
-// Subtree is an object, which may be nil, with its children at any depth.
+// Subtree returns the object and its children at any depth. o may be nil.
 func (o *Object) Subtree() []*Object {
-	all := Present(o)
+	all := DistinctNonNil(o)
 	for i := 0; i < len(all); i++ {
 		for _, child := range all[i].Children {
 			if !slices.Contains(all, child) {
@@ -130,22 +130,22 @@ func (o *Object) Subtree() []*Object {
 	return all
 }
 
-// WithParts is a Machine or MachinePool with everything behind it.
-func (o *Object) WithParts() []*Object {
+// WithProviderObjects returns a Machine or MachinePool with its bootstrap and infrastructure objects.
+func (o *Object) WithProviderObjects() []*Object {
 	return slices.Concat([]*Object{o}, o.BootstrapConfig.Subtree(), o.Infrastructure.Subtree())
 }
 
 // IsMachine reports whether the object is a Machine of Cluster API.
 func (o *Object) IsMachine() bool { return o.Kind == "Machine" }
 
-// Phase is that of a Machine.
+// Phase returns status.phase of a Machine.
 func (o *Object) Phase() string { return o.Find("status", "phase").Text() }
 
 // HasNode reports whether a Machine names its Node.
 func (o *Object) HasNode() bool { return o.Find("status", "nodeRef", "name").Exists() }
 
-// Joined reports whether a Machine has had a Node. Some dumps show that only in the phase.
-func (o *Object) Joined() bool { return o.HasNode() || o.Phase() == "Running" }
+// HasJoined reports whether a Machine has had a Node. Some dumps show that only in the phase.
+func (o *Object) HasJoined() bool { return o.HasNode() || o.Phase() == "Running" }
 
 // LacksInstance reports whether a Machine's instance is known not to be provisioned, whatever its
 // conditions say. Metal3 reports Ready while its host is still being imaged.
@@ -159,39 +159,38 @@ func (o *Object) LacksInstance() bool {
 	if phase == "Pending" || phase == "Provisioning" {
 		return true
 	}
-	return o.Infrastructure != nil && o.Infrastructure.DeniesResult()
+	return o.Infrastructure != nil && o.Infrastructure.ReportsNotProvisioned()
 }
 
-// DeniesResult reports whether a provider's object says in a field that it is not provisioned.
-func (o *Object) DeniesResult() bool {
+// ReportsNotProvisioned reports whether a provider's object sets ready or provisioned to false.
+func (o *Object) ReportsNotProvisioned() bool {
 	status := o.Find("status")
 	return poolspec.IsFalse(status.Find("ready")) || poolspec.IsFalse(status.Find("initialization", "provisioned"))
 }
 
 // NeverHealthy reports whether a Machine has no Node, or one that has been unhealthy from the start.
 func (o *Object) NeverHealthy() bool {
-	if !o.Joined() {
+	if !o.HasJoined() {
 		return true
 	}
 	node := o.Condition("NodeHealthy")
-	return node.Open() && o.startedWith(node)
+	return node.Open() && o.unchangedSinceCreation(node)
 }
 
-// settled reports whether a Machine has its bootstrap data, instance and Node, and stays.
-func (o *Object) settled() bool {
+// isProvisioned reports whether a Machine has its bootstrap data, instance and Node, and is not deleting.
+func (o *Object) isProvisioned() bool {
 	if o.Deleting || !o.HasNode() {
 		return false
 	}
-	if _, failed := conditions.Failure(o.Object); failed {
+	if _, failed := conditions.TerminalFailure(o.Object); failed {
 		return false
 	}
 	return o.abnormal.Get("BootstrapConfigReady", "BootstrapReady", "InfrastructureReady", "NodeHealthy").Type == ""
 }
 
-// newFor is how long after its creation an object may still get its first conditions.
-const newFor = 10 * time.Minute
+// initialConditionsPeriod is how long after its creation an object may get its first conditions.
+const initialConditionsPeriod = 10 * time.Minute
 
-// startedWith reports whether a condition has been as it is since the object was new.
-func (o *Object) startedWith(c Condition) bool {
-	return !c.Changed.IsZero() && c.Changed.Sub(o.Created) < newFor
+func (o *Object) unchangedSinceCreation(c Condition) bool {
+	return !c.Changed.IsZero() && c.Changed.Sub(o.CreatedAt) < initialConditionsPeriod
 }

@@ -19,7 +19,7 @@ func (t *Tree) IsControlPlane() bool { return t.Manager == ControlPlane || t.IsH
 // IsHostedControlPlane reports whether the pool is a control plane without Machines.
 func (t *Tree) IsHostedControlPlane() bool { return t.Manager == NoMachines && !t.IsNodePool() }
 
-// ProviderManaged reports whether a provider, and not Cluster API, replaces what the pool runs on.
+// ProviderManaged reports whether a provider, not Cluster API, replaces the pool's instances.
 func (t *Tree) ProviderManaged() bool { return t.Manager == Provider || t.Manager == NoMachines }
 
 // Deleting reports whether the pool or its parent is being deleted.
@@ -30,16 +30,16 @@ func (t *Tree) Deleting() bool {
 	return t.Pool.Deleting
 }
 
-// HasStatus reports whether a controller has said anything about the pool.
+// HasStatus reports whether the pool is deleting, or any of its objects has a status.
 func (t *Tree) HasStatus() bool {
 	if t.Deleting() {
 		return true
 	}
-	return slices.ContainsFunc(t.Owners, (*Object).HasStatus) || slices.ContainsFunc(t.Machines, (*Object).HasStatus)
+	return slices.ContainsFunc(t.PoolLevelObjects, (*Object).HasStatus) || slices.ContainsFunc(t.Machines, (*Object).HasStatus)
 }
 
-// DeletesMachines reports whether any Machine is being deleted.
-func (t *Tree) DeletesMachines() bool {
+// HasDeletingMachines reports whether any Machine is being deleted.
+func (t *Tree) HasDeletingMachines() bool {
 	return slices.ContainsFunc(t.Machines, func(m *Object) bool { return m.Deleting })
 }
 
@@ -54,8 +54,8 @@ func (t *Tree) wantsNoMachines() bool {
 		return true
 	}
 
-	replicas, scales := poolspec.SizeOf(t.Pool.Object).Replicas.Int()
-	return scales && replicas == 0
+	replicas, hasReplicas := poolspec.SizeOf(t.Pool.Object).Replicas.Int()
+	return hasReplicas && replicas == 0
 }
 
 // MachineSpec is the part of the pool's spec that its Machines get.
@@ -76,8 +76,8 @@ func (t *Tree) MinReady() time.Duration {
 	return time.Duration(max(newer, older)) * time.Second
 }
 
-// BareMetal reports whether the pool's instances are physical hosts.
-func (t *Tree) BareMetal() bool {
+// IsBareMetal reports whether the pool's instances are physical hosts.
+func (t *Tree) IsBareMetal() bool {
 	if t.Pool.Find("spec", "platform", "type").Text() == "Agent" {
 		return true
 	}
@@ -91,16 +91,16 @@ func (t *Tree) BareMetal() bool {
 // pool. It is zero if nothing shows which provider that is.
 func (t *Tree) InstanceReference(o *Object) model.Reference {
 	if o.IsMachine() {
-		return reference(o, o.Find("spec", "infrastructureRef"))
+		return parseReference(o, o.Find("spec", "infrastructureRef"))
 	}
 	if !t.IsNodePool() {
-		return reference(t.Pool, t.MachineSpec().Find("infrastructureRef"))
+		return parseReference(t.Pool, t.MachineSpec().Find("infrastructureRef"))
 	}
 
-	// A NodePool's provider runs beside its workload, by default in a namespace that is named after the cluster.
+	// A NodePool's provider runs in the hosted control plane's namespace, by default NAMESPACE-CLUSTER.
 	namespace := t.Pool.Namespace + "-" + strings.ReplaceAll(t.Pool.Find("spec", "clusterName").Text(), ".", "-")
-	if t.Workload != nil {
-		namespace = t.Workload.Namespace
+	if t.ClusterAPIPool != nil {
+		namespace = t.ClusterAPIPool.Namespace
 	}
 	kind := model.GroupKind{Group: "infrastructure." + clusterGroup, Kind: t.Pool.Find("spec", "platform", "type").Text() + "Machine"}
 	return model.Reference{GroupKind: kind, Namespace: namespace}
@@ -108,20 +108,20 @@ func (t *Tree) InstanceReference(o *Object) model.Reference {
 
 // BootstrapReference names the bootstrap config of a Machine. It is zero without one.
 func (o *Object) BootstrapReference() model.Reference {
-	return reference(o, o.Find("spec", "bootstrap", "configRef"))
+	return parseReference(o, o.Find("spec", "bootstrap", "configRef"))
 }
 
 // NewestSet is the MachineSet that was created last. The pool must have one.
 func (t *Tree) NewestSet() Set {
-	return slices.MaxFunc(t.Sets, func(a, b Set) int { return a.Created.Compare(b.Created) })
+	return slices.MaxFunc(t.Sets, func(a, b Set) int { return a.CreatedAt.Compare(b.CreatedAt) })
 }
 
-// Readiness is the condition that sums the pool up, zero when it has none.
-func (t *Tree) Readiness() Condition {
+// ReadinessCondition returns the pool's Available or Ready condition, or zero.
+func (t *Tree) ReadinessCondition() Condition {
 	if c := t.Pool.Condition("Available", "Ready"); c.Type != "" {
 		return c
 	}
-	return t.Workload.Condition("Available", "Ready")
+	return t.ClusterAPIPool.Condition("Available", "Ready")
 }
 
 // Availability says whether the wanted machines are available.
@@ -134,12 +134,12 @@ const (
 	Unavailable
 )
 
-// availability takes the most exact source that the pool has.
+// availability uses the most exact source that the pool has: counters, conditions, then status fields.
 func (t *Tree) availability() Availability {
 	if t.Counts.Desired != nil && t.Counts.Available != nil {
 		return availableIf(*t.Counts.Available >= *t.Counts.Desired)
 	}
-	if t.Empty {
+	if t.WantsNoMachines {
 		return Available
 	}
 
@@ -149,7 +149,7 @@ func (t *Tree) availability() Availability {
 		return Unavailable
 	}
 
-	if c := t.Readiness(); c.Type != "" {
+	if c := t.ReadinessCondition(); c.Type != "" {
 		return availableIf(c.True())
 	}
 	if ready, known := poolspec.Bool(status.Find("ready")); known {
@@ -178,30 +178,30 @@ func (t *Tree) NeverAvailable() bool {
 	if t.uninitialized() {
 		return true
 	}
-	if c := t.Readiness(); c.Type != "" {
-		return c.Open() && t.Pool.startedWith(c)
+	if c := t.ReadinessCondition(); c.Type != "" {
+		return c.Open() && t.Pool.unchangedSinceCreation(c)
 	}
-	return slices.ContainsFunc(t.Pool.abnormal, t.Pool.startedWith)
+	return slices.ContainsFunc(t.Pool.abnormal, t.Pool.unchangedSinceCreation)
 }
 
 func (t *Tree) uninitialized() bool {
-	initialized, known := t.initialized()
+	initialized, known := t.controlPlaneInitialized()
 	return known && !initialized
 }
 
-// initialized reads the field of the control plane contract, in both API versions. Providers
-// omit it while it is false, or reset it during an update, but the Cluster remembers.
-func (t *Tree) initialized() (initialized, known bool) {
-	var remembered Condition
+// controlPlaneInitialized reads the control plane contract's field, in either API version. Providers
+// omit it while it is false, or reset it during an update, so the Cluster's condition counts too.
+func (t *Tree) controlPlaneInitialized() (initialized, known bool) {
+	var clusterCondition Condition
 	if t.IsControlPlane() {
-		remembered = t.Cluster.Condition("ControlPlaneInitialized")
+		clusterCondition = t.Cluster.Condition("ControlPlaneInitialized")
 	}
 
 	status := t.Pool.Find("status")
 	for _, field := range []model.Value{status.Find("initialization", "controlPlaneInitialized"), status.Find("initialized")} {
 		if value, isSet := poolspec.Bool(field); isSet {
-			return value || remembered.True(), true
+			return value || clusterCondition.True(), true
 		}
 	}
-	return false, remembered.False()
+	return false, clusterCondition.False()
 }

@@ -12,17 +12,17 @@ import (
 type Relations struct {
 	once sync.Once
 
-	// owned and events are by the owner, and by the object that the Event is about.
+	// owned is keyed by owner, and events by the involved object.
 	owned  map[objectKey][]*model.Object
 	events map[objectKey][]*model.Object
-	// machineEvents are by the name from which that of their machine was generated.
+	// machineEvents is keyed by the generated-name prefix of the involved machine.
 	machineEvents map[objectKey][]*model.Object
-	// healthChecks are by their Cluster.
+	// healthChecks is keyed by Cluster.
 	healthChecks map[objectKey][]*model.Object
 	nodes        nodeIndex
 	// controllers are the Deployments that have the label of a known provider.
 	controllers []installedController
-	// reconcilers has the Deployment for each GroupKind that was asked for.
+	// reconcilers caches the controller's Deployment for each GroupKind.
 	reconcilers sync.Map
 }
 
@@ -40,7 +40,7 @@ func (r *Relations) index(s *model.Snapshot) {
 		r.events = map[objectKey][]*model.Object{}
 		r.machineEvents = map[objectKey][]*model.Object{}
 		r.healthChecks = map[objectKey][]*model.Object{}
-		r.nodes = indexNodes(s.List(nodeKind, ""), s.List(ClusterAPI("Machine"), ""))
+		r.nodes = indexNodes(s.List(nodeKind, ""), s.List(ClusterAPIKind("Machine"), ""))
 
 		for _, kind := range s.Kinds() {
 			for _, o := range s.List(kind, "") {
@@ -54,11 +54,11 @@ func (r *Relations) add(kind model.GroupKind, o *model.Object) {
 	switch {
 	case isEvent(kind):
 		r.addEvent(o)
-	case kind == ClusterAPI("MachineHealthCheck"):
+	case kind == ClusterAPIKind("MachineHealthCheck"):
 		key := clusterKeyOf(o)
 		r.healthChecks[key] = append(r.healthChecks[key], o)
 	case kind.Group == "", kind.Group == clusterGroup:
-		// Core kinds hold no cause, and Machines have their own steps.
+		// Core kinds cannot explain a problem, and Cluster API's are linked by the caller.
 	case kind == DeploymentKind:
 		r.addController(o)
 		r.addOwned(o)
@@ -74,16 +74,16 @@ func (r *Relations) addOwned(o *model.Object) {
 	}
 }
 
-// Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
-func Reads(kind model.GroupKind) bool {
-	if OfRancher(kind) {
+// CanExplainHealth reports whether a kind outside Cluster API and HyperShift can explain a problem.
+func CanExplainHealth(kind model.GroupKind) bool {
+	if IsRancherKind(kind) {
 		return true
 	}
 	return isEvent(kind) || slices.ContainsFunc(provider.Links(), func(l provider.Link) bool { return targetOf(l) == kind })
 }
 
-// OfRancher reports whether a kind is of Rancher's providers, which have API groups of their own.
-func OfRancher(kind model.GroupKind) bool {
+// IsRancherKind reports whether a kind is of Rancher's providers, which have API groups of their own.
+func IsRancherKind(kind model.GroupKind) bool {
 	return kind.Group == "rke.cattle.io" || kind.Group == "rke-machine.cattle.io"
 }
 
@@ -92,9 +92,9 @@ func targetOf(link provider.Link) model.GroupKind {
 	return model.GroupKind{Group: group, Kind: kind}
 }
 
-// Lacking picks the references whose objects are not in the input, but may exist. A reference
+// NotInInput returns the references whose objects are not in the input, but may exist. A reference
 // without a name stands for all objects of the kind in the namespace.
-func (t *Tree) Lacking(refs ...model.Reference) []model.Reference {
+func (t *Tree) NotInInput(refs ...model.Reference) []model.Reference {
 	lacking := make([]model.Reference, 0, len(refs))
 	for _, ref := range refs {
 		if ref.Kind == "" || t.in.Snapshot.Complete(ref.GroupKind, ref.Namespace) {
@@ -107,11 +107,11 @@ func (t *Tree) Lacking(refs ...model.Reference) []model.Reference {
 	return lacking
 }
 
-// Missing lists what some objects refer to, and the input lacks.
-func Missing(objects ...*Object) []model.Reference {
+// UnresolvedReferences returns what the objects refer to, but the input lacks.
+func UnresolvedReferences(objects ...*Object) []model.Reference {
 	var missing []model.Reference
 	for _, o := range objects {
-		missing = append(missing, o.missing...)
+		missing = append(missing, o.unresolved...)
 	}
 	return missing
 }

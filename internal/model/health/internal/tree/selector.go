@@ -28,7 +28,7 @@ func (t *Tree) LacksHealthCheck(m *Object) bool {
 	return len(t.healthChecks) > 0 && len(t.HealthChecksOf(m)) == 0
 }
 
-// Labels are those in the object's metadata.
+// Labels returns metadata.labels.
 func (o *Object) Labels() labels.Set { return stringMap(o.Find("metadata", "labels")) }
 
 // Selector reads spec.selector.

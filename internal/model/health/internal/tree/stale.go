@@ -6,16 +6,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// silenceStaleWaits removes the waits for steps that are done from a Machine, MachinePool or control
-// plane and its parts. A controller that stops, or fails before it writes its status, leaves its last wait behind.
-func (b builder) silenceStaleWaits(o *Object) {
-	stale := func(c Condition) bool { return b.isDone(conditions.PrerequisiteOf(c), o) }
+// dropStaleWaits removes conditions that wait for a prerequisite which is already met, from an object
+// and its provider objects. A controller that stops or fails leaves its last condition behind.
+func (b builder) dropStaleWaits(o *Object) {
+	stale := func(c Condition) bool { return b.hasPrerequisite(conditions.AwaitedPrerequisite(c), o) }
 
-	for _, part := range o.WithParts()[1:] {
+	for _, part := range o.WithProviderObjects()[1:] {
 		part.setConditions(slices.DeleteFunc(part.conditions, stale))
 	}
 
-	// The owner's copy of such a wait still tells which step is unmet and since when, so only its words go.
+	// The object's own condition still shows which step is unmet and since when, so only its text is removed.
 	for i, c := range o.conditions {
 		if stale(c) {
 			o.conditions[i].Reason = ""
@@ -25,9 +25,9 @@ func (b builder) silenceStaleWaits(o *Object) {
 	}
 }
 
-// isDone reports whether the input proves that an object has a prerequisite.
-func (t *Tree) isDone(step conditions.Prerequisite, o *Object) bool {
-	switch step {
+// hasPrerequisite reports whether the input proves that the prerequisite is met for the object.
+func (t *Tree) hasPrerequisite(prerequisite conditions.Prerequisite, o *Object) bool {
+	switch prerequisite {
 	case conditions.ClusterInfrastructure:
 		return t.clusterInfrastructureWorks()
 	case conditions.ControlPlaneInitialized:
@@ -39,7 +39,7 @@ func (t *Tree) isDone(step conditions.Prerequisite, o *Object) bool {
 }
 
 func (t *Tree) clusterInfrastructureWorks() bool {
-	// It stays provisioned when it breaks, and a provider may then wait for it again.
+	// The provisioned field stays true when the infrastructure breaks, so check the condition first.
 	if t.Cluster.Condition("InfrastructureReady").Open() {
 		return false
 	}

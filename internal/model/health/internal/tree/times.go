@@ -7,10 +7,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Latest is the last of some times.
+// Latest returns the latest of the times.
 func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// Earliest is the first recorded time, zero when there is none.
+// Earliest returns the earliest non-zero time, or zero.
 func Earliest(times ...time.Time) time.Time {
 	var first time.Time
 	for _, t := range times {
@@ -24,7 +24,7 @@ func Earliest(times ...time.Time) time.Time {
 	return first
 }
 
-// LastActivity is the latest recorded time at which anything happened to some objects, which may be nil.
+// LastActivity returns the latest recorded change of the objects, which may be nil.
 func LastActivity(objects ...*Object) time.Time {
 	var last time.Time
 	for _, o := range objects {
@@ -32,9 +32,9 @@ func LastActivity(objects ...*Object) time.Time {
 			continue
 		}
 
-		last = Latest(last, o.Created, o.Deleted, o.Edited(), o.Watched)
+		last = Latest(last, o.CreatedAt, o.DeletedAt, o.EditedAt(), o.ProgressSeenAt)
 		for _, c := range o.conditions {
-			// A retry is no progress.
+			// A failure's time is renewed at each retry, which is not progress.
 			if c.Changed.After(last) && !c.Fault() {
 				last = c.Changed
 			}
@@ -43,18 +43,18 @@ func LastActivity(objects ...*Object) time.Time {
 	return last
 }
 
-// Timeout reads a duration of both API versions: nameSeconds in a group of fields, or name.
+// Timeout reads a duration in either API version: spec.GROUP.NAMESeconds or spec.NAME.
 func Timeout(spec model.Value, group, name string) time.Duration {
 	seconds, _ := spec.Find(group, name+"Seconds").Int()
 	older, _ := time.ParseDuration(spec.Find(name).Text())
 	return max(time.Duration(seconds)*time.Second, older)
 }
 
-// SpecWritten is when the pool got its present spec, zero if that is not recorded.
-func (t *Tree) SpecWritten() time.Time {
-	written := Latest(t.Pool.Edited(), t.Pool.Watched)
+// SpecWrittenAt is when the pool got its present spec, zero if that is not recorded.
+func (t *Tree) SpecWrittenAt() time.Time {
+	written := Latest(t.Pool.EditedAt(), t.Pool.ProgressSeenAt)
 	if t.neverEdited() {
-		return Latest(written, t.Pool.Created)
+		return Latest(written, t.Pool.CreatedAt)
 	}
 	return written
 }
@@ -65,35 +65,35 @@ func (t *Tree) neverEdited() bool {
 		return generation == 1
 	}
 
-	// The controller of a MachinePool itself writes the bootstrap Secret and the instances to the spec.
-	unedited := 1
+	// The MachinePool controller itself writes dataSecretName and providerIDList, and each raises the generation.
+	generationWithoutEdits := 1
 	bootstrap := t.MachineSpec().Find("bootstrap")
 	if bootstrap.Find("configRef").Exists() && bootstrap.Find("dataSecretName").Text() != "" {
-		unedited++
+		generationWithoutEdits++
 	}
 	if len(t.Pool.Find("spec", "providerIDList").Items()) > 0 {
-		unedited++
+		generationWithoutEdits++
 	}
-	return generation == unedited
+	return generation == generationWithoutEdits
 }
 
 // DeletionStart is when the pool or its parent was deleted.
 func (t *Tree) DeletionStart() time.Time {
 	if t.Parent == nil {
-		return t.Pool.Deleted
+		return t.Pool.DeletedAt
 	}
-	return Earliest(t.Pool.Deleted, t.Parent.Deleted)
+	return Earliest(t.Pool.DeletedAt, t.Parent.DeletedAt)
 }
 
-// JoinedSince reports whether a machine has come and joined since a time. What has failed
-// since then does not keep machines from joining.
-func (t *Tree) JoinedSince(since time.Time) bool {
+// MachineJoinedSince reports whether a machine created after the time has a healthy Node. If so, a
+// failure that began at that time does not keep machines from joining.
+func (t *Tree) MachineJoinedSince(since time.Time) bool {
 	if since.IsZero() {
 		return false
 	}
 	for _, m := range t.Machines {
 		healthy := m.HasNode() && !m.Condition("NodeHealthy").Open()
-		if healthy && m.Created.After(since) {
+		if healthy && m.CreatedAt.After(since) {
 			return true
 		}
 	}

@@ -15,19 +15,19 @@ type Input struct {
 	Relations *Relations
 	// WorkloadCluster replaces the Nodes of Snapshot, unless it is nil.
 	WorkloadCluster *WorkloadCluster
-	// Whole also reads the objects that hold no cause, such as those behind a settled Machine.
-	Whole bool
+	// IncludeAll also reads objects that cannot be a cause, such as those of a provisioned Machine.
+	IncludeAll bool
 
 	Pool           *model.Object
-	Workload       *model.Object
+	ClusterAPIPool *model.Object
 	Cluster        *model.Object
 	Infrastructure *model.Object
 	Parent         *model.Object
 	Sets           []InputSet
 	Machines       []*model.Object
 
-	Current  map[*model.Object]bool
-	Advanced map[model.Reference]time.Time
+	UpToDate       map[*model.Object]bool
+	ProgressSeenAt map[model.Reference]time.Time
 }
 
 // InputSet is a MachineSet with its Machines.
@@ -45,12 +45,12 @@ type Facts struct {
 	Counts   Counts
 	Work     Work
 	Paused   bool
-	// AllMachines is true when no Machine of the pool is missing from the input.
-	AllMachines bool
+	// HasAllMachines is true when no Machine of the pool is missing from the input.
+	HasAllMachines bool
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
-	// Ignore lists condition types of the pool that the caller judges.
-	Ignore []string
+	// CallerConditions lists condition types of the pool that the caller evaluates itself.
+	CallerConditions []string
 }
 
 // Counts are numbers of machines, nil when not known.
@@ -69,7 +69,7 @@ const (
 	NoMachines
 )
 
-// Strategy is how outdated machines become current.
+// Strategy is how outdated machines are brought up to date.
 type Strategy int
 
 // The strategies.
@@ -80,7 +80,7 @@ const (
 	InPlace
 )
 
-// Work is what a pool has left to do, going by its spec and counters.
+// Work is what a pool has left to do, according to its spec and counters.
 type Work int
 
 // The kinds of work.
@@ -97,17 +97,17 @@ type Tree struct {
 	Facts
 
 	Pool *Object
-	// Workload manages the machines: the pool itself, or the MachineDeployment or MachineSet of a NodePool.
-	Workload *Object
+	// ClusterAPIPool is the pool itself, or the MachineDeployment or MachineSet of a NodePool.
+	ClusterAPIPool *Object
 	// Infrastructure is the provider's object behind a MachinePool.
 	Infrastructure *Object
 	Sets           []Set
 	Machines       []*Object
 	Nodes          []*Object
-	// Owners report on the pool as a whole, the outermost first.
-	Owners []*Object
+	// PoolLevelObjects are Pool, ClusterAPIPool, Infrastructure and the MachineSets in use.
+	PoolLevelObjects []*Object
 
-	// Parent is the Cluster or HostedCluster whose deletion takes the pool along.
+	// Parent is the Cluster or HostedCluster whose deletion also deletes the pool.
 	Parent                *Object
 	Cluster               *Object
 	ClusterInfrastructure *Object
@@ -115,15 +115,13 @@ type Tree struct {
 	// Class is read only while the Cluster's topology is not reconciled.
 	Class *Object
 
-	// Empty is true if the pool is meant to have no machines.
-	Empty        bool
-	Availability Availability
+	WantsNoMachines bool
+	Availability    Availability
 
-	healthChecks []*Object
-	objects      map[*model.Object]*Object
-	// read has the same objects, in the order in which they were found.
-	read []*Object
-	in   Input
+	healthChecks   []*Object
+	objects        map[*model.Object]*Object
+	orderedObjects []*Object
+	in             Input
 }
 
 // Set is a MachineSet with its Machines.
@@ -134,25 +132,24 @@ type Set struct {
 	Counted int
 }
 
-// Of finds an object in the tree. One that belongs to another pool, or a controller's
-// Deployment, is read for the occasion.
-func (t *Tree) Of(source *model.Object) *Object {
+// ObjectFor returns the parsed form of an object. One that is not in the tree is parsed on each call.
+func (t *Tree) ObjectFor(source *model.Object) *Object {
 	if o, found := t.objects[source]; found {
 		return o
 	}
 	return t.in.read(source)
 }
 
-// IsOwner reports whether an object reports on the pool as a whole.
-func (t *Tree) IsOwner(o *Object) bool { return slices.Contains(t.Owners, o) }
+// IsPoolLevel reports whether an object's status describes the pool as a whole.
+func (t *Tree) IsPoolLevel(o *Object) bool { return slices.Contains(t.PoolLevelObjects, o) }
 
-// Ignores reports whether the caller judges a condition.
-func (t *Tree) Ignores(o *Object, c Condition) bool {
-	return o == t.Pool && slices.Contains(t.Ignore, c.Type)
+// IsLeftToCaller reports whether the caller evaluates the condition itself.
+func (t *Tree) IsLeftToCaller(o *Object, c Condition) bool {
+	return o == t.Pool && slices.Contains(t.CallerConditions, c.Type)
 }
 
-// Present drops nil and repeated entries from a short list.
-func Present(objects ...*Object) []*Object {
+// DistinctNonNil drops nil and repeated entries from a short list.
+func DistinctNonNil(objects ...*Object) []*Object {
 	out := make([]*Object, 0, len(objects))
 	for _, o := range objects {
 		if o != nil && !slices.Contains(out, o) {

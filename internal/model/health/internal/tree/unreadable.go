@@ -7,20 +7,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// maxNotes keeps a dump with one systematic fault readable.
+// maxNotes limits the output for a dump in which every object has the same defect.
 const maxNotes = 3
 
 // CounterFields are the numbers in the status of a pool.
 var CounterFields = []string{"replicas", "readyReplicas", "availableReplicas", "updatedReplicas", "upToDateReplicas", "observedGeneration"}
 
-// UnreadableFields names the fields of the pool's objects that have another type than the API gives them.
+// UnreadableFields returns a note for each field of the pool's objects that has the wrong type.
 func (t *Tree) UnreadableFields() []string {
-	objects := t.Pool.WithParts()
+	objects := t.Pool.WithProviderObjects()
 	for _, m := range t.Machines {
-		objects = append(objects, m.WithParts()...)
+		objects = append(objects, m.WithProviderObjects()...)
 	}
-	objects = append(objects, t.Owners...)
-	objects = append(objects, Present(t.Cluster, t.Parent)...)
+	objects = append(objects, t.PoolLevelObjects...)
+	objects = append(objects, DistinctNonNil(t.Cluster, t.Parent)...)
 
 	var notes []string
 	seen := make(map[*Object]bool, len(objects))
@@ -50,7 +50,7 @@ func (o *Object) unreadableFields() []string {
 	list := status.Find("conditions")
 	f.expect(list.IsList(), list, "a list, and was ignored")
 
-	if o.Created.IsZero() {
+	if o.CreatedAt.IsZero() {
 		f.timestamp(o.Find("metadata", "creationTimestamp"))
 	}
 	if o.Deleting {
@@ -72,7 +72,7 @@ type fieldCheck struct {
 	notes  []string
 }
 
-// expect names a field that is set, but is not what is wanted.
+// expect adds a note if the field is set, but is not readable.
 func (f *fieldCheck) expect(readable bool, v model.Value, wanted string) {
 	if !readable && v.Exists() {
 		f.notes = append(f.notes, fmt.Sprintf("%s %s: %s is not %s", f.object.Kind, f.object.Name, v.Path(), wanted))

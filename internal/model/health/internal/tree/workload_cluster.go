@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
-// WorkloadCluster is the cluster of a pool's Nodes. They take the form that they have in a dump,
-// so that one piece of code reads both.
+// WorkloadCluster is the cluster of a pool's Nodes. The Nodes are converted to model.Object, so that
+// the same code reads them and the Nodes of a dump.
 type WorkloadCluster struct {
 	*workloadcluster.Cluster
 	// DrainRules are the MachineDrainRules of a live management cluster. Those of files are in the snapshot.
@@ -37,7 +37,7 @@ func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 func nodeFields(n *workloadcluster.Node) map[string]any {
 	var list []map[string]string
 	for _, c := range n.Conditions {
-		// A problem detector adds types whose good status is False, and whose names do not show that.
+		// Skip other types unless they are True: a problem detector adds types that are healthy when False.
 		if c.Type != "Ready" && c.Status != "True" {
 			continue
 		}
@@ -63,7 +63,7 @@ func nodeFields(n *workloadcluster.Node) map[string]any {
 	}
 }
 
-// WorkloadCluster is nil unless it was read.
+// WorkloadCluster returns the workload cluster, or nil if it was not read.
 func (t *Tree) WorkloadCluster() *WorkloadCluster { return t.in.WorkloadCluster }
 
 // addWorkloadNodes finds the pool's Nodes by its Machines or, without those, by their own metadata.
@@ -71,7 +71,7 @@ func (b builder) addWorkloadNodes(w *WorkloadCluster) {
 	b.addNodes(indexNodes(w.nodes, b.in.Machines))
 	if len(b.Machines) == 0 {
 		for _, node := range w.nodes {
-			if b.owns(w.Node(node.Name)) {
+			if b.ownsNode(w.Node(node.Name)) {
 				b.Nodes = append(b.Nodes, b.add(node))
 			}
 		}
@@ -79,16 +79,16 @@ func (b builder) addWorkloadNodes(w *WorkloadCluster) {
 
 	for _, node := range b.Nodes {
 		node.Warnings = nil
-		if node.Condition("Ready").True() && len(node.Abnormal()) == 0 {
+		if node.Condition("Ready").True() && len(node.AbnormalConditions()) == 0 {
 			continue // a working Node has warnings too
 		}
 		for _, e := range w.Node(node.Name).Warnings {
-			node.Warnings = append(node.Warnings, Event{Reason: e.Reason, Message: e.Message, FirstSeen: e.Last, LastSeen: e.Last})
+			node.Warnings = append(node.Warnings, Event{Reason: e.Reason, Message: e.Message, FirstSeen: e.LastSeen, LastSeen: e.LastSeen})
 		}
 	}
 }
 
-func (t *Tree) owns(n *workloadcluster.Node) bool {
+func (t *Tree) ownsNode(n *workloadcluster.Node) bool {
 	kind := n.Annotations[clusterGroup+"/owner-kind"]
 	owner := n.Annotations[clusterGroup+"/owner-name"]
 

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// The types that callers need from the packages below, where they are documented.
+// Aliases of the types that callers need from the internal packages, where they are documented.
 type (
 	// Health says in one word whether a pool is all right.
 	Health = cause.Health
@@ -28,12 +28,12 @@ type (
 	Manager = tree.Manager
 	// Strategy is how outdated machines become current.
 	Strategy = tree.Strategy
-	// Work is what a pool has left to do, going by its spec and counters.
+	// Work is what a pool has left to do, according to its spec and counters.
 	Work = tree.Work
 	// Plan is what the caller knows about the pool's rollout.
 	Plan = text.Plan
-	// Gist is a cause in plain words.
-	Gist = text.Gist
+	// CauseSummary is a cause in plain words.
+	CauseSummary = text.CauseSummary
 	// Stage is how far a rollout is.
 	Stage = text.Stage
 	// Relations is an index that the pools of a snapshot share.
@@ -42,7 +42,7 @@ type (
 	Condition = conditions.Condition
 )
 
-// The healths.
+// The health values.
 const (
 	Unknown     = cause.Unknown
 	Stuck       = cause.Stuck
@@ -65,7 +65,7 @@ const (
 	Unpause                = steps.Unpause
 	ApplyClass             = steps.ApplyClass
 	LifecycleHooks         = steps.LifecycleHooks
-	OperatorPass           = steps.OperatorPass
+	OperatorPass           = steps.OperatorReconcile
 	ObserveEdit            = steps.ObserveEdit
 	UpdateMachines         = steps.UpdateMachines
 	ClusterInfrastructure  = steps.ClusterInfrastructure
@@ -89,7 +89,7 @@ const (
 	RecordCompletion       = steps.RecordCompletion
 )
 
-// The released reasons of a Blocker.
+// The values of Blocker.Reason.
 const (
 	ByDrain          = steps.ByDrain
 	ByInfrastructure = steps.ByInfrastructure
@@ -138,33 +138,33 @@ const (
 	ByProvider   = text.ByProvider
 )
 
-// The limits of the steps that callers find.
+// The time limits of the faults that callers find.
 var (
 	TopologyLimit   = limits.Topology.Duration()
 	PayloadLimit    = limits.Payload.Duration()
 	CompletionLimit = limits.Completion.Duration()
 )
 
-// EventKind is that of Events.
+// EventKind is the kind of core Events.
 var EventKind = tree.EventKind
 
 // All lists the healths, the worst first.
 func All() []Health { return cause.AllHealths() }
 
-// Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
-func Reads(kind model.GroupKind) bool { return tree.Reads(kind) }
+// CanExplainHealth reports whether a kind outside Cluster API and HyperShift can explain a problem.
+func CanExplainHealth(kind model.GroupKind) bool { return tree.CanExplainHealth(kind) }
 
-// OnlyEvidence reports whether a kind is read for its words, and is no pool. Rancher's control plane
-// has no Machines of its own: its members are in MachineDeployments.
-func OnlyEvidence(kind model.GroupKind) bool { return tree.OfRancher(kind) }
+// IsEvidenceOnly reports whether a kind is read for its status, but is not a pool. Rancher's control
+// plane has no Machines of its own: its members are in MachineDeployments.
+func IsEvidenceOnly(kind model.GroupKind) bool { return tree.IsRancherKind(kind) }
 
-// IsRoutineEvent is true for an Event that no cause can use.
+// IsRoutineEvent reports whether an Event cannot explain a problem.
 func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
 
 // Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
 func Draining(m *model.Object) (Condition, bool) { return steps.Draining(m) }
 
-// OnDeleteHold is the wait of a pool with the strategy OnDelete, whose Machines are in a namespace.
+// OnDeleteHold describes the wait of a pool with the strategy OnDelete. namespace is that of its Machines.
 func OnDeleteHold(pool *model.Object, namespace string) Hold {
 	return text.OnDeleteHold(pool, namespace)
 }

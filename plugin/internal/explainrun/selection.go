@@ -24,7 +24,7 @@ func isField(text string) bool {
 
 // selection says which pools of an input are explained.
 type selection struct {
-	// args are the words from which names were read.
+	// args are the command's arguments, from which names were parsed.
 	args      []string
 	names     []poolname.Ref
 	namespace string
@@ -33,14 +33,14 @@ type selection struct {
 	hostedCluster, cluster string
 	// matches applies selectors, nil for all.
 	matches func(*model.Object) bool
-	// owners are the NodePools, as NAMESPACE/NAME, whose workload a name means.
+	// owners maps NAMESPACE/NAME of a NodePool to the argument that names its MachineDeployment.
 	owners map[string]poolname.Ref
-	// part is that of a shard, nil for all.
-	part *part
+	// part is the filter of --shard, or nil.
+	part *shardFilter
 }
 
-// wants applies everything but names.
-func (s selection) wants(o *model.Object, cluster string) bool {
+// passesFilters applies everything but the names.
+func (s selection) passesFilters(o *model.Object, cluster string) bool {
 	if s.namespace != "" && s.namespace != o.Namespace {
 		return false
 	}
@@ -49,83 +49,85 @@ func (s selection) wants(o *model.Object, cluster string) bool {
 			return false
 		}
 	}
-	return s.part.takes(o.Namespace, cluster) && (s.matches == nil || s.matches(o))
+	return s.part.includesCluster(o.Namespace, cluster) && (s.matches == nil || s.matches(o))
 }
 
-// pick returns the wanted pools, and the names that no pool has.
-func (s selection) pick(all []*model.Object, own []*pools.Pool) ([]*model.Object, []*pools.Pool, []poolname.Ref) {
+// pick returns the selected NodePools and Cluster API pools, and the names that match no pool.
+func (s selection) pick(allNodePools []*model.Object, clusterAPIPools []*pools.Pool) ([]*model.Object, []*pools.Pool, []poolname.Ref) {
 	names := s.names
 	found := map[poolname.Ref]bool{}
-	wanted := func(o *model.Object, cluster string) bool {
+	isSelected := func(o *model.Object, cluster string) bool {
 		if n, named := s.owners[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {
 			found[n] = true
 			return true
 		}
-		if !s.wants(o, cluster) {
+		if !s.passesFilters(o, cluster) {
 			return false
 		}
-		taken := len(names) == 0
+		selected := len(names) == 0
 		for _, n := range names {
 			if n.Selects(poolname.Of(o, cluster)) {
-				found[n], taken = true, true
+				found[n] = true
+				selected = true
 			}
 		}
-		return taken
+		return selected
 	}
-	nodePools := lists.Filter(all, func(o *model.Object) bool { return wanted(o, o.Get("spec", "clusterName").Text()) })
-	clusterPools := lists.Filter(own, func(p *pools.Pool) bool { return s.hostedCluster == "" && wanted(p.Object, p.Cluster) })
+
+	nodePools := lists.Filter(allNodePools, func(o *model.Object) bool { return isSelected(o, o.Get("spec", "clusterName").Text()) })
+	clusterPools := lists.Filter(clusterAPIPools, func(p *pools.Pool) bool { return s.hostedCluster == "" && isSelected(p.Object, p.Cluster) })
 	return nodePools, clusterPools, lists.Filter(names, func(n poolname.Ref) bool {
 		missing := !found[n] && n.Name != ""
-		found[n] = true // told once
+		found[n] = true // report each name once
 		return missing
 	})
 }
 
-// resolved settles what the words alone leave open, by the pools of the selected namespace. A word
-// that looks like the kind of a control plane is a name where a pool has it.
-func (s selection) resolved(all []poolname.Pool) []poolname.Ref {
+// resolveNames decides what ambiguous arguments mean, from the pools of the selected namespace. A word
+// that looks like a control plane's kind is a name if a pool has that name.
+func (s selection) resolveNames(all []poolname.Pool) []poolname.Ref {
 	out := slices.Clone(s.names)
-	if len(s.args) > 0 && namesPlane(s.args[0], all) {
+	if len(s.args) > 0 && isNameNotControlPlaneKind(s.args[0], all) {
 		out = lists.Map(s.args, poolname.ParseName)
 	}
 
 	inNamespace := lists.Filter(all, func(p poolname.Pool) bool { return s.namespace == "" || p.Namespace == s.namespace })
-	workloads := slices.Collect(maps.Values(s.owners))
+	deploymentNames := slices.Collect(maps.Values(s.owners))
 	for i, n := range out {
-		if !slices.Contains(workloads, n) {
+		if !slices.Contains(deploymentNames, n) {
 			out[i], _ = n.Resolve(inNamespace)
 		}
 	}
 	return out
 }
 
-// namesPlane reports whether a word such as "shopcontrolplane" is the name of a pool, and the kind of none.
-func namesPlane(word string, all []poolname.Pool) bool {
+// isNameNotControlPlaneKind reports whether a word such as "shopcontrolplane" only looks like a kind.
+func isNameNotControlPlaneKind(word string, all []poolname.Pool) bool {
 	kind, _ := poolname.KindNamed(word)
 	return poolname.IsPlane(kind) &&
 		slices.ContainsFunc(all, func(p poolname.Pool) bool { return p.Name == word }) &&
 		!slices.ContainsFunc(all, func(p poolname.Pool) bool { return strings.EqualFold(p.Kind, kind) })
 }
 
-// describePools gives what names can say about pools.
-func describePools(nodePools []*model.Object, own []*pools.Pool) []poolname.Pool {
+// describePools returns the kind, name and cluster of each pool, for matching against arguments.
+func describePools(nodePools []*model.Object, clusterAPIPools []*pools.Pool) []poolname.Pool {
 	var out []poolname.Pool
 	for _, o := range nodePools {
 		out = append(out, poolname.Of(o, o.Get("spec", "clusterName").Text()))
 	}
-	for _, p := range own {
+	for _, p := range clusterAPIPools {
 		out = append(out, poolname.Of(p.Object, p.Cluster))
 	}
 	return out
 }
 
-// errNoPool is in the chain of errors about names that no pool has.
+// errNoPool is wrapped by errors about names that match no pool.
 var errNoPool = errors.New("not found")
 
-// meant says what was probably meant by a name that is no pool's.
-func (o *run) meant(err error) error {
+// withSuggestion replaces err by a hint if an argument is a file, rule, state or field instead of a pool.
+func (o *run) withSuggestion(err error) error {
 	for _, n := range o.selection.names {
-		if _, there := os.Stat(n.Text); there == nil && !o.fromFiles() {
+		if _, statErr := os.Stat(n.Text); statErr == nil && !o.fromFiles() {
 			return fmt.Errorf("%s is a file, not a pool: did you mean --filename %s?", n.Text, n.Text)
 		}
 		if _, ok := catalog.Named(n.Text); ok {
@@ -141,7 +143,7 @@ func (o *run) meant(err error) error {
 	return err
 }
 
-// notFound says that named pools are nowhere, as kubectl does.
+// notFound returns an error in kubectl's style for names that match no pool.
 func notFound(names []poolname.Ref, where string) error {
 	texts := make([]string, len(names))
 	for i, n := range names {

@@ -18,7 +18,7 @@ type NodeEdit struct {
 	// AbsentLabels are keys that the Nodes lack, and UnknownLabels those that may have any value.
 	AbsentLabels  []string
 	UnknownLabels []string
-	// Partial is true if the Nodes may have labels that nobody has seen.
+	// Partial is true if the Nodes may have further labels that the input does not show.
 	Partial bool
 
 	Taints        []corev1.Taint
@@ -29,15 +29,15 @@ type NodeEdit struct {
 
 // Addition describes Nodes that join without replacing any.
 type Addition struct {
-	// Like are the Nodes that the pool has. Without any, only Edit is known.
+	// Like are existing Nodes of the pool, which the new ones copy. Without any, only Edit is known.
 	Like  []*node
 	Edit  NodeEdit
 	Count int
-	// Autoscaled is true if more may join on demand. That rules out an error, but no warning.
+	// Autoscaled is true if more Nodes may join on demand. That turns an error into a warning.
 	Autoscaled bool
 }
 
-// origin says when a site exists.
+// origin says how a simulated Node comes to exist.
 type origin int
 
 const (
@@ -47,41 +47,42 @@ const (
 	onDemand
 )
 
-// site is a Node that exists before, during or after the change.
-type site struct {
-	// index is the site's place in sites.all.
+// simNode is a simulated Node, which exists before, during or after the change.
+type simNode struct {
+	// index is the position in simNodes.all.
 	index  int
 	origin origin
-	// plan drains or creates the site, and is nil for others.
+	// plan drains or creates the Node. It is nil if no plan does.
 	plan *Plan
 	// object has the name, the known labels and the taints.
 	object *corev1.Node
-	// unknown says for some keys whether the label may have any value. For other missing keys, partial does.
-	unknown map[string]bool
-	partial bool
+	// unknownLabels is true for a label that may have any value, and false for one that is absent.
+	unknownLabels      map[string]bool
+	mayHaveOtherLabels bool
 
-	successor *site
+	// successor is the new Node that replaces this one, or nil.
+	successor *simNode
 	// mayRejoin is true if the Node is named after a host that a new Machine can take.
 	mayRejoin bool
 }
 
-func (s *site) isUnknown(key string) bool {
+func (s *simNode) isLabelUnknown(key string) bool {
 	if _, found := s.object.Labels[key]; found {
 		return false
 	}
-	if unknown, listed := s.unknown[key]; listed {
+	if unknown, listed := s.unknownLabels[key]; listed {
 		return unknown
 	}
-	return s.partial
+	return s.mayHaveOtherLabels
 }
 
-// sites are the Nodes of one cluster before and after a change.
-type sites struct {
-	all    []*site
-	byName map[string]*site
+// simNodes are the Nodes of one cluster before and after a change.
+type simNodes struct {
+	all    []*simNode
+	byName map[string]*simNode
 	// extra has the Nodes by which a pool grows while it is replaced.
-	extra map[*Plan][]*site
-	// hostKeys and zoneKeys are the labels with a Node's name or zone. Storage drivers have their own.
+	extra map[*Plan][]*simNode
+	// hostKeys and zoneKeys are the label keys whose value is a Node's name or zone. Storage drivers add their own.
 	hostKeys sets.Set[string]
 	zoneKeys sets.Set[string]
 }
@@ -91,12 +92,12 @@ const growthMargin = 100
 
 const karpenterLabel = "karpenter.sh/nodepool"
 
-var cordon = corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
+var cordonTaint = corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
 
-func newSites(nodes []*node, change Change) *sites {
-	all := &sites{
-		byName:   map[string]*site{},
-		extra:    map[*Plan][]*site{},
+func newSimNodes(nodes []*node, change Change) *simNodes {
+	all := &simNodes{
+		byName:   map[string]*simNode{},
+		extra:    map[*Plan][]*simNode{},
 		hostKeys: sets.New(corev1.LabelHostname),
 		zoneKeys: sets.New(corev1.LabelTopologyZone),
 	}
@@ -108,15 +109,16 @@ func newSites(nodes []*node, change Change) *sites {
 		all.addPlan(&change.Plans[i])
 	}
 	for _, addition := range change.Additions {
-		all.grow(added, addition)
+		all.addNewNodes(added, addition)
 		if addition.Autoscaled {
 			addition.Count = max(1, len(addition.Like), len(addition.Edit.Zones))
-			all.grow(onDemand, addition)
+			all.addNewNodes(onDemand, addition)
 		}
 	}
 
+	// Karpenter can add a Node of any kind on demand.
 	if slices.ContainsFunc(nodes, func(n *node) bool { return n.Labels[karpenterLabel] != "" }) {
-		all.grow(onDemand, Addition{Count: 1})
+		all.addNewNodes(onDemand, Addition{Count: 1})
 	}
 	return all
 }
@@ -124,39 +126,40 @@ func newSites(nodes []*node, change Change) *sites {
 // hostProviders are the schemes in the provider IDs of machines that come from an inventory of hosts.
 var hostProviders = []string{"agent", "byoh", "maas", "metal3", "sidero", "tinkerbell"}
 
-func (ss *sites) addExisting(n *node) {
+func (ss *simNodes) addExisting(n *node) {
 	s := ss.add(existing, n.Name, n.Labels)
 	ss.byName[n.Name] = s
 	s.object.Spec.Taints = n.Taints
 	if n.Unschedulable {
-		s.object.Spec.Taints = append(slices.Clip(n.Taints), cordon)
+		s.object.Spec.Taints = append(slices.Clip(n.Taints), cordonTaint)
 	}
 
 	scheme, _, _ := strings.Cut(n.ProviderID, "://")
 	s.mayRejoin = slices.Contains(hostProviders, scheme) && n.Name != n.Annotations[clusterv1.MachineAnnotation]
 
+	// Learn which label keys hold a Node's name or zone.
 	for key, value := range n.Labels {
 		switch value {
 		case "":
 		case n.Name, n.Labels[corev1.LabelHostname]:
 			ss.hostKeys.Insert(key)
 		case n.Labels[corev1.LabelTopologyZone]:
-			if isAboutZone(key) {
+			if isZoneKey(key) {
 				ss.zoneKeys.Insert(key)
 			}
 		}
 	}
 }
 
-func isAboutZone(key string) bool { return strings.Contains(key, "zone") }
+func isZoneKey(key string) bool { return strings.Contains(key, "zone") }
 
-func (ss *sites) add(from origin, name string, labels map[string]string) *site {
-	s := &site{index: len(ss.all), origin: from, object: &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}}
+func (ss *simNodes) add(from origin, name string, labels map[string]string) *simNode {
+	s := &simNode{index: len(ss.all), origin: from, object: &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}}}
 	ss.all = append(ss.all, s)
 	return s
 }
 
-func (ss *sites) addPlan(plan *Plan) {
+func (ss *simNodes) addPlan(plan *Plan) {
 	for _, n := range plan.Nodes {
 		ss.byName[n.Name].plan = plan
 	}
@@ -165,7 +168,7 @@ func (ss *sites) addPlan(plan *Plan) {
 	}
 
 	count := len(plan.Nodes) + max(0, plan.Growth)
-	for i, s := range ss.grow(replacement, Addition{Like: plan.Nodes, Edit: plan.Edit, Count: count}) {
+	for i, s := range ss.addNewNodes(replacement, Addition{Like: plan.Nodes, Edit: plan.Edit, Count: count}) {
 		s.plan = plan
 		if i < len(plan.Nodes) {
 			ss.byName[plan.Nodes[i].Name].successor = s
@@ -175,26 +178,27 @@ func (ss *sites) addPlan(plan *Plan) {
 	}
 }
 
-// finalSize is how many Nodes of a plan there are in the end.
-func (ss *sites) finalSize(plan *Plan) int {
+// finalSize returns how many Nodes the plan's pool has after the change.
+func (ss *simNodes) finalSize(plan *Plan) int {
 	if plan.Fate == Removed {
 		return plan.Kept
 	}
 	return max(0, len(plan.Nodes)+min(plan.Growth, len(ss.extra[plan])))
 }
 
-func (ss *sites) grow(from origin, a Addition) []*site {
-	var grown []*site
+// addNewNodes adds Nodes that copy those in a.Like, with a.Edit applied.
+func (ss *simNodes) addNewNodes(from origin, a Addition) []*simNode {
+	var grown []*simNode
 	for i := range min(a.Count, len(a.Like)+len(ss.byName)+growthMargin) {
 		s := ss.add(from, fmt.Sprint("new Node ", len(ss.all)), map[string]string{})
-		s.unknown = map[string]bool{}
-		s.partial = a.Edit.Partial || len(a.Like) == 0
+		s.unknownLabels = map[string]bool{}
+		s.mayHaveOtherLabels = a.Edit.Partial || len(a.Like) == 0
 		if len(a.Like) > 0 {
 			s.inherit(a.Like[i%len(a.Like)])
 		}
 
 		if zones := a.Edit.Zones; len(zones) > 0 && !slices.Contains(zones, s.object.Labels[corev1.LabelTopologyZone]) {
-			s.moveTo(zones[i%len(zones)], ss.zoneKeys)
+			s.moveToZone(zones[i%len(zones)], ss.zoneKeys)
 		}
 		s.apply(a.Edit)
 		s.relabel(ss.hostKeys, s.object.Name)
@@ -203,24 +207,24 @@ func (ss *sites) grow(from origin, a Addition) []*site {
 	return grown
 }
 
-func (s *site) inherit(old *node) {
+func (s *simNode) inherit(old *node) {
 	maps.Copy(s.object.Labels, old.Labels)
 	for _, taint := range old.Taints {
-		if !addedLater(&taint, old) {
+		if !taintAddedAfterJoin(&taint, old) {
 			s.object.Spec.Taints = append(s.object.Spec.Taints, taint)
 		}
 	}
 }
 
-// addedLater reports whether a pod shows that its Node joined without the taint.
-func addedLater(taint *corev1.Taint, n *node) bool {
-	return slices.ContainsFunc(n.Pods, func(p *pod) bool { return isReplaced(p) && !tolerates(p.Tolerations, taint) })
+// taintAddedAfterJoin reports whether a pod that does not tolerate the taint runs on the Node.
+func taintAddedAfterJoin(taint *corev1.Taint, n *node) bool {
+	return slices.ContainsFunc(n.Pods, func(p *pod) bool { return isRecreated(p) && !tolerates(p.Tolerations, taint) })
 }
 
-func (s *site) moveTo(zone string, zoneKeys sets.Set[string]) {
+func (s *simNode) moveToZone(zone string, zoneKeys sets.Set[string]) {
 	for key := range s.object.Labels {
-		if isAboutZone(key) {
-			s.forget(key)
+		if isZoneKey(key) {
+			s.markLabelUnknown(key)
 		}
 	}
 	if zone != "" {
@@ -228,27 +232,27 @@ func (s *site) moveTo(zone string, zoneKeys sets.Set[string]) {
 	}
 }
 
-// relabel sets those of the labels that the site has, or may have.
-func (s *site) relabel(keys sets.Set[string], value string) {
+// relabel sets the value of those keys that the Node has, or may have.
+func (s *simNode) relabel(keys sets.Set[string], value string) {
 	for key := range keys {
-		if _, found := s.object.Labels[key]; found || s.isUnknown(key) {
+		if _, found := s.object.Labels[key]; found || s.isLabelUnknown(key) {
 			s.object.Labels[key] = value
 		}
 	}
 }
 
-func (s *site) forget(key string) {
+func (s *simNode) markLabelUnknown(key string) {
 	delete(s.object.Labels, key)
-	s.unknown[key] = true
+	s.unknownLabels[key] = true
 }
 
-func (s *site) apply(edit NodeEdit) {
+func (s *simNode) apply(edit NodeEdit) {
 	for _, key := range edit.AbsentLabels {
 		delete(s.object.Labels, key)
-		s.unknown[key] = false
+		s.unknownLabels[key] = false
 	}
 	for _, key := range edit.UnknownLabels {
-		s.forget(key)
+		s.markLabelUnknown(key)
 	}
 	maps.Copy(s.object.Labels, edit.Labels)
 
@@ -259,7 +263,7 @@ func (s *site) apply(edit NodeEdit) {
 	s.object.Spec.Taints = slices.DeleteFunc(append(taints, edit.Taints...), isTransient)
 }
 
-// transientTaints are parts of the keys that tell a Node's state, or that an agent removes once it runs.
+// transientTaints are substrings of taint keys that report a Node's state, or that an agent removes at startup.
 var transientTaints = []string{
 	"node.kubernetes.io/", "karpenter.sh/", "nidhogg.uswitch.com/", "clusterautoscaler", ".cluster-autoscaler.kubernetes.io/",
 	"uninitialized", "not-ready", "notready", "unready", "readiness", "startup",

@@ -10,12 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// poolRefusal finds a refusal that hides whole pools.
+// poolRefusal finds a list of pools or Clusters that the API server refused to the user.
 func (v *view) poolRefusal() (model.Problem, bool) {
 	return live.Refusal(v.snapshot, nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind)
 }
 
-// refusedError keeps "no pools" from being the answer of a user who may not see them.
+// refusedError returns an error if no pool was found only because the user may not list them.
 func (v *view) refusedError() error {
 	p, ok := v.poolRefusal()
 	if !ok || v.total > 0 || v.snapshot.Complete(nodepool.NodePoolKind, v.namespace) {
@@ -24,7 +24,7 @@ func (v *view) refusedError() error {
 	return fmt.Errorf("no pool can be read: %s: %s", p.Message, p.How)
 }
 
-// refusedHint continues a message about pools that were not found.
+// refusedHint returns a suffix for a "not found" message, if a list was refused.
 func (v *view) refusedHint() string {
 	if p, ok := v.poolRefusal(); ok {
 		return "; note that " + p.Message

@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// namedWorkloads are the MachineDeployments of NodePools that md/NAME means.
+// namedWorkloads returns the MachineDeployments that md/NAME matches and that belong to a NodePool.
+// Such a name selects the NodePool, which is in another namespace.
 func namedWorkloads(s *model.Snapshot, namespace string, n poolname.Ref) []*model.Object {
 	if n.Kind != "machinedeployment" || n.Name == "" {
 		return nil
@@ -24,7 +25,8 @@ func namedWorkloads(s *model.Snapshot, namespace string, n poolname.Ref) []*mode
 	})
 }
 
-// ownersOfWorkloads are the NodePools that the selection names by their MachineDeployments.
+// ownersOfWorkloads maps each NodePool, as NAMESPACE/NAME, to the argument that names its
+// MachineDeployment.
 func ownersOfWorkloads(s *model.Snapshot, sel selection) map[string]poolname.Ref {
 	out := map[string]poolname.Ref{}
 	for _, n := range sel.names {
@@ -36,21 +38,21 @@ func ownersOfWorkloads(s *model.Snapshot, sel selection) map[string]poolname.Ref
 	return out
 }
 
-func ownerMissing(workload *model.Object) string {
+func missingNodePoolMessage(workload *model.Object) string {
 	owner, _ := nodepool.Owner(workload)
 	namespace, _, _ := strings.Cut(owner, "/")
 	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",
 		workload.Kind, workload.Namespace, workload.Name, owner, namespace)
 }
 
-// addOwners reads again with the namespace of the NodePool, if a name that is missing is
-// that of its MachineDeployment.
+// addOwners reads the pools again with the NodePool's namespace, if a missing name is its
+// MachineDeployment.
 func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
-	spaces, err := v.ownerNamespaces(ctx, c)
-	if err != nil || spaces == nil {
+	namespaces, err := v.ownerNamespaces(ctx, c)
+	if err != nil || namespaces == nil {
 		return err
 	}
-	s, err := live.Pools(ctx, c, spaces, nil)
+	s, err := live.Pools(ctx, c, namespaces, nil)
 	if err != nil {
 		return err
 	}
@@ -58,7 +60,7 @@ func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
 	return nil
 }
 
-// ownerNamespaces are those to read for such names, nil if there are none.
+// ownerNamespaces returns the current namespace and those of such NodePools, or nil if there are none.
 func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string, error) {
 	wanted := lists.Filter(v.missing, func(n poolname.Ref) bool { return n.Kind == "machinedeployment" })
 	if len(wanted) == 0 || v.namespace == "" {
@@ -68,13 +70,13 @@ func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string
 	if err != nil {
 		return nil, err
 	}
-	spaces := []string{v.namespace}
+	namespaces := []string{v.namespace}
 	for owner := range ownersOfWorkloads(r.Snapshot(), selection{names: wanted, namespace: v.namespace}) {
 		namespace, _, _ := strings.Cut(owner, "/")
-		spaces = append(spaces, namespace)
+		namespaces = append(namespaces, namespace)
 	}
-	if len(spaces) == 1 {
+	if len(namespaces) == 1 {
 		return nil, nil
 	}
-	return lists.Set(spaces), nil
+	return lists.Set(namespaces), nil
 }

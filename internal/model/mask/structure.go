@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// No pattern finds every credential in free text. This file hides values by where they stand:
-// in a command that is written as a list, or beside a credential's name.
+// No pattern finds every credential in free text. This file finds them by a document's structure: in a
+// command that is written as a list, or in a field next to a credential's name.
 
 // commandLine is a list of arguments, joined.
 type commandLine struct {
@@ -19,13 +19,13 @@ type commandLine struct {
 	starts []int
 }
 
-func join(program string, words []string, write func(word string) string) commandLine {
+func joinCommand(program string, words []string, format func(word string) string) commandLine {
 	var text strings.Builder
 	text.WriteString(program)
 	starts := make([]int, len(words))
 	for i, word := range words {
 		starts[i] = text.Len()
-		text.WriteString(write(word))
+		text.WriteString(format(word))
 	}
 	return commandLine{text.String(), starts}
 }
@@ -42,15 +42,15 @@ func asShellWord(word string) string {
 // argumentSecret is a credential, and the whole argument that has it.
 type argumentSecret struct{ value, argument string }
 
-// secretsInCommand reads a list as the command line that it may be.
+// secretsInCommand treats a list as a command line, and returns its credentials.
 func secretsInCommand(words []string) []argumentSecret {
 	var lines []commandLine
 	if len(words) > 1 && words[0] != "" {
-		lines = append(lines, join("", words, asShellWord))
+		lines = append(lines, joinCommand("", words, asShellWord))
 	}
 	// In this form, what follows a flag is certainly its argument, even if it is a plain word.
 	if slices.ContainsFunc(words, isFlag) {
-		lines = append(lines, join(asListItem("program"), words, asListItem))
+		lines = append(lines, joinCommand(asListItem("program"), words, asListItem))
 	}
 
 	var found []argumentSecret
@@ -86,7 +86,7 @@ func NamesCredential(key, text string) bool {
 	case "secret":
 		return key != "kind"
 	}
-	return roleOf(text).class >= settingName || roleOf(text).class == secretName && isFlag(text)
+	return roleOf(text).class >= credentialIfAssigned || roleOf(text).class == secretName && isFlag(text)
 }
 
 // isFileOfCredential reports whether a field is the path in {path: /etc/agent/token, content: x}.
@@ -97,42 +97,42 @@ func isFileOfCredential(key string, object model.Value) bool {
 	return NamesCredential(key, path.Base(object.Find(key).Text()))
 }
 
-// besideCredentialName takes the values of a map in which another field names a credential. Where
-// a schema says what the fields mean, that is only the one called "value".
-func (c *collector) besideCredentialName(object model.Value, r role) {
-	var naming []string
+// collectBesideCredentialName adds the values of a map in which another field names a credential. If
+// the map has a schema, it adds only the field called "value".
+func (c *collector) collectBesideCredentialName(object model.Value, r fieldRole) {
+	var namingKeys []string
 	for key, field := range object.Fields() {
 		if NamesCredential(key, field.Text()) || isFileOfCredential(key, object) {
-			naming = append(naming, key)
+			namingKeys = append(namingKeys, key)
 		}
 	}
-	if len(naming) == 0 {
+	if len(namingKeys) == 0 {
 		return
 	}
 
 	for key, field := range object.Fields() {
-		isTheName := len(naming) == 1 && naming[0] == key
+		isTheName := len(namingKeys) == 1 && namingKeys[0] == key
 		if isTheName || !r.mayHoldNamedValue(key) {
 			continue
 		}
-		c.namedValue(field, r)
+		c.collectNamedValue(field, r)
 	}
 }
 
-// namedValue takes the texts of a value at any depth, but not those of a reference such as secretKeyRef.
-func (c *collector) namedValue(v model.Value, r role) {
+// collectNamedValue adds the texts of a value at any depth, except references such as secretKeyRef.
+func (c *collector) collectNamedValue(v model.Value, r fieldRole) {
 	c.secrets.Add(v.Text())
 	for _, item := range v.Items() {
-		c.namedValue(item, r)
+		c.collectNamedValue(item, r)
 	}
 	for key, field := range v.Fields() {
 		if r.mayHoldNamedValue(key) {
-			c.namedValue(field, r)
+			c.collectNamedValue(field, r)
 		}
 	}
 }
 
-func (r role) mayHoldNamedValue(key string) bool {
+func (r fieldRole) mayHoldNamedValue(key string) bool {
 	if isPairValue(key) {
 		return true
 	}

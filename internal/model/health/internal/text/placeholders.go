@@ -14,45 +14,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// expand fills in the placeholders of the advice for a step. Most advice has none, and
-// finding a controller or a host is slow in a large fleet.
-func expand(t *tree.Tree, u steps.Unmet, advice string) string {
-	if strings.Contains(advice, logs) {
-		advice = strings.ReplaceAll(advice, logs, logsOfStep(t, u))
+// expandPlaceholders fills in the placeholders of a step's advice. Each value is computed only if
+// needed, because finding a controller or a host is slow in a large fleet.
+func expandPlaceholders(t *tree.Tree, u steps.Unmet, advice string) string {
+	if strings.Contains(advice, logsPlaceholder) {
+		advice = strings.ReplaceAll(advice, logsPlaceholder, logsOfStep(t, u))
 	}
 
-	machines := cmp.Or(t.Workload, u.Object)
-	if strings.Contains(advice, clusterName) {
-		label, _ := machines.Label("cluster.x-k8s.io/cluster-name")
-		advice = strings.ReplaceAll(advice, clusterName, cmp.Or(machines.Find("spec", "clusterName").Text(), label, "CLUSTER"))
+	machineOwner := cmp.Or(t.ClusterAPIPool, u.Object)
+	if strings.Contains(advice, clusterPlaceholder) {
+		label, _ := machineOwner.Label("cluster.x-k8s.io/cluster-name")
+		advice = strings.ReplaceAll(advice, clusterPlaceholder, cmp.Or(machineOwner.Find("spec", "clusterName").Text(), label, "CLUSTER"))
 	}
-	if strings.Contains(advice, coreLogs) {
-		advice = strings.ReplaceAll(advice, coreLogs, logsOf(t, model.Reference{GroupKind: tree.ClusterAPI("Machine"), Namespace: machines.Namespace}))
+	if strings.Contains(advice, coreLogsPlaceholder) {
+		advice = strings.ReplaceAll(advice, coreLogsPlaceholder, logsOf(t, model.Reference{GroupKind: tree.ClusterAPIKind("Machine"), Namespace: machineOwner.Namespace}))
 	}
-	if strings.Contains(advice, raiseStartup) {
-		advice = strings.ReplaceAll(advice, raiseStartup, raiseStartupTimeout(t, u.Object))
+	if strings.Contains(advice, raiseStartupPlaceholder) {
+		advice = strings.ReplaceAll(advice, raiseStartupPlaceholder, raiseStartupTimeout(t, u.Object))
 	}
-	if strings.Contains(advice, host) {
-		advice = strings.ReplaceAll(advice, host, hostOf(u.Object))
+	if strings.Contains(advice, hostPlaceholder) {
+		advice = strings.ReplaceAll(advice, hostPlaceholder, hostOf(u.Object))
 	}
-	if strings.Contains(advice, onNode) {
-		advice = strings.ReplaceAll(advice, onNode, nodeSelector(u.Object))
+	if strings.Contains(advice, nodePlaceholder) {
+		advice = strings.ReplaceAll(advice, nodePlaceholder, nodeSelector(u.Object))
 	}
 	if u.AwaitsTimeout() {
-		advice = strings.ReplaceAll(advice, limitWait, "; otherwise the timeout ends the wait at "+u.TimesOut.UTC().Format(time.RFC3339))
+		advice = strings.ReplaceAll(advice, timeoutHint, "; otherwise the timeout ends the wait at "+u.TimeoutAt.UTC().Format(time.RFC3339))
 	}
-	if strings.Contains(advice, timeout) {
-		advice = strings.ReplaceAll(advice, timeout, timeoutField(t, steps.TimeoutFields[u.Step]))
+	if strings.Contains(advice, timeoutPlaceholder) {
+		advice = strings.ReplaceAll(advice, timeoutPlaceholder, timeoutField(t, steps.TimeoutFieldByStep[u.Step]))
 	}
 	return advice
 }
 
-// IsName reports whether a text is safe in a command that is meant to be pasted into a shell.
-func IsName(name string) bool { return len(validation.IsDNS1123Subdomain(name)) == 0 }
+// IsShellSafeName reports whether a name is safe in a command that a user pastes into a shell.
+func IsShellSafeName(name string) bool { return len(validation.IsDNS1123Subdomain(name)) == 0 }
 
 func nodeSelector(m *tree.Object) string {
 	node := m.Find("status", "nodeRef", "name").Text()
-	if !IsName(node) {
+	if !IsShellSafeName(node) {
 		return ""
 	}
 	return " --field-selector spec.nodeName=" + node
@@ -66,39 +66,40 @@ var components = map[string]string{
 	"EtcdPodHealthy":              "etcd",
 }
 
-// staticPod names the pod that a member of a control plane reports as failed, or is "".
+// staticPod returns the name of the pod that a control plane member reports as failed, or "".
 func staticPod(u steps.Unmet) string {
 	pod := components[u.Condition.Type] + "-" + u.Object.Find("status", "nodeRef", "name").Text()
-	if !u.Condition.False() || !IsName(pod) {
+	if !u.Condition.False() || !IsShellSafeName(pod) {
 		return ""
 	}
 	return pod
 }
 
-// logsOfStep names a controller only if it wrote the cause. Anybody can add a condition to an object of Cluster API.
+// logsOfStep returns how to read the logs of the responsible controller. For a condition that another
+// controller added to a Cluster API object, it returns how to find that controller.
 func logsOfStep(t *tree.Tree, u steps.Unmet) string {
 	cause := u.Cause()
 	o := cause.Object
-	foreign := cause.Type != "" && tree.Condition{Type: cause.Type}.Role() == conditions.Unlisted
-	if !foreign || o.GroupKind() != tree.ClusterAPI(o.Kind) {
-		return logsOf(t, responsible(t, u))
+	foreign := cause.Type != "" && tree.Condition{Type: cause.Type}.Role() == conditions.ProviderDefined
+	if !foreign || o.GroupKind() != tree.ClusterAPIKind(o.Kind) {
+		return logsOf(t, responsibleReference(t, u))
 	}
 
 	return "; that is not Cluster API, but one of the managers of the status: kubectl get " +
 		strings.ToLower(o.Kind) + "." + o.Group() + " " + o.Name + " -n " + o.Namespace + " -o yaml --show-managed-fields"
 }
 
-// responsible names the object whose controller knows most about a step. The input need not have it.
-func responsible(t *tree.Tree, u steps.Unmet) model.Reference {
+// responsibleReference names the object whose controller knows most about a step. The input may lack it.
+func responsibleReference(t *tree.Tree, u steps.Unmet) model.Reference {
 	cause := u.Cause().Object.Reference()
 	if u.Situation == steps.ControlPlaneHook || u.Situation == steps.UnhealthyMember {
 		return t.Pool.Reference() // the control plane's controller writes these on its Machines
 	}
-	if len(u.Causes) > 0 && cause.GroupKind != tree.ClusterAPI("Cluster") {
+	if len(u.Causes) > 0 && cause.GroupKind != tree.ClusterAPIKind("Cluster") {
 		return cause
 	}
 
-	// Cluster API and HyperShift only wait at these steps, so their logs do not tell.
+	// Cluster API and HyperShift only wait at these steps, so point at the provider.
 	var awaited model.Reference
 	switch {
 	case u.Step == steps.ClusterInfrastructure:
@@ -143,10 +144,10 @@ func hostOf(o *tree.Object) string {
 	if !o.IsMachine() || len(names) == 0 {
 		return "the machine's host"
 	}
-	return "host " + chain.Printable(strings.Join(names, " at "))
+	return "host " + chain.Sanitize(strings.Join(names, " at "))
 }
 
-// timeoutField is the place of a deletion timeout in the pool's own API version.
+// timeoutField returns the path at which the user sets a deletion timeout for this pool.
 func timeoutField(t *tree.Tree, field string) string {
 	if t.IsNodePool() {
 		return "spec." + field

@@ -11,19 +11,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// overdueAfter is when Cluster API remarks on a deletion in the conditions of its owners.
-const overdueAfter = 15 * time.Minute
+// slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
+const slowDeletionThreshold = 15 * time.Minute
 
-// ownerSteps judges the objects that report on the pool as a whole. Each of its steps also
-// sees those before it, so that one failure is reported once.
-func ownerSteps(p *Pool, earlier List) List {
+// poolLevelSteps returns the unmet steps that the pool, its MachineSets and its provider's object
+// report. Each check sees the steps found before it, so that one failure is reported once.
+func poolLevelSteps(p *Pool, earlier List) List {
 	found := slices.Clip(earlier)
 
 	var active []*tree.Object
-	for _, o := range p.Owners {
-		pause, frozen := pausedPart(p, o)
+	for _, o := range p.PoolLevelObjects {
+		pause, skipOtherSteps := pauseOfObject(p, o)
 		found = append(found, pause...)
-		if frozen {
+		if skipOtherSteps {
 			continue
 		}
 
@@ -40,54 +40,55 @@ func ownerSteps(p *Pool, earlier List) List {
 		}
 	}
 
-	// Conditions that name a blocker go first, because the others may only sum that up.
+	// Conditions that name a blocker go first, because the others may only summarize them.
 	var others List
 	for _, o := range active {
-		for _, c := range o.Abnormal() {
+		for _, c := range o.AbnormalConditions() {
 			u := Unmet{Object: o, Condition: c, Since: c.Changed}
-			blockers, judged := blockingCondition(p, u, found)
+			blockers, handled := blockingCondition(p, u, found)
 			found = append(found, blockers...)
-			if !judged && !p.Ignores(o, c) {
+			if !handled && !p.IsLeftToCaller(o, c) {
 				others = append(others, u)
 			}
 		}
 	}
 
 	for _, u := range others {
-		found = append(found, ownerCondition(p, u, found)...)
+		found = append(found, evaluatePoolCondition(p, u, found)...)
 	}
 	return found[len(earlier):]
 }
 
-// blockingCondition judges a condition with which an owner says that it does not go on.
-func blockingCondition(p *Pool, u Unmet, earlier List) (found List, judged bool) {
+// blockingCondition evaluates a condition that says why the pool cannot continue. handled is false for
+// other conditions.
+func blockingCondition(p *Pool, u Unmet, earlier List) (found List, handled bool) {
 	c := u.Condition
-	u.explainsSummaries = true
-	if drained, long := mirroredDrain(p, u); long {
+	u.explainsPoolStatus = true
+	if drained, isSlow := drainInSummary(p, u); isSlow {
 		return List{drained}, true
 	}
 
 	switch {
 	case c.Type == "RollingOut" && c.Reason == "RolloutBlocked":
-		return List{blockedUpdate(u, p.Lasts(c, limits.Blocked))}, true
+		return List{blockedUpdate(u, p.HasLasted(c, limits.Blocked))}, true
 
-	case awaitsRolloutDecision(c) && p.Lasts(c, limits.PoolCondition):
+	case awaitsRolloutDecision(c) && p.HasLasted(c, limits.PoolCondition):
 		return List{blockedUpdate(u, true)}, true
 
 	case c.DeletionOverdue() && len(p.Machines) == 0:
-		if !overdueDeletionIsLate(p, c) {
+		if !slowDeletionIsOverdue(p, c) {
 			return nil, false
 		}
 		u.Step = Drain
 		u.Kind = Unhealthy
-		u.State = Late
-		if conditions.ReadDrain(c.Message).Obstacle == conditions.NoDrainObstacle {
+		u.State = Overdue
+		if conditions.ParseDrainMessage(c.Message).Obstacle == conditions.NoDrainObstacle {
 			u.Situation = OverdueDeletion
 		}
 		return List{u}, true
 
 	case c.Type == "MachineSetReady" && len(p.Sets) > 0:
-		return nil, false // the MachineSet says it itself
+		return nil, false // the MachineSet reports it itself
 
 	case c.ScalingBlocked():
 		return blockedScaling(p, u, earlier), true
@@ -99,41 +100,41 @@ func awaitsRolloutDecision(c tree.Condition) bool {
 	return c.Type == "RollingOut" && c.Reason == "WaitingForRolloutDecision"
 }
 
-func blockedUpdate(u Unmet, late bool) Unmet {
+func blockedUpdate(u Unmet, overdue bool) Unmet {
 	u.Step = UpdateMachines
-	u.Effect = ProvesWork
-	u.State = lateOr(late, Listed)
+	u.Effect = ImpliesWork
+	u.State = overdueOr(overdue, ListedAsBlocker)
 	return u
 }
 
-// overdueDeletionIsLate judges the condition in which an owner says that a Machine has been
-// deleting for 15 minutes. It does not say for how much longer.
-func overdueDeletionIsLate(p *Pool, c tree.Condition) bool {
+// slowDeletionIsOverdue evaluates a condition that says that a Machine has been deleting for over 15
+// minutes, but not for how long.
+func slowDeletionIsOverdue(p *Pool, c tree.Condition) bool {
 	limit := deletionLimit(p.MachineSpec(), Drain)
-	if p.BareMetal() {
+	if p.IsBareMetal() {
 		limit = max(limit, limits.BareMetal.Duration())
 	}
-	return p.Clock.Raised(limit) <= overdueAfter || p.Clock.Late(c.Changed, limit)
+	return p.Clock.EffectiveLimit(limit) <= slowDeletionThreshold || p.Clock.IsOverdue(c.Changed, limit)
 }
 
-// blockedScaling judges an owner that cannot add or remove a machine.
+// blockedScaling evaluates a pool or MachineSet that cannot add or remove a machine.
 func blockedScaling(p *Pool, u Unmet, earlier List) List {
 	c := u.Condition
 	if c.AwaitsMembers() {
-		return awaitMembers(p, u, earlier)
+		return waitForMembers(p, u, earlier)
 	}
-	if earlier.Reports(func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }) {
-		return nil // both API versions say it
+	if earlier.AnyReported(func(other Unmet) bool { return other.Object == u.Object && other.Step <= CreateMachine }) {
+		return nil // already reported by the condition of the other API version
 	}
 
 	u.Step = CreateMachine
 	if c.AwaitsControlPlane() {
-		return List{awaitStableControlPlane(p, u)}
+		return List{waitForStableControlPlane(p, u)}
 	}
 
-	u.State = lateOr(p.Lasts(c, limits.Blocked), Listed)
+	u.State = overdueOr(p.HasLasted(c, limits.Blocked), ListedAsBlocker)
 	switch {
-	case conditions.VersionsDoNotFit(c):
+	case conditions.ReportsVersionSkew(c):
 		u.blockedBy = ByPreflight
 		u.Situation = VersionSkew
 	case c.PreflightFailed():
@@ -145,53 +146,53 @@ func blockedScaling(p *Pool, u Unmet, earlier List) List {
 	return List{u}
 }
 
-// awaitMembers judges a control plane that does one thing after the other. Its condition stays
-// True through all of them, so it counts only if no member is at a step.
-func awaitMembers(p *Pool, u Unmet, earlier List) List {
-	if earlier.explainSummaries() || slices.ContainsFunc(u.Object.Abnormal(), isPreflight) {
+// waitForMembers evaluates a control plane that changes one member at a time. Its condition stays True
+// throughout, so it counts only if no member has an unmet step.
+func waitForMembers(p *Pool, u Unmet, earlier List) List {
+	if earlier.explainsPoolStatus() || slices.ContainsFunc(u.Object.AbnormalConditions(), isPreflight) {
 		return nil
 	}
 
 	u.Step = PoolConditions
 	u.Situation = UnhealthyControlPlane
 	u.Since = tree.Latest(u.Since, tree.LastActivity(p.Machines...))
-	u.State = lateOr(p.Clock.Late(u.Since, membersLimit(p, earlier)), InTime)
-	u.explainsSummaries = false
+	u.State = overdueOr(p.Clock.IsOverdue(u.Since, membersLimit(p, earlier)), WithinLimit)
+	u.explainsPoolStatus = false
 	return List{u}
 }
 
 func isPreflight(c tree.Condition) bool { return c.Role() == conditions.Preflight }
 
-// membersLimit is for a control plane's view of its members. Without them in the input, it
-// spans all steps of one.
+// membersLimit returns the limit for a control plane's conditions about its members. Without the
+// Machines in the input, it must cover all steps of a member.
 func membersLimit(p *Pool, earlier List) time.Duration {
-	if len(p.Machines) > 0 || !pending(p, earlier) {
+	if len(p.Machines) > 0 || !hasPendingWork(p, earlier) {
 		return limits.ControlPlaneHealth.Duration()
 	}
 	return summaryLimit(p, earlier)
 }
 
-// awaitStableControlPlane judges the preflight check with which workers let their control plane
-// go first. That is by design for as long as the control plane advances.
-func awaitStableControlPlane(p *Pool, u Unmet) Unmet {
-	wait := awaitControlPlane(p, u.Since)
+// waitForStableControlPlane evaluates the preflight check with which workers let their control plane go
+// first. That is a wait by design while the control plane makes progress.
+func waitForStableControlPlane(p *Pool, u Unmet) Unmet {
+	wait := controlPlaneStep(p, u.Since)
 	u.Since = wait.Since
 	u.Causes = wait.Causes
 	u.Remedy = wait.Remedy
 	u.Situation = PreflightCheck
 	u.blockedBy = ByPreflight
 
-	if !wait.IsLate() {
-		u.State = Listed
-		u.Effect = ByDesign
+	if !wait.IsOverdue() {
+		u.State = ListedAsBlocker
+		u.Effect = WaitsByDesign
 		u.Hold = HoldOthersFirst
 		return u
 	}
 
-	u.State = Late
+	u.State = Overdue
 	if p.ControlPlane == nil {
 		u.Situation = ControlPlaneNotInInput
-	} else if p.Other(p.ControlPlane.Object).Standing == InOrder {
+	} else if p.AssessOther(p.ControlPlane.Object).State == OtherHealthy {
 		u.Situation = ControlPlaneLooksStable
 	}
 	return u
@@ -218,8 +219,8 @@ func selectorMismatch(set tree.Set) List {
 		Step:      CreateMachine,
 		Object:    set.Object,
 		Condition: tree.Condition{Reason: "SelectorMismatch", Message: message, Value: set.Get("spec", "selector")},
-		State:     Late,
-		Effect:    ProvesWork,
+		State:     Overdue,
+		Effect:    ImpliesWork,
 		Situation: SelectorMismatch,
 		blockedBy: BySelector,
 	}}

@@ -1,0 +1,160 @@
+package drain
+
+import (
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+// finalState is the most optimistic state of the cluster after the completed plans. If even then too
+// few pods of a PodDisruptionBudget can run, no order of drains can finish.
+type finalState struct {
+	*workingSet
+	completed map[*Plan]bool
+}
+
+// podsLostWith returns the minimum number of the budget's pods that never run again after the change.
+// It is 0 if the plan adds nothing to that number.
+func (w *workingSet) podsLostWith(plan *Plan) int {
+	state := finalState{w, map[*Plan]bool{}}
+	for i := range w.forecast.Plans {
+		other := &w.forecast.Plans[i]
+		// A plan with a timeout, or a tentative one, need not complete under the budget.
+		state.completed[other] = other.Timeout == 0 && !other.Tentative
+	}
+
+	state.completed[plan] = false
+	lostWithoutPlan := state.countLostPods()
+	state.completed[plan] = true
+	if lost := state.countLostPods(); lost > lostWithoutPlan {
+		return lost
+	}
+	return 0
+}
+
+func (s *simNode) hostMayRejoin() bool { return s.successor != nil && s.mayRejoin }
+
+// mayRemain reports whether the Node may still be there in the final state.
+func (state finalState) mayRemain(s *simNode) bool {
+	switch {
+	case s.origin != existing, !state.completed[s.plan]:
+		return true
+	case s.plan.Fate == Updated, s.hostMayRejoin():
+		return true
+	}
+	return s.plan.Kept > 0
+}
+
+// countLostPods counts the pods that fit no remaining Node, plus the replicas for which anti-affinity
+// leaves no domain.
+func (state finalState) countLostPods() int {
+	stranded := map[*Plan][]*pod{}
+	avoidingEachOther := map[*podGroup][]*replica{}
+	for _, p := range healthyPods(state.budget.Pods) {
+		r := state.byPod[p]
+		currentNode := state.forecast.nodes.byName[p.NodeName]
+		switch {
+		case r == nil, currentNode == nil:
+			// The pod or its Node is not simulated.
+		case currentNode.plan != nil && !r.countsInBudget:
+			// Its eviction does not use up the budget.
+		case state.completed[currentNode.plan] && state.isStranded(r, currentNode):
+			stranded[currentNode.plan] = append(stranded[currentNode.plan], p)
+		default:
+			if groups := state.forecast.resolver().selfAntiAffinityGroups(p); len(groups) > 0 && !isDaemonOrStatic(p) {
+				avoidingEachOther[groups[0]] = append(avoidingEachOther[groups[0]], r)
+			}
+		}
+	}
+
+	lost := 0
+	for plan, pods := range stranded {
+		lost += len(pods) - maxPodsOnNodes(pods, plan.Kept)
+	}
+	for group, replicas := range avoidingEachOther {
+		lost += max(0, len(replicas)-state.maxRunning(replicas, group.topologyKey))
+	}
+	return lost
+}
+
+// isStranded reports whether a pod is lost once its Node is drained.
+func (state finalState) isStranded(r *replica, currentNode *simNode) bool {
+	if r.isNeverRecreated() {
+		return true
+	}
+	if currentNode.plan.Fate == Updated || currentNode.hostMayRejoin() {
+		return false
+	}
+
+	for _, s := range state.forecast.nodes.all {
+		if s == currentNode || !r.fit.canEverRunOn(s) {
+			continue
+		}
+		if state.mayRemain(s) {
+			return false
+		}
+	}
+	return true
+}
+
+// maxRunning returns how many of the replicas can run at most, if each needs a topology domain of its own.
+func (state finalState) maxRunning(replicas []*replica, topologyKey string) int {
+	candidates := sets.New[*simNode]()
+	occupied := sets.New[string]()
+	distinctFits := sets.New[*nodeFit]()
+	for _, r := range replicas {
+		currentNode := state.forecast.nodes.byName[r.pod.NodeName]
+		candidates.Insert(currentNode)
+		occupied.Insert(currentNode.object.Labels[topologyKey])
+		distinctFits.Insert(r.fit)
+	}
+	if len(occupied) < len(replicas) {
+		return len(replicas) // running pods may go on breaking the rule
+	}
+
+	for ft := range distinctFits {
+		for _, s := range state.forecast.nodes.all {
+			if ft.canEverRunOn(s) {
+				candidates.Insert(s)
+			}
+		}
+	}
+
+	domains := sets.New[string]()
+	perPlan := map[*Plan]int{}
+	for s := range candidates {
+		domain, found := s.object.Labels[topologyKey]
+		if !found || s.origin == onDemand {
+			return len(replicas)
+		}
+		if state.mayRemain(s) {
+			domains.Insert(domain)
+			perPlan[s.plan]++
+		}
+	}
+
+	nodes := 0
+	for plan, count := range perPlan {
+		if state.completed[plan] {
+			count = min(count, state.forecast.nodes.finalSize(plan))
+		}
+		nodes += count
+	}
+	return min(len(domains), nodes)
+}
+
+// maxPodsOnNodes returns how many of the pods run on the given number of fullest Nodes.
+func maxPodsOnNodes(pods []*pod, nodes int) int {
+	perNode := map[string]int{}
+	for _, p := range pods {
+		perNode[p.NodeName]++
+	}
+
+	counts := slices.Sorted(maps.Values(perNode))
+	most := 0
+	for _, count := range counts[max(0, len(counts)-nodes):] {
+		most += count
+	}
+	return most
+}

@@ -1,0 +1,147 @@
+package cause
+
+import (
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+)
+
+// maxReportingDelay is how long after a step's start a failure may be reported, and still explain it.
+const maxReportingDelay = 30 * time.Minute
+
+// findExternalCause returns a failure outside the pool's machines, such as a controller that is down,
+// for a step that shows no error itself. It also returns the controllers that it looked up.
+func findExternalCause(in Input, u steps.Unmet, cause chain.Link) ([]chain.Link, []model.Reference) {
+	pool := in.Tree.Pool
+	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); u.Step == steps.JoinNode && conflict.True() {
+		return []chain.Link{conditionLink(pool, conflict)}, nil
+	}
+	if deleted := deletedInfrastructure(in, u); deleted != nil && cause.Significance < chain.Failed {
+		return deleted, nil
+	}
+	if !mayHaveExternalCause(in, u, cause) {
+		return nil, nil
+	}
+
+	if !steps.IsDeletion(u.Step) {
+		for _, failure := range clusterFailures(in) {
+			if awaitsHostedCluster(in, u) || canExplain(in, failure, u, cause) {
+				return failure, nil
+			}
+		}
+	}
+
+	controllers := in.ControllersNeededBy(cause.Object)
+	if controller, down := in.UnavailableController(cause.Object); down {
+		return []chain.Link{controller}, controllers
+	}
+	return nil, controllers
+}
+
+// mayHaveExternalCause reports whether a step waits for the cluster, or shows no reason of its own.
+func mayHaveExternalCause(in Input, u steps.Unmet, cause chain.Link) bool {
+	if awaitsHostedCluster(in, u) || awaitsNode(u) {
+		return true
+	}
+	if u.Terminal || u.Step == steps.Unpause {
+		return false
+	}
+	return cause.Significance < chain.Explained
+}
+
+func awaitsHostedCluster(in Input, u steps.Unmet) bool {
+	if u.Step == steps.OperatorReconcile {
+		return u.Condition.AwaitsHostedCluster()
+	}
+	return u.Step == steps.InitializeControlPlane && in.IsNodePool()
+}
+
+// awaitsNode reports whether a step waits for a Node to join or answer, with no known reason.
+func awaitsNode(u steps.Unmet) bool {
+	if u.Step == steps.FetchIgnition {
+		return true
+	}
+	if u.Step != steps.JoinNode || len(u.Causes) > 0 {
+		return false // another step, or an object already reports why
+	}
+
+	neverJoined := !u.Object.HasJoined() && !u.Condition.LostNode()
+	return neverJoined || u.Condition.Reason == "ConnectionDown"
+}
+
+// canExplain reports whether a failure of the cluster began early enough to explain a step.
+func canExplain(in Input, failure []chain.Link, u steps.Unmet, cause chain.Link) bool {
+	began := failure[len(failure)-1].Since
+	if in.MachineJoinedSince(began) || failure[0].Object == cause.Object {
+		return false
+	}
+	return began.Before(u.Since.Add(maxReportingDelay))
+}
+
+// clusterFailures returns a cause chain for each lasting failure of the cluster, the earliest step first.
+func clusterFailures(in Input) [][]chain.Link {
+	var failures [][]chain.Link
+	if in.IsNodePool() {
+		for _, c := range conditions.HostedClusterFailures(in.Parent.Conditions()) {
+			if in.HasLasted(c, limits.ClusterFailure) {
+				failures = append(failures, []chain.Link{conditionLink(in.Parent, c)})
+			}
+		}
+	}
+	if in.Cluster == nil || !in.EverInitialized() {
+		return failures // until then, the cluster has steps of its own
+	}
+
+	for _, failure := range [][]chain.Link{infrastructureFailure(in), controlPlaneFailure(in), connectionFailure(in)} {
+		if len(failure) > 0 {
+			failures = append(failures, failure)
+		}
+	}
+	return failures
+}
+
+func infrastructureFailure(in Input) []chain.Link {
+	links := in.ChainReader().ChainOf(in.ClusterInfrastructure, in.ChainReader().Now())
+	if c := in.Cluster.Condition("InfrastructureReady"); c.False() && in.HasLasted(c, limits.ClusterFailure) {
+		return append(links, conditionLink(in.Cluster, c))
+	}
+
+	if chain.CauseIsAtLeast(links, chain.Failed) && in.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
+		return links
+	}
+	return nil
+}
+
+func controlPlaneFailure(in Input) []chain.Link {
+	c := in.Cluster.Condition("ControlPlaneAvailable", "ControlPlaneReady")
+	if !c.False() || in.IsControlPlane() {
+		return nil
+	}
+	if !in.HasLasted(c, limits.ClusterFailure) {
+		return nil
+	}
+
+	// v1beta1's ControlPlaneReady is also False during a rollout, so assess the control plane itself.
+	if in.ControlPlane != nil && !in.IsNodePool() {
+		if other := in.AssessOther(in.ControlPlane.Object); other.State == steps.OtherFailing {
+			return append(other.Chain, conditionLink(in.Cluster, c))
+		}
+		return nil
+	}
+
+	if c.Type == "ControlPlaneReady" && c.Generic() {
+		return nil
+	}
+	return []chain.Link{conditionLink(in.Cluster, c)}
+}
+
+func connectionFailure(in Input) []chain.Link {
+	if c := in.Cluster.Condition("RemoteConnectionProbe"); c.False() && in.HasLasted(c, limits.ClusterFailure) {
+		return []chain.Link{conditionLink(in.Cluster, c)}
+	}
+	return nil
+}

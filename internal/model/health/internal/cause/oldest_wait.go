@@ -1,0 +1,76 @@
+package cause
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// DiagnoseOldestWait diagnoses the oldest unmet step that is within its limit, as if it were overdue.
+// Its Unmet is nil if there is no such step, or if d already has one.
+func DiagnoseOldestWait(in Input, d Diagnosis) Diagnosis {
+	var candidates steps.List
+	switch {
+	case d.Unmet != nil:
+		// The pool's own diagnosis is shown instead.
+	case d.Health == Progressing, d.Health == Deleting:
+		candidates = lists.Filter(slices.Concat(in.Reported, in.Waiting), isWorthShowing)
+	case d.Health == Healthy:
+		candidates = lists.Filter(in.Waiting, isRecentComplaint)
+	}
+	return explainOldest(in, candidates)
+}
+
+// DiagnoseMachine diagnoses the step that one Machine is at. Its Unmet is nil if the Machine is at none.
+func DiagnoseMachine(in Input, m *tree.Object) Diagnosis {
+	return explainOldest(in, lists.Filter(slices.Concat(in.Reported, in.Waiting), func(u steps.Unmet) bool { return u.Object == m }))
+}
+
+func explainOldest(in Input, candidates steps.List) Diagnosis {
+	if len(candidates) == 0 {
+		return Diagnosis{}
+	}
+
+	// Use a separate timer: watching commands do not show this, so its ages must not trigger a new evaluation.
+	pool := *in.Pool
+	pool.Clock.Timer = clock.Timer{}.At(in.ChainReader().Now())
+	in.Pool = &pool
+
+	oldest := steps.WithCauses(in.Pool, slices.MinFunc(candidates, compareWaits))
+	return explainFailure(in, steps.List{oldest}, nil)
+}
+
+// isRecentComplaint reports whether a controller reports a problem that is too new to change the health.
+func isRecentComplaint(u steps.Unmet) bool {
+	return u.Effect != steps.WaitsByDesign && u.Condition.Type != "" && u.Condition.Words() != ""
+}
+
+// isWorthShowing reports whether a wait delays the pool, and says more than its machine counts.
+func isWorthShowing(u steps.Unmet) bool {
+	switch {
+	case u.Effect == steps.BlocksNothing, u.Effect == steps.WaitsByDesign:
+		return false
+	case u.Object.IsMachine(), len(u.Causes) > 0:
+		return true
+	}
+	return u.Step != steps.CountMachines && u.Condition.Type != ""
+}
+
+// compareWaits puts faults before waits, and machines before the summaries that repeat them.
+func compareWaits(a, b steps.Unmet) int {
+	return cmp.Or(cmp.Compare(waitRank(a), waitRank(b)), a.Since.Compare(b.Since), cmp.Compare(a.Step, b.Step))
+}
+
+func waitRank(u steps.Unmet) int {
+	switch {
+	case u.IsReported() && !u.IsRoutine():
+		return 0
+	case u.Object.IsMachine():
+		return 1
+	}
+	return 2
+}

@@ -1,0 +1,171 @@
+package cause
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+const (
+	// maxOtherFailures is how many failures are named besides the cause.
+	maxOtherFailures = 2
+	// evidenceAge is how long a condition must have been abnormal to be worth quoting.
+	evidenceAge = 10 * time.Minute
+)
+
+// collectEvidence lists what has long been abnormal in the pool and its cluster.
+func collectEvidence(in Input) []chain.Link {
+	evidence := poolLevelEvidence(in)
+
+	// If a machine gives no reason for its step, a provider's condition on it may.
+	if blamed := in.Reported[0]; blamed.Kind == steps.Stalled && blamed.Object.IsMachine() {
+		for _, c := range blamed.Object.AbnormalConditions() {
+			if c.Role() == conditions.ProviderDefined {
+				evidence = append(evidence, conditionLink(blamed.Object, c))
+			}
+		}
+	}
+
+	for _, failure := range clusterFailures(in) {
+		evidence = append(evidence, failure[0])
+	}
+
+	if len(in.Machines) > 0 {
+		for _, check := range in.HealthChecksOf(in.Machines[0]) {
+			if c := check.Condition("RemediationAllowed"); c.False() {
+				evidence = append(evidence, conditionLink(check, c))
+			}
+		}
+	}
+	return evidence
+}
+
+// poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
+// provider's object.
+func poolLevelEvidence(in Input) []chain.Link {
+	stalled := in.Reported.AnyReported(func(u steps.Unmet) bool { return u.Kind == steps.Stalled })
+
+	var evidence []chain.Link
+	for _, o := range in.PoolLevelObjects {
+		for _, c := range o.AbnormalConditions() {
+			// Running work is worth quoting only when it does not advance.
+			isRunningWork := c.Role() == conditions.Progress && c.Type != "Deleting"
+			switch {
+			case isRunningWork && !stalled:
+				continue
+			case in.IsLeftToCaller(o, c) && !c.EndsPass():
+				continue // the caller's rules decide, unless it stops HyperShift's operator
+			case in.Clock.Timer.Reached(c.Changed.Add(evidenceAge)):
+				evidence = append(evidence, conditionLink(o, c))
+			}
+		}
+	}
+	return evidence
+}
+
+// otherFailures lists the failures that the cause chain does not mention, the newest first.
+func otherFailures(in Input, blamed steps.Unmet, causeChain, evidence []chain.Link) []chain.Link {
+	candidates := causesOfOtherSteps(in, blamed)
+	for _, link := range evidence {
+		if addsInformation(in, link, causeChain) {
+			candidates = append(candidates, link)
+		}
+	}
+	candidates = append(candidates, stalledWork(in, blamed)...)
+	slices.SortStableFunc(candidates, func(a, b chain.Link) int { return b.Since.Compare(a.Since) })
+
+	// Failures that may explain the blamed step go before unrelated ones.
+	candidates = slices.Concat(deadMachine(blamed), possiblyDeletedInfrastructure(in, blamed), candidates)
+
+	var failures []chain.Link
+	for _, link := range candidates {
+		isRepeat := slices.ContainsFunc(causeChain, link.Repeats) || slices.ContainsFunc(failures, link.Repeats)
+		if !isRepeat && len(failures) < maxOtherFailures {
+			failures = append(failures, link)
+		}
+	}
+	return failures
+}
+
+// deadMachine finds a dead instance or Node, which explains a drain or a volume detachment that hangs.
+func deadMachine(blamed steps.Unmet) []chain.Link {
+	needsMachine := steps.IsDeletion(blamed.Step) && blamed.Step < steps.DeleteInstance
+	if !needsMachine || !blamed.Object.IsMachine() {
+		return nil
+	}
+
+	if c := blamed.Object.Condition("InfrastructureReady"); c.False() {
+		return []chain.Link{conditionLink(blamed.Object, c)}
+	}
+	if c := blamed.Object.Condition("NodeHealthy"); c.Open() {
+		return []chain.Link{conditionLink(blamed.Object, c)}
+	}
+	return nil
+}
+
+// causesOfOtherSteps returns one cause for each other distinct overdue step.
+func causesOfOtherSteps(in Input, blamed steps.Unmet) []chain.Link {
+	type failureKey struct {
+		step        steps.Step
+		typ, reason string
+	}
+	keyOf := func(u steps.Unmet) failureKey { return failureKey{u.Step, u.Condition.Type, u.Condition.Reason} }
+
+	var causes []chain.Link
+	for _, group := range lists.Groups(degradingSteps(in), keyOf) {
+		if isSeparateFailure(group[0], blamed) {
+			causes = append(causes, group[0].Cause())
+		}
+	}
+	return causes
+}
+
+func isSeparateFailure(u, blamed steps.Unmet) bool {
+	if u.IsSimilar(blamed) {
+		return false
+	}
+
+	switch u.Kind {
+	case steps.Invalid, steps.ReportedByCaller, steps.Blocking:
+		return true
+	default:
+		// A stall or a pool-level summary only repeats the blamed failure.
+		return u.Object.IsMachine() && u.Object != blamed.Object
+	}
+}
+
+// addsInformation reports whether a piece of evidence says something that the machines do not.
+func addsInformation(in Input, link chain.Link, causeChain []chain.Link) bool {
+	i := slices.IndexFunc(in.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
+	if i < 0 {
+		return true
+	}
+
+	c := in.PoolLevelObjects[i].Condition(link.Type)
+	switch {
+	case c.Activity(), c.Generic():
+		return false // it names no failure
+	case conditions.QuotesMachine(c), c.Role() == conditions.MachineSummary:
+		return false // it repeats the machines
+	case c.Role() == conditions.Preflight && causeChain[len(causeChain)-1].Object.Kind == "Machine":
+		// A member already explains the failure, so only another error of the control plane adds something.
+		return c.Fault() && c.Type != "ControlPlaneComponentsHealthy"
+	}
+	return !slices.ContainsFunc(causeChain, func(quoted chain.Link) bool { return quoted.Reason == c.Reason })
+}
+
+// stalledWork names the running work of a pool that stalls without any cause.
+func stalledWork(in Input, blamed steps.Unmet) []chain.Link {
+	unexplained := blamed.Kind == steps.Stalled && len(blamed.Causes) == 0
+	if blamed.Object != in.Tree.Pool || !unexplained {
+		return nil
+	}
+
+	running := in.RunningWork()
+	return running[:min(len(running), 1)]
+}

@@ -1,0 +1,124 @@
+package steps
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// machineCondition evaluates the other conditions of a machine that has a healthy Node. It prefers the
+// most informative overdue one.
+func machineCondition(p *Pool, m *tree.Object) (Unmet, bool) {
+	var all List
+	for _, c := range m.AbnormalConditions() {
+		if limit, hasLimit := machineConditionLimit(p, m, c); hasLimit {
+			all = append(all, evaluateMachineCondition(p, m, c, limit))
+		}
+	}
+	if len(all) == 0 {
+		return Unmet{}, false
+	}
+
+	chosen := all[0]
+	if overdue := lists.Filter(all, Unmet.IsOverdue); len(overdue) > 0 {
+		chosen = slices.MaxFunc(overdue, func(a, b Unmet) int { return chain.CompareConditions(a.Condition, b.Condition) })
+	}
+	if all.AnyReported(func(u Unmet) bool { return u.Kind == Blocking }) {
+		chosen.Kind = Blocking
+		chosen.Effect = BlocksWork
+	}
+
+	chosen.explainsPoolStatus = all.explainsPoolStatus()
+	return chosen, true
+}
+
+func evaluateMachineCondition(p *Pool, m *tree.Object, c tree.Condition, limit time.Duration) Unmet {
+	u := Unmet{Step: MachineConditions, Object: m, Condition: c, Kind: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
+	u.State = overdueOr(p.Clock.IsOverdue(u.Since, limit), WithinLimit)
+
+	// A control plane checks its outdated members too.
+	if c.Role() == conditions.Preflight {
+		u.Kind = Blocking
+		u.Situation = UnhealthyMember
+		u.explainsPoolStatus = true
+		return u
+	}
+
+	if c.Role() == conditions.ProviderDefined && !m.Condition("Available", "Ready").Open() {
+		u.Effect = BlocksNothing // the pool counts the machine all the same
+	}
+	return withEffectOnPool(u)
+}
+
+// machineConditionLimit returns how long a Machine's condition may stay abnormal, if it matters at all.
+func machineConditionLimit(p *Pool, m *tree.Object, c tree.Condition) (limit time.Duration, hasLimit bool) {
+	switch {
+	case c.Type == "OwnerRemediated", c.Type == "UpToDate":
+		return 0, false // an outdated machine waits for its turn, however long that takes
+	case !c.HasTime() && !c.Fault():
+		return 0, false
+	case c.Role() == conditions.ProviderDefined:
+		return providerConditionLimit(c)
+	case c.Role() == conditions.Progress:
+		return limits.MachineUpdate.Duration(), true
+	case c.Role() == conditions.Summary:
+		return limits.Summary.Duration() + p.MinReady(), true
+	case updatesInPlace(p, m):
+		return limits.InPlaceUpdate.Duration(), true
+	}
+	return limits.MachineCondition.Duration(), true
+}
+
+// providerConditionLimit returns the limit for a condition type that only a provider defines. It counts
+// if it is a failure, has a message or severity, or is named like Ready (Goal) and False.
+func providerConditionLimit(c tree.Condition) (limit time.Duration, hasLimit bool) {
+	switch {
+	case c.Fault():
+		return limits.ProviderConditionFault.Duration(), true
+	case c.Message != "", c.Severity() != "", c.Goal() && c.False():
+		return limits.ProviderCondition.Duration(), true
+	}
+	return 0, false
+}
+
+// blockedReplacement returns the step of a remediation or an in-place update that does not proceed.
+func blockedReplacement(p *Pool, m *tree.Object) List {
+	u := Unmet{Object: m, explainsPoolStatus: true}
+	remediated := m.Condition("OwnerRemediated")
+	updating := m.Condition("Updating")
+
+	switch {
+	case remediated.False():
+		u.Step = Remediate
+		u.Condition = remediated
+	case updating.Reason == "InPlaceUpdateBlocked", updating.Reason == "InPlaceUpdateFailed" && updating.True():
+		u.Step = UpdateMachines
+		u.Condition = updating
+		u.Effect = ImpliesWork
+	default:
+		return nil
+	}
+
+	u.Since = u.Condition.Changed
+	u.State = overdueOr(p.isOverdue(u.Since, limits.Blocked), ListedAsBlocker)
+	if u.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(p, m) {
+		u.State = ListedAsBlocker // one machine is remediated after the other
+	}
+	return List{u}
+}
+
+// anotherIsReplaced reports whether another machine is being created or deleted.
+func anotherIsReplaced(p *Pool, m *tree.Object) bool {
+	for _, other := range p.Machines {
+		isChanging := other.Deleting || !other.HasJoined()
+		if other != m && isChanging {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,99 @@
+package steps
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// stepTimes collects the timestamps from which one step, such as creating an instance, is found to be overdue.
+type stepTimes struct {
+	// startedAt is when the previous step was done.
+	startedAt time.Time
+	// lastSuccessAt is when the step began, or a part of it last succeeded.
+	lastSuccessAt time.Time
+	// lastProgressAt also counts a condition that began to wait for something else.
+	lastProgressAt time.Time
+	// oldestWaitAt is the start of the provider's oldest unmet condition, or zero.
+	oldestWaitAt time.Time
+
+	// faultedAt is the start of the oldest reported failure, if hasFault.
+	faultedAt time.Time
+	hasFault  bool
+	// routineReasons are errors of a normal boot. They are ignored when a summary condition repeats them.
+	routineReasons []string
+}
+
+func newStepTimes(start time.Time) stepTimes {
+	return stepTimes{startedAt: start, lastSuccessAt: start, lastProgressAt: start}
+}
+
+// observe updates the times from conditions of an object that takes part in the step.
+func (times *stepTimes) observe(o *tree.Object, list conditions.List) {
+	times.startedAt = tree.Latest(times.startedAt, o.DeletedAt)
+	times.lastSuccessAt = tree.Latest(times.lastSuccessAt, o.CreatedAt, o.DeletedAt, o.ProgressSeenAt)
+
+	for _, c := range list {
+		switch {
+		case c.Fault() && !slices.Contains(times.routineReasons, c.Reason):
+			times.hasFault = true
+			times.faultedAt = tree.Earliest(times.faultedAt, c.Changed)
+		case c.Open(): // abnormal, but only waiting
+			times.lastProgressAt = tree.Latest(times.lastProgressAt, c.Changed)
+			if c.Role() == conditions.ProviderDefined {
+				times.oldestWaitAt = tree.Earliest(times.oldestWaitAt, c.Changed)
+			}
+		case c.Role() != conditions.Setting:
+			times.lastSuccessAt = tree.Latest(times.lastSuccessAt, c.Changed)
+		}
+	}
+
+	if c, failed := conditions.RetriedError(o.Object); failed && !provider.RoutineError(c.Reason) {
+		times.hasFault = true
+	}
+	times.lastProgressAt = tree.Latest(times.lastProgressAt, times.lastSuccessAt)
+}
+
+// observeSubtree observes an object, which may be nil, and all its children.
+func (times *stepTimes) observeSubtree(o *tree.Object) {
+	for _, part := range o.Subtree() {
+		times.observe(part, part.Conditions())
+	}
+}
+
+// evaluate returns since when the step has waited, and whether it is overdue. Providers renew the times
+// of conditions as they retry, so a longer limit applies even while the times keep changing.
+func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
+	if times.hasFault {
+		if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
+			return since, Overdue
+		}
+	} else if clock.IsOverdue(times.lastProgressAt, limit) {
+		return times.lastProgressAt, Overdue
+	}
+
+	hardLimit := max(limit, limits.ChangingWait.Duration())
+	if !times.oldestWaitAt.IsZero() {
+		if since := tree.Latest(times.startedAt, times.oldestWaitAt); clock.IsOverdue(since, hardLimit) {
+			return since, Overdue
+		}
+	}
+
+	if times.hasFault {
+		return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())), ListedAsBlocker)
+	}
+	return times.lastSuccessAt, overdueOr(clock.IsOverdue(times.lastSuccessAt, hardLimit), WithinLimit)
+}
+
+// lastSuccess returns when a condition of the objects last became healthy.
+func lastSuccess(objects []*tree.Object) time.Time {
+	var times stepTimes
+	for _, o := range objects {
+		times.observe(o, o.Conditions())
+	}
+	return times.lastSuccessAt
+}

@@ -1,0 +1,56 @@
+package tree
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+var hostedControlPlaneKind = model.GroupKind{Group: "hypershift.openshift.io", Kind: "HostedControlPlane"}
+
+// addRelatedObjects adds what only the full listing needs: the ClusterClass, templates and controllers.
+func (b builder) addRelatedObjects() {
+	var refs []model.Reference
+	if b.Cluster != nil {
+		refs = append(refs, classReference(b.Cluster))
+	}
+	if b.IsNodePool() {
+		namespace := b.InstanceReference(b.Pool).Namespace
+		refs = append(refs, referenceIfNamed(hostedControlPlaneKind, namespace, b.Pool.Find("spec", "clusterName").Text()))
+	}
+
+	refs = append(refs, parseReference(b.Pool, b.MachineSpec().Find("infrastructureRef")))
+	for _, owner := range b.poolLevelObjects() {
+		template := owner.Find("spec", "template", "spec")
+		refs = append(refs, parseReference(owner, template.Find("infrastructureRef")), parseReference(owner, template.Find("bootstrap", "configRef")))
+	}
+
+	for _, o := range b.orderedObjects {
+		refs = append(refs, b.ControllersNeededBy(o.Object)...)
+	}
+
+	for _, ref := range lists.Distinct(refs) {
+		if source, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
+			b.add(source)
+		}
+	}
+}
+
+// Objects returns all objects in the tree, the pool first, except the health checks of other pools.
+func (t *Tree) Objects() []*Object {
+	selectsPool := map[*Object]bool{}
+	for _, m := range t.Machines {
+		for _, check := range t.HealthChecksOf(m) {
+			selectsPool[check] = true
+		}
+	}
+	return lists.Filter(t.orderedObjects, func(o *Object) bool { return selectsPool[o] || !slices.Contains(t.healthChecks, o) })
+}
+
+// ReadStandalone reads an object that belongs to no pool.
+func ReadStandalone(s *model.Snapshot, relations *Relations, source *model.Object) *Object {
+	relations.index(s)
+	in := Input{Snapshot: s, Relations: relations, Pool: source, IncludeAll: true}
+	return in.read(source)
+}

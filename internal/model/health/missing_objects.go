@@ -1,0 +1,124 @@
+package health
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// maxGets is how many objects of a kind are asked for by name. For more, one list is cheaper.
+const maxGets = 3
+
+// objectsToFetch lists the objects that the input lacks, and that could change the assessment. Each
+// costs a request to a live cluster, so a pool that only waits asks for less than one that fails.
+func objectsToFetch(analysis cause.Input, d cause.Diagnosis, others *otherPools) []model.Reference {
+	refs := analysis.NotInInput(d.Controllers...)
+	for _, m := range analysis.Machines {
+		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
+	}
+
+	for _, u := range analysis.Waiting {
+		refs = append(refs, objectsForLimit(analysis.Tree, u)...)
+	}
+	if len(analysis.Reported) > 0 {
+		refs = append(refs, objectsForFailure(analysis)...)
+	}
+
+	for _, other := range others.assessed {
+		refs = append(refs, analysis.NotInInput(allInNamespace(tree.ClusterAPIKind("Machine"), other.Pool))...)
+		refs = append(refs, other.missingObjects...)
+	}
+
+	needsExplanation := d.Health != Healthy && d.Health != Unknown
+	lacksCluster := analysis.Cluster == nil && analysis.ClusterAPIPool != nil
+	if needsExplanation && lacksCluster {
+		refs = append(refs, analysis.NotInInput(allInNamespace(tree.ClusterAPIKind("Cluster"), analysis.ClusterAPIPool.Object))...)
+	}
+	return refs
+}
+
+// objectsForLimit lists the objects on which the time limit of a waiting step depends.
+func objectsForLimit(t *tree.Tree, u steps.Unmet) []model.Reference {
+	var refs []model.Reference
+	switch u.Step {
+	case OperatorPass:
+		refs = t.NotInInput(allInNamespace(EventKind, t.Pool.Object))
+	case ObserveEdit:
+		refs = t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)
+	case BootstrapData:
+		refs = tree.UnresolvedReferences(t.Pool.WithProviderObjects()...)
+	case JoinNode:
+		refs = t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), u.Object.Object))
+	default:
+	}
+
+	createsMachine := u.Step >= ClusterInfrastructure && u.Step <= JoinNode
+	if !createsMachine {
+		return refs
+	}
+	if !t.EverInitialized() {
+		return append(refs, missingInCluster(t)...)
+	}
+	// The control plane shows whether it delayed a machine, which would otherwise look like a
+	// remediation loop.
+	return append(refs, t.NotInInput(t.ControlPlaneReference())...)
+}
+
+// objectsForOldestWait lists what can explain the one step that is shown before it is overdue.
+func objectsForOldestWait(t *tree.Tree, oldestWait cause.Diagnosis) []model.Reference {
+	if oldestWait.Unmet == nil {
+		return nil
+	}
+	return append(t.NotInInput(oldestWait.Controllers...), t.NotInInput(allInNamespace(EventKind, oldestWait.Unmet.Object.Object))...)
+}
+
+// objectsForFailure lists what can explain a failure: providers' objects, health checks, controllers and Events.
+func objectsForFailure(analysis cause.Input) []model.Reference {
+	t := analysis.Tree
+	refs := append(tree.UnresolvedReferences(t.Pool.WithProviderObjects()...), missingInCluster(t)...)
+	if len(t.Machines) > 0 {
+		refs = append(refs, t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), t.Machines[0].Object))...)
+	}
+
+	// Events are in the namespace of their object.
+	objects := slices.Clone(t.PoolLevelObjects)
+	for _, u := range analysis.Reported {
+		objects = append(objects, u.Object.WithProviderObjects()...)
+		if u.Step == ObserveEdit {
+			refs = append(refs, t.NotInInput(t.ControllersNeededBy(u.Object.Object)...)...)
+		}
+	}
+	events := lists.Map(objects, func(o *tree.Object) model.Reference { return allInNamespace(EventKind, o.Object) })
+	return append(refs, t.NotInInput(lists.Distinct(events)...)...)
+}
+
+func missingInCluster(t *tree.Tree) []model.Reference {
+	return tree.UnresolvedReferences(slices.Concat(tree.DistinctNonNil(t.Cluster), t.ClusterInfrastructure.Subtree())...)
+}
+
+// allInNamespace refers to all objects of a kind in the namespace of o.
+func allInNamespace(kind model.GroupKind, o *model.Object) model.Reference {
+	return model.Reference{GroupKind: kind, Namespace: o.Namespace}
+}
+
+// mergeRequests drops repeated references, and asks for a list instead of many objects of a kind.
+func mergeRequests(wanted []model.Reference) []model.Reference {
+	listOf := func(ref model.Reference) model.Reference {
+		return model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
+	}
+
+	var requests []model.Reference
+	for _, group := range lists.Groups(lists.Distinct(wanted), listOf) {
+		// Deployments are always read by name.
+		if len(group) > maxGets && group[0].GroupKind != tree.DeploymentKind {
+			requests = append(requests, listOf(group[0]))
+		} else {
+			requests = append(requests, group...)
+		}
+	}
+	return requests
+}
