@@ -32,8 +32,8 @@ func TestNewAPIVersionAlone(t *testing.T) {
 		"x-k8s.io/v1beta2", "x-k8s.io/v1beta1",
 		"    spec:\n      infrastructureRef:\n        apiGroup: infrastructure.cluster.x-k8s.io\n        kind: DockerMachineTemplate\n        name: prod-1\n",
 		"    infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DockerMachineTemplate, name: prod-1}\n",
-	).Replace(sample.Plane{}.YAML()) + "status: {ready: true}\n"
-	got, _ := one(t, sample.Plane{}.YAML(), old)
+	).Replace(sample.ControlPlane{}.YAML()) + "status: {ready: true}\n"
+	got, _ := one(t, sample.ControlPlane{}.YAML(), old)
 	assert.Equal(t, No, got.Rolls)
 
 	pool, _, _ := strings.Cut(sample.ScaleSet("v1.32.1", ""), "---\n")
@@ -55,8 +55,8 @@ func TestVersionsThatNoServerHas(t *testing.T) {
 	dropped := sample.Workers{Version: "v1.32.4", Spec: "strategy: {type: OnDelete}"}.YAML()
 	got, _ = evaluate(t, []string{dropped}, []string{sample.Workers{}.YAML()})
 	assert.Equal(t, Replace, got[0].How, "the field is one of v1beta1")
-	legacy := strings.Replace(sample.Plane{Config: "{clusterConfiguration: {apiServer: {extraArgs: {a: b}}}}"}.YAML(), "v1beta2", "v1alpha4", 1)
-	_, text := messages(t, []string{legacy}, []string{sample.Plane{}.YAML()})
+	legacy := strings.Replace(sample.ControlPlane{Config: "{clusterConfiguration: {apiServer: {extraArgs: {a: b}}}}"}.YAML(), "v1beta2", "v1alpha4", 1)
+	_, text := messages(t, []string{legacy}, []string{sample.ControlPlane{}.YAML()})
 	assert.Contains(t, text, "does not serve", "and not that a field has another type than in v1beta2")
 }
 

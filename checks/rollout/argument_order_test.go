@@ -17,8 +17,8 @@ func TestArgumentOrderInAMoveToV1beta2(t *testing.T) {
 		sorted   = "{joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: cloud-provider, value: external}, {name: v, value: '2'}]}}}"
 	)
 	class := func(version, config string) []string {
-		template := strings.Replace(sample.Empty("bootstrap", "KubeadmConfigTemplate", " "+config), "v1beta2", version, 1)
-		return documents(sample.Cluster{}.YAML() + "---\n" + strings.Replace(sample.Classes, sample.Empty("bootstrap", "KubeadmConfigTemplate", " {}"), template, 1))
+		template := strings.Replace(sample.MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " "+config), "v1beta2", version, 1)
+		return documents(sample.Cluster{}.YAML() + "---\n" + strings.Replace(sample.Classes, sample.MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " {}"), template, 1))
 	}
 	list, said := messages(t, class("v1beta2", unsorted), class("v1beta1", asMap))
 	require.Equal(t, []Answer{No, Yes, Yes}, answersOf(list))
@@ -30,11 +30,11 @@ func TestArgumentOrderInAMoveToV1beta2(t *testing.T) {
 	_, said = messages(t, class("v1beta2", strings.Replace(unsorted, "'2'", "'3'", 1)), class("v1beta1", asMap))
 	assert.NotContains(t, said, "rollout/argument-order", "a value changes, too")
 
-	_, said = messages(t, []string{sample.Plane{Config: sorted}.YAML()}, []string{sample.Plane{Config: unsorted}.YAML()})
+	_, said = messages(t, []string{sample.ControlPlane{Config: sorted}.YAML()}, []string{sample.ControlPlane{Config: unsorted}.YAML()})
 	assert.Contains(t, said, "keep the order of the base")
 
 	template := func(version, config string) []string {
-		return []string{strings.Replace(sample.Empty("controlplane", "KubeadmControlPlaneTemplate", " {kubeadmConfigSpec: "+config+"}")[len("---\n"):], "v1beta2", version, 1)}
+		return []string{strings.Replace(sample.MinimalTemplate("controlplane", "KubeadmControlPlaneTemplate", " {kubeadmConfigSpec: "+config+"}")[len("---\n"):], "v1beta2", version, 1)}
 	}
 	_, said = messages(t, template("v1beta2", unsorted), template("v1beta1", asMap))
 	assert.Contains(t, said, "is refused only for the order of extraArgs")

@@ -40,7 +40,7 @@ func TestCannotJoin(t *testing.T) {
 		return workersOn("AWSMachineTemplate", machine, "EKSConfigTemplate", config)
 	}
 	plane := func(release, config string) []string {
-		return []string{sample.Plane{Version: release, Config: config}.YAML()}
+		return []string{sample.ControlPlane{Version: release, Config: config}.YAML()}
 	}
 
 	for name, test := range map[string]struct {
@@ -81,7 +81,7 @@ type obstacleTrial struct {
 
 func obstacleTrials() []obstacleTrial {
 	plane := func(release, config string) []string {
-		return []string{sample.Plane{Version: release, Config: "{" + config + "}"}.YAML()}
+		return []string{sample.ControlPlane{Version: release, Config: "{" + config + "}"}.YAML()}
 	}
 	server := func(arguments, volumes, more string) []string {
 		return plane("v1.32.1", "clusterConfiguration: {apiServer: {extraArgs: ["+arguments+"], extraVolumes: ["+volumes+"]}}, "+more)
@@ -91,7 +91,7 @@ func obstacleTrials() []obstacleTrial {
 	}
 	planeOn := func(kind, machine string) []string {
 		return []string{
-			strings.Replace(sample.Plane{}.YAML(), "DockerMachineTemplate", kind, 1),
+			strings.Replace(sample.ControlPlane{}.YAML(), "DockerMachineTemplate", kind, 1),
 			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", kind, "prod-1", "spec:\n  template:\n    spec: "+machine+"\n"),
 		}
 	}
@@ -171,7 +171,7 @@ func obstacleTrials() []obstacleTrial {
 		{server(authz+", {name: authorization-mode, value: RBAC}", "", ""), server(authz, "", ""), "^warning .*--authorization-mode"},
 
 		{on("ProxmoxMachineTemplate", "{}", "{}"), on("ProxmoxMachineTemplate", "{}", kubeletFlag("joinConfiguration", "provider-id")), "^warning .*--provider-id"},
-		{[]string{sample.Plane{Config: kubeletFlag("initConfiguration", "provider-id")}.YAML()}, plane(now, "format: cloud-config"), "^warning .*only the first machine"},
+		{[]string{sample.ControlPlane{Config: kubeletFlag("initConfiguration", "provider-id")}.YAML()}, plane(now, "format: cloud-config"), "^warning .*only the first machine"},
 		{azure("b", "a"), azure("a", "a"), "^warning .*azure.json"},
 
 		{kubelet(now, "registerNode: false"), kubelet(now, "registerNode: true"), "^warning .*if registerNode is"},
@@ -222,9 +222,9 @@ func TestSettingsFromElsewhereLeaveNoError(t *testing.T) {
 	withFile := func(file string) []string { return workers(patches + "files: [" + conflict + ", " + file + "]") }
 	server := func(argument string) []string {
 		config := "{clusterConfiguration: {apiServer: {extraArgs: [{name: oidc-issuer-url, value: a}, " + argument + "]}}}"
-		return []string{sample.Plane{Config: config}.YAML()}
+		return []string{sample.ControlPlane{Config: config}.YAML()}
 	}
-	base := append(workers("format: cloud-config"), sample.Plane{}.YAML())
+	base := append(workers("format: cloud-config"), sample.ControlPlane{}.YAML())
 
 	for name, test := range map[string]struct {
 		rule    string

@@ -31,7 +31,7 @@ func TestCannotScale(t *testing.T) {
 		"the control plane goes first":  {large.YAML(), large.YAML(), behind, "^$"},
 		"and leaves an autoscaler idle": {scaled("5"), scaled("5"), behind, "^info the autoscaler"},
 	} {
-		got := findingsOf(t, "rollout/cannot-scale", []string{test.changed, sample.Plane{}.YAML()}, []string{test.base, sample.Plane{Version: test.basePlane}.YAML()})
+		got := findingsOf(t, "rollout/cannot-scale", []string{test.changed, sample.ControlPlane{}.YAML()}, []string{test.base, sample.ControlPlane{Version: test.basePlane}.YAML()})
 		assert.Regexp(t, test.want, got, name)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 func TestUpgradeNeedsAccessToNodes(t *testing.T) {
 	under := func(release, kubernetes string) []string {
-		return []string{operatorProvider("ControlPlaneProvider", "kubeadm", release), sample.Plane{Version: kubernetes}.YAML()}
+		return []string{operatorProvider("ControlPlaneProvider", "kubeadm", release), sample.ControlPlane{Version: kubernetes}.YAML()}
 	}
 	upgrade := func(release string) string {
 		return findingsOf(t, "rollout/controller-too-old", under(release, "v1.18.2"), under(release, "v1.17.4"))
@@ -25,7 +25,7 @@ func TestUpgradeNeedsAccessToNodes(t *testing.T) {
 func TestControllerTooOld(t *testing.T) {
 	const rule = "rollout/controller-too-old"
 	controller := func(release string) string { return operatorProvider("ControlPlaneProvider", "kubeadm", release) }
-	plane := func(kubernetes string) string { return sample.Plane{Version: kubernetes}.YAML() }
+	plane := func(kubernetes string) string { return sample.ControlPlane{Version: kubernetes}.YAML() }
 	under := func(release, kubernetes string) []string { return []string{controller(release), plane(kubernetes)} }
 	core := operatorProvider("CoreProvider", "cluster-api", "v1.13.1")
 	topology := func(kubernetes string) []string {

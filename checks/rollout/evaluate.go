@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Evaluate gives a verdict about everything in the new state that owns machines,
-// sorted by namespace, cluster, kind and name, and what else there is to say.
+// Evaluate returns a verdict for every pool in the new state, sorted by namespace, cluster, kind and
+// name, and the findings of the rules.
 func Evaluate(in Input) (out []Rollout, result model.Result) {
 	return compare.Evaluate(in, func(change *compare.Change) model.Result {
 		return model.Run(Rules(), &ruleInput{Input: change.Input, change: change})
@@ -27,7 +27,7 @@ type ruleInput struct {
 func Rules() []Rule {
 	var out []Rule
 	for _, rule := range rules.All() {
-		check := func(m *ruleInput, sink *model.Sink) { rule.Check(m.change, sink) }
+		check := func(in *ruleInput, sink *model.Sink) { rule.Check(in.change, sink) }
 		out = append(out, Rule{Meta: rule.Meta, Check: check})
 	}
 	return out

@@ -12,25 +12,25 @@ type Input = compare.Input
 // sources need not keep others.
 func Reads(gk model.GroupKind) bool { return compare.Reads(gk) }
 
-// Misplaced reports whether objects belong to a kind that matters, although their group
-// says otherwise.
+// Misplaced reports whether a kind has the name of a kind that matters to the verdicts, but the wrong
+// API group.
 func Misplaced(gk model.GroupKind) bool { return compare.Misplaced(gk) }
 
-// References are the objects that the verdicts about the input rest on and that the base lacks,
-// such as templates. A source that reads a cluster fetches them by name.
+// References lists the objects, such as templates, that the verdicts need and the base (the old state)
+// lacks. A source that reads a cluster fetches them by name.
 func References(desired, base *model.Snapshot) []model.Reference {
 	return compare.References(desired, base)
 }
 
-// Removed finds what owns machines in the base and is no longer in the input, where
-// both are the same files.
+// Removed lists the owners of machines that are in base but not in desired. Both snapshots must come
+// from the same files.
 func Removed(desired, base *model.Snapshot) []*model.Object { return compare.Removed(desired, base) }
 
-// Gone finds the classes and templates of the base that are no longer in the input,
-// where both are the same files.
+// Gone lists the ClusterClasses and templates that are in base but not in desired. Both snapshots must
+// come from the same files.
 func Gone(desired, base *model.Snapshot) []*model.Object { return compare.Gone(desired, base) }
 
-// Class is the ClusterClass of a Cluster, as far as a snapshot has it.
+// Class returns the ClusterClass of a Cluster, if the snapshot has it.
 func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bool) {
 	return compare.Class(cluster, s)
 }

@@ -56,7 +56,7 @@ func TestInvalidPatch(t *testing.T) {
 
 func TestInvalidPatchOfAControlPlane(t *testing.T) {
 	at := func(release, sections string) []string {
-		return []string{sample.Plane{Version: release, Config: "{" + sections + ", files: [{path: /p/etcd.yaml, content: 'a: ['}]}"}.YAML()}
+		return []string{sample.ControlPlane{Version: release, Config: "{" + sections + ", files: [{path: /p/etcd.yaml, content: 'a: ['}]}"}.YAML()}
 	}
 	const (
 		onInit = "initConfiguration: {patches: {directory: /p}}"

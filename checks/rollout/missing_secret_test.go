@@ -31,7 +31,7 @@ func TestKeysOfASecret(t *testing.T) {
 		lost     = "^error the change removes key hosts of Secret mirror, which the bootstrap configuration of prod/control plane reads"
 		notThere = " new machines of KubeadmControlPlane prod cannot be created: .* key hosts of Secret mirror, which has only other$"
 	)
-	reads, plain := sample.Plane{Config: readsHosts}.YAML(), sample.Plane{}.YAML()
+	reads, plain := sample.ControlPlane{Config: readsHosts}.YAML(), sample.ControlPlane{}.YAML()
 	has, lacks := secretWith("mirror", "hosts"), secretWith("mirror", "other")
 	sealed := model.ExampleObject("bitnami.com/v1alpha1", "SealedSecret", "mirror", "spec: {encryptedData: {other: AgB}}\n")
 	stored := strings.Replace(has, "metadata:\n", "metadata:\n  resourceVersion: '1'\n", 1)
@@ -66,7 +66,7 @@ func TestKeysOfASecret(t *testing.T) {
 }
 
 func TestADeletedSecret(t *testing.T) {
-	reads := sample.Plane{Config: readsHosts}.YAML()
+	reads := sample.ControlPlane{Config: readsHosts}.YAML()
 	deleting := func(holder string, changed ...string) []model.Finding {
 		base := snapshot(t, reads, holder)
 		gone := slices.DeleteFunc(base.All(), func(o *model.Object) bool { return o.Name != "mirror" })
@@ -79,7 +79,7 @@ func TestADeletedSecret(t *testing.T) {
 	assert.Equal(t, "Secret", found[0].Object.Kind)
 
 	assert.Empty(t, deleting(secretWith("mirror", "hosts"), reads, externalSecret("{dataFrom: [{}]}")), "something else makes it")
-	assert.Empty(t, deleting(secretWith("mirror", "hosts"), sample.Plane{}.YAML()), "nothing reads it any more")
+	assert.Empty(t, deleting(secretWith("mirror", "hosts"), sample.ControlPlane{}.YAML()), "nothing reads it any more")
 	assert.Len(t, deleting(externalSecret("{dataFrom: [{}]}"), reads), 1)
 	assert.Empty(t, deleting(externalSecret("{dataFrom: [{}], target: {creationPolicy: Orphan}}"), reads))
 }

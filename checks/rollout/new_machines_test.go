@@ -27,7 +27,7 @@ func ofRule(rule string, in Input) []model.Finding {
 
 func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
 	for base, want := range map[string]int{"v1.98.1": 1, "v1.99.1": 0} {
-		_, result := evaluate(t, []string{sample.Plane{Version: "v1.99.1", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Version: base, Config: sample.CloudProviderFlag}.YAML()})
+		_, result := evaluate(t, []string{sample.ControlPlane{Version: "v1.99.1", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.ControlPlane{Version: base, Config: sample.CloudProviderFlag}.YAML()})
 		assert.Len(t, lists.Filter(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "kubernetes-version" }), want, base)
 	}
 }
@@ -70,7 +70,7 @@ func TestClustersThatShareAVerdictShareItsFindings(t *testing.T) {
 
 func TestBeyondTheTablesOnlyMisspellingsAreUnknown(t *testing.T) {
 	withFlag := func(name string) string {
-		plane := sample.Plane{Version: "v1.99.1", Config: kubeletFlag("joinConfiguration", name)}
+		plane := sample.ControlPlane{Version: "v1.99.1", Config: kubeletFlag("joinConfiguration", name)}
 		return findingsOf(t, "rollout/unknown-argument", []string{plane.YAML()}, nil)
 	}
 	assert.Regexp(t, "^warning .*--node-lables in v1.\\d+, the newest known minor; write node-labels", withFlag("node-lables"))

@@ -51,7 +51,7 @@ func TestRoomOnHosts(t *testing.T) {
 		return sample.Workers{Spec: "rollout: {strategy: {type: RollingUpdate, rollingUpdate: " + update + "}}"}.YAML()
 	}
 	workers := sample.Workers{}.YAML()
-	plane := sample.Plane{Infra: "prod-md-0"}.YAML()
+	plane := sample.ControlPlane{Infra: "prod-md-0"}.YAML()
 	other := func(kind, spec string) string {
 		return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", kind, "prod",
 			"spec: {replicas: 3, version: v1.32.1, "+spec+"machineTemplate: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: prod-md-0}}}}\n")
@@ -81,7 +81,7 @@ func TestRoomOnHosts(t *testing.T) {
 		"the spare is free":         {workers, onRackA, slices.Concat(hostsOf("a", 4, inUse), hostsOf("a", 1, "")), "^$"},
 		"a control plane":           {plane, onRackA, hostsOf("a", 3, ""), "needs 4 .*; maxSurge: 0 needs no spare$"},
 		"that deletes first":        {plane + "  rollout: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0}}}\n", onRackA, hostsOf("a", 3, ""), "^$"},
-		"that is too small to":      {sample.Plane{Infra: "prod-md-0", Replicas: 1}.YAML(), onRackA, hostsOf("a", 1, ""), "there is only 1; .* at least 3 replicas"},
+		"that is too small to":      {sample.ControlPlane{Infra: "prod-md-0", Replicas: 1}.YAML(), onRackA, hostsOf("a", 1, ""), "there is only 1; .* at least 3 replicas"},
 		"k3s always creates first":  {other("KThreesControlPlane", ""), onRackA, hostsOf("a", 3, ""), "cannot delete an old machine first"},
 		"k0s updates in place":      {other("K0sControlPlane", ""), onRackA, hostsOf("a", 3, ""), "^$"},
 		"k0s recreates":             {other("K0sControlPlane", "updateStrategy: Recreate, "), onRackA, hostsOf("a", 3, ""), "updateStrategy: RecreateDeleteFirst needs no spare"},
@@ -117,7 +117,7 @@ func TestRoomInIPPools(t *testing.T) {
 		return infraTemplate("VSphereMachineTemplate", "prod-md-0", "{network: {devices: ["+strings.Join(devices, ", ")+"]}}")
 	}
 	const local, global = "InClusterIPPool", "GlobalInClusterIPPool"
-	plane := sample.Plane{Infra: "prod-md-0"}.YAML()
+	plane := sample.ControlPlane{Infra: "prod-md-0"}.YAML()
 	elsewhere := strings.NewReplacer("namespace: default", "namespace: other")
 
 	metal3 := func(last string) []string {

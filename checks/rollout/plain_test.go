@@ -144,29 +144,29 @@ func TestEmptyPools(t *testing.T) {
 func TestKubeadmControlPlanes(t *testing.T) {
 	const spec = "spec.kubeadmConfigSpec."
 	for name, test := range map[string]struct {
-		from, to sample.Plane
+		from, to sample.ControlPlane
 		want     Answer
 		because  string
 	}{
 		"nothing":              {want: No},
-		"version":              {to: sample.Plane{Version: "v1.32.4"}, want: Yes, because: "spec.version"},
-		"machine template":     {to: sample.Plane{Infra: "b"}, want: Yes, because: "spec.machineTemplate.spec.infrastructureRef.name"},
-		"commands":             {to: sample.Plane{Config: "{preKubeadmCommands: [a]}"}, want: Yes, because: spec + "preKubeadmCommands"},
-		"an argument":          {to: sample.Plane{Config: "{clusterConfiguration: {apiServer: {extraArgs: [{name: v, value: '2'}]}}}"}, want: Yes, because: spec + "clusterConfiguration.apiServer.extraArgs[0].value"},
-		"replicas":             {to: sample.Plane{Replicas: 5}, want: No},
-		"an even number":       {to: sample.Plane{Replicas: 4}, want: Refused},
-		"two minors":           {to: sample.Plane{Version: "v1.34.0"}, want: Refused},
-		"dns":                  {to: sample.Plane{Config: "{clusterConfiguration: {dns: {imageTag: v1.11.4}}}"}, want: No},
-		"discovery":            {to: sample.Plane{Config: "{joinConfiguration: {discovery: {tlsBootstrapToken: a}}}"}, want: No},
-		"health check timeout": {to: sample.Plane{Config: "{initConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}, joinConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}}"}, want: No},
-		"an empty list":        {to: sample.Plane{Config: "{files: [], clusterConfiguration: {featureGates: {}}}"}, want: No},
-		"init like join":       {to: sample.Plane{Config: "{initConfiguration: {skipPhases: [a]}}"}, want: No},
+		"version":              {to: sample.ControlPlane{Version: "v1.32.4"}, want: Yes, because: "spec.version"},
+		"machine template":     {to: sample.ControlPlane{Infra: "b"}, want: Yes, because: "spec.machineTemplate.spec.infrastructureRef.name"},
+		"commands":             {to: sample.ControlPlane{Config: "{preKubeadmCommands: [a]}"}, want: Yes, because: spec + "preKubeadmCommands"},
+		"an argument":          {to: sample.ControlPlane{Config: "{clusterConfiguration: {apiServer: {extraArgs: [{name: v, value: '2'}]}}}"}, want: Yes, because: spec + "clusterConfiguration.apiServer.extraArgs[0].value"},
+		"replicas":             {to: sample.ControlPlane{Replicas: 5}, want: No},
+		"an even number":       {to: sample.ControlPlane{Replicas: 4}, want: Refused},
+		"two minors":           {to: sample.ControlPlane{Version: "v1.34.0"}, want: Refused},
+		"dns":                  {to: sample.ControlPlane{Config: "{clusterConfiguration: {dns: {imageTag: v1.11.4}}}"}, want: No},
+		"discovery":            {to: sample.ControlPlane{Config: "{joinConfiguration: {discovery: {tlsBootstrapToken: a}}}"}, want: No},
+		"health check timeout": {to: sample.ControlPlane{Config: "{initConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}, joinConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 5}}}"}, want: No},
+		"an empty list":        {to: sample.ControlPlane{Config: "{files: [], clusterConfiguration: {featureGates: {}}}"}, want: No},
+		"init like join":       {to: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [a]}}"}, want: No},
 		"the first machine alone": {
-			from: sample.Plane{Config: "{initConfiguration: {skipPhases: [a]}}"}, to: sample.Plane{Config: "{initConfiguration: {skipPhases: [b]}}"},
+			from: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [a]}}"}, to: sample.ControlPlane{Config: "{initConfiguration: {skipPhases: [b]}}"},
 			want: Unknown, because: spec + "initConfiguration.skipPhases",
 		},
 		"join and init": {
-			to:   sample.Plane{Config: "{initConfiguration: {nodeRegistration: {name: a}}, joinConfiguration: {nodeRegistration: {name: a}}}"},
+			to:   sample.ControlPlane{Config: "{initConfiguration: {nodeRegistration: {name: a}}, joinConfiguration: {nodeRegistration: {name: a}}}"},
 			want: Yes, because: spec + "joinConfiguration.nodeRegistration.name",
 		},
 	} {
@@ -198,7 +198,7 @@ func TestReplicasTakenAway(t *testing.T) {
 		"and the autoscaler may have fewer": {rewrittenCluster(t, "        replicas: 2\n", "        metadata: {annotations: {"+poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '1'}}\n"), sample.Cluster{}.YAML(), 1},
 		"from the control plane of one":     {rewrittenCluster(t, "    controlPlane:\n      replicas: 3\n", ""), sample.Cluster{}.YAML(), 1},
 		"a pool":                            {strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1), sample.Workers{}.YAML(), 1},
-		"a control plane":                   {strings.Replace(sample.Plane{}.YAML(), "  replicas: 3\n", "", 1), sample.Plane{}.YAML(), 1},
+		"a control plane":                   {strings.Replace(sample.ControlPlane{}.YAML(), "  replicas: 3\n", "", 1), sample.ControlPlane{}.YAML(), 1},
 		"for an autoscaler":                 {scaled(sample.Workers{}.YAML()), sample.Workers{}.YAML(), 0},
 		"one machine":                       {strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1), sample.Workers{Replicas: 1}.YAML(), 0},
 		"as a cluster has it":               {strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1), strings.Replace(sample.Workers{}.YAML(), "metadata:\n", "metadata:\n  resourceVersion: '1'\n", 1), 0},

@@ -10,14 +10,14 @@ import (
 )
 
 func TestWorkersWaitOnlyForAVersionOfTheirOwn(t *testing.T) {
-	base := []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}
+	base := []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}
 	for _, v := range []struct {
 		changed []string
 		waits   bool
 	}{
-		{[]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, true},
-		{[]string{sample.Workers{Infra: "b"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, false},
-		{[]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Infra: "b"}.YAML()}, false},
+		{[]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.ControlPlane{Version: "v1.32.4"}.YAML()}, true},
+		{[]string{sample.Workers{Infra: "b"}.YAML(), sample.ControlPlane{Version: "v1.32.4"}.YAML()}, false},
+		{[]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Infra: "b"}.YAML()}, false},
 	} {
 		_, said := messages(t, v.changed, base)
 		assert.Equal(t, v.waits, strings.Contains(said, "rollout/raised-together"), said)

@@ -42,7 +42,7 @@ func TestArgumentsOfOtherProviders(t *testing.T) {
 func TestRemovedFlagsOfPlainPools(t *testing.T) {
 	const gate, harmless = "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}", "{format: cloud-config}"
 	at := func(release, config string) []string {
-		return []string{sample.Plane{Version: release, Config: config}.YAML()}
+		return []string{sample.ControlPlane{Version: release, Config: config}.YAML()}
 	}
 	old, next := sample.Workers{Version: "v1.34.1"}.YAML(), sample.Workers{Version: "v1.35.0"}.YAML()
 	stale, clean := bootstrapTemplate(kubeletFlag("joinConfiguration", "pod-infra-container-image")), bootstrapTemplate(harmless)
@@ -73,7 +73,7 @@ func TestRemovedFlagsOfPlainPools(t *testing.T) {
 }
 
 func TestANewPoolIsAnErrorOnlyWithABase(t *testing.T) {
-	changed := snapshot(t, sample.Plane{Version: "v1.33.4", Config: "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}"}.YAML())
+	changed := snapshot(t, sample.ControlPlane{Version: "v1.33.4", Config: "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}"}.YAML())
 	for severity, base := range map[model.Severity]*model.Snapshot{model.Error: snapshot(t), model.Warning: nil} {
 		found := ofRule("rollout/removed-flag", Input{New: changed, Base: base, Whole: true})
 		require.Len(t, found, 1)

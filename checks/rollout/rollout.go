@@ -21,8 +21,7 @@ const ClusterAPI = compare.ClusterAPI
 // Answer says whether machines are replaced.
 type Answer = compare.Answer
 
-// The answers. Refused stands for a change that admission does not take, so that
-// nothing happens.
+// The answers. Refused means that admission rejects the change, so nothing happens.
 const (
 	Yes     = compare.Yes
 	No      = compare.No
@@ -35,7 +34,7 @@ const (
 	Replace  = compare.Replace
 	OnDelete = compare.OnDelete
 	InPlace  = compare.InPlace
-	// Deleted stands for a pool that is taken out: nothing comes in the place of its machines.
+	// Deleted means that the pool is removed, and nothing replaces its machines.
 	Deleted = compare.Deleted
 	// ReplaceUnlessUpdated means that an extension is asked first whether it updates them in place.
 	ReplaceUnlessUpdated = compare.ReplaceUnlessUpdated
@@ -44,13 +43,13 @@ const (
 // Rollout is the verdict about one control plane, MachineDeployment or MachinePool.
 type Rollout = compare.Rollout
 
-// Cause is one difference that replaces machines, or that could not be judged.
+// Cause is one difference that replaces machines, or whose effect is unknown.
 type Cause = compare.Cause
 
 // TemplateChange is a field that differs in a template which a topology generates.
 type TemplateChange = compare.TemplateChange
 
-// Member is a pool as it is, whether or not a change concerns it.
+// Member is a pool in an inventory, whether or not a change affects it.
 type Member = compare.Member
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
@@ -58,7 +57,8 @@ func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	return compare.Inventory(s, gates)
 }
 
-// Extend tells of the update extensions that are registered on either side.
+// Extend marks the rollouts that an in-place update extension, registered in any of the snapshots, may
+// handle.
 func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	compare.Extend(list, gates, sides...)
 }

@@ -42,7 +42,7 @@ func TestRowsOfThePage(t *testing.T) {
 			{"rollout: {", "rollout: {strategy: {type: OnDelete}, ", No},
 			{"node:1", "node:2", No},
 		}},
-		"KubeadmControlPlane": {[]string{sample.Plane{Config: "{preKubeadmCommands: [a], clusterConfiguration: {dns: {imageTag: v1.11.3}}}"}.YAML()}, []edited{
+		"KubeadmControlPlane": {[]string{sample.ControlPlane{Config: "{preKubeadmCommands: [a], clusterConfiguration: {dns: {imageTag: v1.11.3}}}"}.YAML()}, []edited{
 			{"v1.32.1", "v1.32.4", Yes},
 			{"name: prod-1", "name: prod-2", Yes},
 			{"[a]", "[b]", Yes},

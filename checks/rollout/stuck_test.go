@@ -21,17 +21,17 @@ func TestStuck(t *testing.T) {
 		rule          string
 		stuck         bool
 	}{
-		"lowered below the minor of the control plane": {[]string{sample.Workers{Version: older}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "rollout/stuck", true},
-		"lowered within the minor":                     {[]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "", false},
-		"another image of a pool that waits":           {[]string{sample.Workers{Version: older, Infra: "b"}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{Version: older}.YAML(), sample.Plane{}.YAML()}, "rollout/stuck", true},
-		"the pool arrives with it":                     {[]string{sample.Workers{Version: newer, Infra: "b"}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{Version: older}.YAML(), sample.Plane{}.YAML()}, "", false},
-		"without kubeadm":                              {[]string{strings.Replace(sample.Workers{Version: older}.YAML(), "KubeadmConfigTemplate", "OtherConfigTemplate", 1), sample.Plane{}.YAML()}, []string{strings.Replace(sample.Workers{}.YAML(), "KubeadmConfigTemplate", "OtherConfigTemplate", 1), sample.Plane{}.YAML()}, "", false},
-		"with the check switched off":                  {[]string{annotated(sample.Workers{Version: older}.YAML(), "A, KubeadmVersionSkew"), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "", false},
-		"with several switched off":                    {[]string{annotated(sample.Workers{Version: older}.YAML(), "A,KubeadmVersionSkew"), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "", false},
-		"with all switched off":                        {[]string{annotated(sample.Workers{Version: older}.YAML(), "All"), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "", false},
-		"with another check switched off":              {[]string{annotated(sample.Workers{Version: older}.YAML(), "ControlPlaneIsStable"), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "rollout/stuck", true},
-		"the control plane's own change is refused":    {[]string{sample.Workers{Version: "v1.33.2"}.YAML(), sample.Plane{Version: "v1.33.2", Replicas: 4}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "rollout/plain-skew", true},
-		"the control plane goes first":                 {[]string{sample.Workers{Version: "v1.33.2"}.YAML(), sample.Plane{Version: "v1.33.2"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}, "", false},
+		"lowered below the minor of the control plane": {[]string{sample.Workers{Version: older}.YAML(), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "rollout/stuck", true},
+		"lowered within the minor":                     {[]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
+		"another image of a pool that waits":           {[]string{sample.Workers{Version: older, Infra: "b"}.YAML(), sample.ControlPlane{}.YAML()}, []string{sample.Workers{Version: older}.YAML(), sample.ControlPlane{}.YAML()}, "rollout/stuck", true},
+		"the pool arrives with it":                     {[]string{sample.Workers{Version: newer, Infra: "b"}.YAML(), sample.ControlPlane{}.YAML()}, []string{sample.Workers{Version: older}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
+		"without kubeadm":                              {[]string{strings.Replace(sample.Workers{Version: older}.YAML(), "KubeadmConfigTemplate", "OtherConfigTemplate", 1), sample.ControlPlane{}.YAML()}, []string{strings.Replace(sample.Workers{}.YAML(), "KubeadmConfigTemplate", "OtherConfigTemplate", 1), sample.ControlPlane{}.YAML()}, "", false},
+		"with the check switched off":                  {[]string{annotated(sample.Workers{Version: older}.YAML(), "A, KubeadmVersionSkew"), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
+		"with several switched off":                    {[]string{annotated(sample.Workers{Version: older}.YAML(), "A,KubeadmVersionSkew"), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
+		"with all switched off":                        {[]string{annotated(sample.Workers{Version: older}.YAML(), "All"), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
+		"with another check switched off":              {[]string{annotated(sample.Workers{Version: older}.YAML(), "ControlPlaneIsStable"), sample.ControlPlane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "rollout/stuck", true},
+		"the control plane's own change is refused":    {[]string{sample.Workers{Version: "v1.33.2"}.YAML(), sample.ControlPlane{Version: "v1.33.2", Replicas: 4}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "rollout/plain-skew", true},
+		"the control plane goes first":                 {[]string{sample.Workers{Version: "v1.33.2"}.YAML(), sample.ControlPlane{Version: "v1.33.2"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}, "", false},
 		"a plain pool beside a topology":               {[]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Cluster{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Cluster{}.YAML()}, "rollout/stuck", true},
 		"and at its version":                           {[]string{sample.Workers{Infra: "b"}.YAML(), sample.Cluster{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Cluster{}.YAML()}, "", false},
 	} {

@@ -107,7 +107,7 @@ func TestUpgradeUnderWay(t *testing.T) {
 	owned := "metadata:\n  labels:\n    cluster.x-k8s.io/cluster-name: prod\n    topology.cluster.x-k8s.io/deployment-name: md-0\n"
 	waiting := strings.Replace(sample.Workers{Version: "v1.31.4"}.YAML(), "metadata:\n", owned, 1)
 	base := strings.Replace(sample.Cluster{}.YAML(), "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: prod}\n", 1)
-	got, _ := evaluate(t, []string{sample.Cluster{}.YAML()}, append(documents(base, sample.Classes), waiting, sample.Plane{Version: "v1.31.4"}.YAML()))
+	got, _ := evaluate(t, []string{sample.Cluster{}.YAML()}, append(documents(base, sample.Classes), waiting, sample.ControlPlane{Version: "v1.31.4"}.YAML()))
 	assert.Equal(t, "plane=yes md-0=yes md-1=no", verdicts(got))
 	assert.Equal(t, "prod-md-0", got[1].Name)
 }
@@ -192,7 +192,7 @@ func TestEarlierChangesMayWait(t *testing.T) {
 	}{
 		"a pool unpaused":         {[]string{sample.Workers{}.YAML()}, []string{sample.Workers{Spec: "paused: true"}.YAML()}, "plane=unknown"},
 		"no longer by hand":       {[]string{sample.Workers{}.YAML()}, []string{sample.Workers{Spec: "rollout: {strategy: {type: OnDelete}}"}.YAML()}, "plane=unknown"},
-		"a Cluster unpaused":      {[]string{owner(""), sample.Plane{}.YAML()}, []string{owner("paused: true, "), sample.Plane{}.YAML()}, "plane=unknown"},
+		"a Cluster unpaused":      {[]string{owner(""), sample.ControlPlane{}.YAML()}, []string{owner("paused: true, "), sample.ControlPlane{}.YAML()}, "plane=unknown"},
 		"a topology unpaused":     {documents(sample.Cluster{}.YAML(), sample.Classes), documents(held, sample.Classes), "plane=unknown md-0=unknown md-1=unknown"},
 		"a topology stays paused": {documents(held, sample.Classes), documents(held, sample.Classes), "plane=no md-0=no md-1=no"},
 		"an entry unpaused":       {documents(sample.Cluster{}.YAML(), sample.Classes), documents(sample.Cluster{Pool: "metadata: {annotations: {cluster.x-k8s.io/paused: ''}}"}.YAML(), sample.Classes), "plane=no md-0=unknown md-1=no"},
@@ -295,7 +295,7 @@ func TestReferencesInANewVersion(t *testing.T) {
 	old = strings.ReplaceAll(sample.Classes, "controlplane.cluster.x-k8s.io/v1beta2", "controlplane.cluster.x-k8s.io/v1beta1")
 	got, _ = evaluate(t, documents(sample.Cluster{}.YAML(), sample.Classes), documents(sample.Cluster{}.YAML(), old))
 	assert.Equal(t, "plane=no md-0=no md-1=no", verdicts(got), "the reference to the machines has another place")
-	edited := strings.Replace(sample.Classes, "    machineInfrastructure:\n"+sample.General("      ", "infrastructure", "DockerMachineTemplate"), "    machineInfrastructure:\n"+strings.Replace(sample.General("      ", "infrastructure", "DockerMachineTemplate"), "name: general", "name: plane", 1), 1) + "---\n" + sample.MachineTemplate("plane", "node:2")
+	edited := strings.Replace(sample.Classes, "    machineInfrastructure:\n"+sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "    machineInfrastructure:\n"+strings.Replace(sample.TemplateRef("      ", "infrastructure", "DockerMachineTemplate"), "name: general", "name: plane", 1), 1) + "---\n" + sample.MachineTemplate("plane", "node:2")
 	got, _ = evaluate(t, documents(sample.Cluster{}.YAML(), edited), documents(sample.Cluster{}.YAML(), old))
 	assert.Equal(t, "plane=yes md-0=no md-1=no", verdicts(got))
 	assert.Equal(t, "spec.template.spec.customImage", got[0].Because[0].Path)
@@ -481,7 +481,7 @@ func TestLongNameOfPinnedPool(t *testing.T) {
 // A Cluster may be new to the base and refer to a control plane that is there.
 func TestNewClusterOfExistingControlPlane(t *testing.T) {
 	adopting := strings.Replace(sample.Cluster{Replicas: 5}.YAML(), "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: prod}\n", 1)
-	got, _ := evaluate(t, []string{adopting}, []string{sample.Plane{}.YAML()})
+	got, _ := evaluate(t, []string{adopting}, []string{sample.ControlPlane{}.YAML()})
 	assert.Equal(t, "plane=no md-0=no md-1=no", verdicts(got))
 }
 

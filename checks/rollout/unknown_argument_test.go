@@ -12,7 +12,7 @@ import (
 
 func TestAnUnknownArgumentIsAWarningAtItsLine(t *testing.T) {
 	misspelled := func(release string) *model.Snapshot {
-		return snapshot(t, sample.Plane{Version: release, Config: kubeletFlag("joinConfiguration", "max-pod")}.YAML())
+		return snapshot(t, sample.ControlPlane{Version: release, Config: kubeletFlag("joinConfiguration", "max-pod")}.YAML())
 	}
 	found := ofRule("rollout/unknown-argument", Input{New: misspelled("v1.33.4"), Base: snapshot(t), Whole: true})
 	require.Len(t, found, 1)

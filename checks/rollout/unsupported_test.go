@@ -13,7 +13,7 @@ import (
 
 func TestInputForOtherReleases(t *testing.T) {
 	topology := sample.Cluster{}.YAML() + "---\n" + sample.Classes
-	inline := strings.Replace(topology, sample.General("        ", "bootstrap", "KubeadmConfigTemplate"),
+	inline := strings.Replace(topology, sample.TemplateRef("        ", "bootstrap", "KubeadmConfigTemplate"),
 		"        template: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, spec: {format: a}}\n", 1)
 	const file = "{files: [{path: /a, content: b, defer: false}]}"
 	patched := strings.Replace(topology, "  patches:\n", `  patches:
@@ -25,14 +25,14 @@ func TestInputForOtherReleases(t *testing.T) {
 		"inline template":         {inline, "format: a", "format: b", "unknown unknown unknown"},
 		"becoming inline":         {topology, topology, inline, "unknown unknown unknown"},
 		"scaling an inline class": {inline, "replicas: 2", "replicas: 4", "no no no"},
-		"control plane field":     {sample.Plane{Config: file}.YAML(), "false}", "true}", "unknown"},
-		"beside an unknown field": {sample.Plane{Config: file}.YAML(), "replicas: 3", "replicas: 5", "no"},
+		"control plane field":     {sample.ControlPlane{Config: file}.YAML(), "false}", "true}", "unknown"},
+		"beside an unknown field": {sample.ControlPlane{Config: file}.YAML(), "replicas: 3", "replicas: 5", "no"},
 		"worker field":            {sample.Workers{Machine: "novel: a"}.YAML(), "novel: a", "novel: b", "unknown"},
 		"template field":          {strings.TrimSuffix(topology, "{}\n") + file + "\n", "false}", "true}", "no unknown unknown"},
 		"patched field":           {patched, "false}", "true}", "unknown no no"},
 		"entry field":             {topology, "replicas: 2", "replicas: 2\n        novel: a", "no unknown no"},
 		"retired API":             {strings.ReplaceAll(sample.Workers{}.YAML(), "v1beta2", "v1alpha3"), "v1.32.1", "v1.32.2", "unknown"},
-		"scaling a retired API":   {strings.ReplaceAll(sample.Plane{}.YAML(), "v1beta2", "v1alpha3"), "replicas: 3", "replicas: 5", "no"},
+		"scaling a retired API":   {strings.ReplaceAll(sample.ControlPlane{}.YAML(), "v1beta2", "v1alpha3"), "replicas: 3", "replicas: 5", "no"},
 		"old provider API":        {strings.ReplaceAll(strings.Join(provided("AWSMachineTemplate", "{instanceType: a}"), "---\n"), "infrastructure.cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io/v1alpha4"), "instanceType: a", "instanceType: b", "unknown unknown unknown"},
 		"retired topology":        {strings.ReplaceAll(topology, "v1beta2", "v1alpha4"), "v1.32.1", "v1.32.2", "unknown unknown unknown"},
 	} {

@@ -14,7 +14,7 @@ const unsupportedVersion = "rollout/unsupported-version"
 func TestVersionsThatClusterAPISupports(t *testing.T) {
 	core := func(release string) string { return operatorProvider("CoreProvider", "cluster-api", release) }
 	under := func(release, kubernetes string) []string {
-		return []string{core(release), sample.Plane{Version: kubernetes}.YAML()}
+		return []string{core(release), sample.ControlPlane{Version: kubernetes}.YAML()}
 	}
 	topology := func(kubernetes string) []string {
 		return documents(core("v1.9.5"), sample.Cluster{Version: kubernetes}.YAML(), sample.Classes)

@@ -27,7 +27,7 @@ func TestCausesInWords(t *testing.T) {
 
 func TestRemovedOwnersOfMachines(t *testing.T) {
 	const template = "apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlaneTemplate\nmetadata: {name: a, namespace: default}\n"
-	gone := Removed(snapshot(t), snapshot(t, sample.Plane{}.YAML(), sample.Workers{}.YAML(), template, sample.MachineTemplate("a", "b")))
+	gone := Removed(snapshot(t), snapshot(t, sample.ControlPlane{}.YAML(), sample.Workers{}.YAML(), template, sample.MachineTemplate("a", "b")))
 	var kinds []string
 	for _, o := range gone {
 		kinds = append(kinds, o.Kind)

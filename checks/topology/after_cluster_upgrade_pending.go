@@ -12,12 +12,12 @@ var afterClusterUpgradePending = Rule{Meta: model.Meta{
 	Why:    "While the hook " + afterClusterUpgrade + " is pending, the webhook refuses another version. The controller owns the annotation, so applying a manifest without it does not remove it.",
 	Fix:    "Wait until the hook has completed.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0").annotated(hooksAnnotation+": "+afterClusterUpgrade)),
-	Passes: update(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0")),
+	Fails:  updateExample(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0").withAnnotations(hooksAnnotation+": "+afterClusterUpgrade)),
+	Passes: updateExample(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0")),
 }, Check: reportRefusals(hookPendingID, "wait until the hook has completed")}
 
-func (c *Change) hookPending() *refusal {
-	if !c.New.pendingHook(afterClusterUpgrade) {
+func (c *Change) pendingHookRefusal() *refusal {
+	if !c.New.isHookPending(afterClusterUpgrade) {
 		return nil
 	}
 	return &refusal{rule: hookPendingID, text: fmt.Sprintf(

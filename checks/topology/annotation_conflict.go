@@ -8,13 +8,13 @@ var annotationConflict = Rule{Meta: model.Meta{
 	Why:    "defer-upgrade and hold-upgrade-sequence apply to unpinned pools; the draft implementation refuses them on a pinned one. A hold on an earlier entry without a pin is fine and does not hold a pinned pool.",
 	Fix:    "Remove the annotation from the pinned entry.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.34.0", "md-0@v1.33.0+"+deferAnnotation), cluster("v1.34.0", "md-0@v1.33.0")),
-	Passes: update(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.34.0", "md-0@v1.33.0")),
-	CEL:    eachPinned("p.pin != '' && p.keeper != ''", "'it is pinned to ' + p.pin + ' and carries ' + p.keeper + ': they cannot be combined'"),
+	Fails:  updateExample(cluster("v1.34.0", "md-0@v1.33.0+"+deferAnnotation), cluster("v1.34.0", "md-0@v1.33.0")),
+	Passes: updateExample(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.34.0", "md-0@v1.33.0")),
+	CEL:    celForEachPinnedPool("p.pin != '' && p.keeper != ''", "'it is pinned to ' + p.pin + ' and carries ' + p.keeper + ': they cannot be combined'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !p.pinned() || !p.New.defersOrHolds() {
+	if !p.isPinned() || !p.New.defersOrHolds() {
 		return
 	}
-	v, key := p.New.keeper()
-	out.Report(fix(c.findEntry(p, v, "%s is pinned to %s and carries the annotation %s: they cannot be combined", p, p.pin, key), "remove the annotation"))
+	v, key := p.New.holdingAnnotation()
+	out.Report(withAdvice(c.entryFinding(p, v, "%s is pinned to %s and carries the annotation %s: they cannot be combined", p, p.pin, key), "remove the annotation"))
 })}

@@ -20,56 +20,51 @@ const (
 	Unchanged Kind = "unchanged"
 )
 
-// Change is one Cluster as it is and as it shall be, with what is observed of
-// it. It is immutable once made.
+// Change is one Cluster before and after a change, with the related objects in the base (the old
+// state). It is immutable once built.
 type Change struct {
 	Settings
 	Kind Kind
-	// New is never nil. Old is nil when there is no topology to compare with: on
-	// create, and when a Cluster only now becomes managed.
+	// New is never nil. Old is nil if there is no old topology: on create, and if a topology is added.
 	New, Old *Cluster
-	// Pools are the entries of both sides: MachineDeployments, then MachinePools,
-	// in the order of the new lists, the removed ones of each last.
+	// Pools are the entries of the old and new topology: MachineDeployments, then MachinePools. Each
+	// kind is in the new order, with removed entries last.
 	Pools []*Pool
 
-	// adopted is true when a Cluster without topology gets one, dropped when it
-	// loses it.
-	adopted, dropped bool
-	// bystander is true for a Cluster that the input does not change itself: only
-	// its class does.
-	bystander bool
-	// git is true when the base is a manifest that no API server has seen.
-	git, live bool
+	topologyAdded, topologyRemoved bool
+	// onlyClassChanges is true if the input has the Cluster's class, but not the Cluster.
+	onlyClassChanges bool
+	// baseIsManifest is true if no API server has stored the old Cluster, so that it has no status.
+	baseIsManifest, baseIsLive bool
 	// baseUnknown is true when the Cluster looks new only because there is no base.
 	baseUnknown bool
 
-	controlPlane ControlPlane
-	class        *Class // of the new side, nil when not known
-	oldClass     *Class // the class as the base has it
-	classChanges bool   // the input holds the class as well
-	crd          *model.Object
-	inPlace      bool // an extension that updates Machines in place is registered
-	inventory    *inventory
-	// release is the oldest Cluster API that may see the change.
+	controlPlane      ControlPlane
+	class             *Class // nil if unknown
+	oldClass          *Class // the same class in the base
+	classInInput      bool
+	crd               *model.Object
+	hasInPlaceUpdater bool
+	inventory         *inventory
+	// release is the oldest Cluster API release that may reconcile the change.
 	release install.Release
 	// newestRelease differs from release if the change upgrades Cluster API.
 	newestRelease install.Release
 
-	// first is a change that is the same but for names, and twins are its manifests with
-	// those of this one; nil for a change that is judged itself.
-	first *Change
-	twins model.Twins
+	// representative, if set, is a change that differs only in names, and is evaluated instead.
+	// objectPairs maps its manifests to those of this change.
+	representative *Change
+	objectPairs    model.Twins
 
-	stability stability
-	refused   []refusal
-	plan      plan.Plan
-	// planErr wraps plan.ErrUnplannable; plannable is false when the versions do
-	// not allow to ask.
+	stability       stability
+	versionRefusals []refusal
+	plan            plan.Plan
+	// plannable is false if the versions are too incomplete to compute plan and planErr.
 	planErr   error
 	plannable bool
 }
 
-// From is the persisted topology version, zero without one.
+// From returns the old topology version, or zero.
 func (c *Change) From() version.Version {
 	if c.Old == nil {
 		return version.Version{}
@@ -77,58 +72,53 @@ func (c *Change) From() version.Version {
 	return c.Old.version.Version
 }
 
-// To is the wanted topology version, zero when it is none.
+// To returns the new topology version, or zero if it is invalid.
 func (c *Change) To() version.Version { return c.New.version.Version }
 
-// bumps reports whether the topology version changes between two that can be
-// read; what Cluster API compares is the printed form.
-func (c *Change) bumps() bool {
+// changesVersion reports whether both topology versions are valid and differ. Like Cluster API, it
+// compares their printed form.
+func (c *Change) changesVersion() bool {
 	if c.From().IsZero() || c.To().IsZero() {
 		return false
 	}
 	return !version.SamePrinted(c.From(), c.To())
 }
 
-// creates reports whether nothing is persisted to compare with.
-func (c *Change) creates() bool { return c.Old == nil }
+// isCreate reports whether there is no old topology to compare with.
+func (c *Change) isCreate() bool { return c.Old == nil }
 
-// pins reports whether either side has a pin that counts.
-func (c *Change) pins() bool {
-	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.clusterManaged() })
+// involvesPins reports whether any pool has a pin (a version of its own) before or after the change.
+func (c *Change) involvesPins() bool {
+	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.isClusterManaged() })
 }
 
-// pinned reports whether the new side has a pin that counts.
-func (c *Change) pinned() bool {
-	return slices.ContainsFunc(c.Pools, (*Pool).pinned)
+// hasPins reports whether any pool is pinned after the change.
+func (c *Change) hasPins() bool {
+	return slices.ContainsFunc(c.Pools, (*Pool).isPinned)
 }
 
-// named are the pools of which something holds, as findings name them.
-func (c *Change) named(which func(*Pool) bool) []string {
-	return lists.Map(lists.Filter(c.Pools, which), (*Pool).String)
+func (c *Change) poolNames(matches func(*Pool) bool) []string {
+	return lists.Map(lists.Filter(c.Pools, matches), (*Pool).String)
 }
 
-// editsPins reports whether any pin is set, changed or removed on an entry that
-// stays or comes.
-func (c *Change) editsPins() bool { return slices.ContainsFunc(c.Pools, (*Pool).pinEdited) }
+// editsPins reports whether any pin is set, changed or removed. Deleting a pool does not count.
+func (c *Change) editsPins() bool { return slices.ContainsFunc(c.Pools, (*Pool).isPinEdited) }
 
-// running is the version that a pool has now, the proposal's currentVersion.
-// Where the object was not observed
-// it is what the persisted topology asks for, and assumed is true. It is zero
-// for pools that do not exist yet.
-func (c *Change) running(p *Pool) (v version.Version, assumed bool) {
+// runningVersion returns a pool's current version, or zero for a new pool. If the base lacks the pool's
+// object, it returns the version in the old topology, and assumed is true.
+func (c *Change) runningVersion(p *Pool) (v version.Version, assumed bool) {
 	switch {
 	case p.Old == nil || c.Old == nil:
 		return version.Version{}, false
-	case p.worker != nil && !p.worker.running.IsZero():
-		return p.worker.running, false
+	case p.worker != nil && !p.worker.version.IsZero():
+		return p.worker.version, false
 	case p.wasPinned():
 		return p.oldPin, true
 	}
 	return c.From(), true
 }
 
-// wanted is the version that the persisted topology asks of a pool.
-func (c *Change) wanted(p *Pool) version.Version {
+func (c *Change) oldDesiredVersion(p *Pool) version.Version {
 	if p.wasPinned() {
 		return p.oldPin
 	}
@@ -137,19 +127,19 @@ func (c *Change) wanted(p *Pool) version.Version {
 
 // controlPlaneVersions are the versions that the control plane has or will have.
 func (c *Change) controlPlaneVersions() []version.Version {
-	return slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.spec}, version.Version.IsZero)
+	return slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.desiredVersion}, version.Version.IsZero)
 }
 
-// ceilings are the versions that a worker must not exceed: the topology version on both
-// sides and what the control plane asks for and runs.
+// ceilings are the versions that a worker must not exceed: both topology versions, and the control
+// plane's desired and running versions.
 func (c *Change) ceilings() []version.Version {
-	return slices.DeleteFunc(append(c.reported("controlPlane"), c.To(), c.From(), c.controlPlane.spec, c.controlPlane.lowest), version.Version.IsZero)
+	return slices.DeleteFunc(append(c.statusVersions("controlPlane"), c.To(), c.From(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning), version.Version.IsZero)
 }
 
-// reported are the versions that the status of the Cluster counts for a part.
-func (c *Change) reported(part string) []version.Version {
+// statusVersions returns the versions in the old Cluster's status for "controlPlane" or "workers".
+func (c *Change) statusVersions(part string) []version.Version {
 	if c.Old == nil {
 		return nil
 	}
-	return lists.Map(c.Old.Get("status", part, "versions").Items(), func(v model.Value) version.Version { return observed(v.Get("version")) })
+	return lists.Map(c.Old.Get("status", part, "versions").Items(), func(v model.Value) version.Version { return parseVersion(v.Get("version")) })
 }

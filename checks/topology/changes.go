@@ -13,31 +13,30 @@ type Input struct {
 	Settings
 	// New is the wanted state.
 	New *model.Snapshot
-	// Base is the persisted state, nil when there is none.
+	// Base is the old state, or nil if there is none.
 	Base *model.Snapshot
-	// Live is true when Base was read from a cluster: what it lacks is not there.
+	// Live is true if Base was read from a cluster, so that an object it lacks does not exist.
 	Live bool
-	// BaseUnknown is true when Base is nil because nobody said what exists, not because nothing does.
+	// BaseUnknown is true if Base is nil because none was given, rather than because nothing exists.
 	BaseUnknown bool
 }
 
-// Changes joins every Cluster of the input with its base. Clusters without a
-// topology on either side have nothing to evaluate and are left out, as are those
-// with duplicate keys. Clusters that the base alone has come last and only when a
-// ClusterClass of the input is theirs; Reported is false for them.
+// Changes pairs every Cluster of the input with its old version. It skips Clusters without a topology
+// and those with duplicate YAML keys. Clusters that are only in the base come last, and only if the
+// input has their ClusterClass; Reported is false for them.
 func Changes(in Input) []*Change {
 	if in.New == nil {
 		in.New = model.NewBuilder().Snapshot()
 	}
-	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}, classes: map[*model.Object]*Class{}}
-	m.release, m.newestRelease = install.CoreReleases(in.Base, in.New)
+	builder := &changeBuilder{Input: in, inventory: newInventory(in.Base, in.Live), representatives: map[string]*Change{}, classes: map[*model.Object]*Class{}}
+	builder.release, builder.newestRelease = install.CoreReleases(in.Base, in.New)
 	var out []*Change
 	for _, o := range in.New.List(clusterKind, "") {
-		if c := m.change(o, baseCluster(in, o)); c != nil {
+		if c := builder.changeFor(o, baseCluster(in, o)); c != nil {
 			out = append(out, c)
 		}
 	}
-	return append(out, m.bystanders()...)
+	return append(out, builder.classOnlyChanges()...)
 }
 
 func baseCluster(in Input, o *model.Object) *model.Object {
@@ -48,107 +47,111 @@ func baseCluster(in Input, o *model.Object) *model.Object {
 	return old
 }
 
-// bystanders are persisted clusters whose class the input changes.
-func (m *matcher) bystanders() []*Change {
-	if m.Base == nil || len(m.New.List(classKind, "")) == 0 {
+// classOnlyChanges returns a Change for each Cluster that is only in the base and whose class is in the
+// input.
+func (builder *changeBuilder) classOnlyChanges() []*Change {
+	if builder.Base == nil || len(builder.New.List(classKind, "")) == 0 {
 		return nil
 	}
 	var out []*Change
-	for _, o := range m.Base.List(clusterKind, "") {
-		if _, both := m.New.Get(clusterKind, o.Namespace, o.Name); both {
+	for _, o := range builder.Base.List(clusterKind, "") {
+		if _, inInput := builder.New.Get(clusterKind, o.Namespace, o.Name); inInput {
 			continue
 		}
-		if c := m.newChange(o, o); c != nil && c.classChanges {
-			c.bystander = true
+		if c := builder.newChange(o, o); c != nil && c.classInInput {
+			c.onlyClassChanges = true
 			out = append(out, c)
 		}
 	}
 	return out
 }
 
-// Reported is false for clusters that the input does not hold.
-func (c *Change) Reported() bool { return !c.bystander }
+// Reported reports whether the input has the Cluster itself.
+func (c *Change) Reported() bool { return !c.onlyClassChanges }
 
-func (m *matcher) newChange(o, old *model.Object) *Change {
+// newChange builds the Change of one Cluster. old is nil for a new Cluster.
+func (builder *changeBuilder) newChange(o, old *model.Object) *Change {
 	if len(o.Duplicates) > 0 || (old != nil && len(old.Duplicates) > 0) {
 		return nil
 	}
-	c := &Change{Settings: m.Settings, Kind: Create, New: newCluster(o), live: m.Live, inventory: m.inventory, release: m.release, newestRelease: m.newestRelease}
-	c.baseUnknown = m.BaseUnknown
-	if old != nil && !c.compareWith(c.New.before(old)) {
+
+	c := &Change{Settings: builder.Settings, Kind: Create, New: newCluster(o), baseIsLive: builder.Live, inventory: builder.inventory, release: builder.release, newestRelease: builder.newestRelease}
+	c.baseUnknown = builder.BaseUnknown
+	if old != nil && !c.setOldCluster(c.New.readOld(old)) {
 		return nil
 	}
-	if old == nil && !c.New.managed() {
+	if old == nil && !c.New.hasTopology() {
 		return nil
 	}
-	c.observe(m)
-	c.followEvidence()
-	c.join()
-	c.stability = c.settle()
-	c.refused = c.refusals()
+
+	c.findRelatedObjects(builder)
+	c.disablePinsIfUnsupported()
+	c.matchPools()
+	c.stability = c.checkStability()
+	c.versionRefusals = c.findVersionRefusals()
 	c.makePlan()
 	return c
 }
 
-// before reads the persisted side of a Cluster. If both sides are the same parsed document,
-// they share its entries.
-func (c *Cluster) before(old *model.Object) *Cluster {
+// readOld reads the old version of c. If both are the same parsed document, they share their entries.
+func (c *Cluster) readOld(old *model.Object) *Cluster {
 	if old.Value != c.Value || old.Namespace != c.Namespace {
 		return newCluster(old)
 	}
 	return &Cluster{Object: old, ref: old.Ref(), topology: c.topology, version: c.version, class: c.class, entries: c.entries}
 }
 
-// compareWith sets the persisted side; false when neither side is managed.
-func (c *Change) compareWith(old *Cluster) bool {
-	c.New.inherit(old)
+// setOldCluster records the old Cluster and the kind of change. It returns false if neither Cluster has
+// a topology.
+func (c *Change) setOldCluster(old *Cluster) bool {
+	c.New.inheritControllerAnnotations(old)
 	c.Kind = Unchanged
 	if !sameTopology(c.New, old) {
 		c.Kind = Update
 	}
-	c.git = old.Rendered()
+	c.baseIsManifest = old.Rendered()
 	switch {
-	case !old.managed() && !c.New.managed():
+	case !old.hasTopology() && !c.New.hasTopology():
 		return false
-	case !old.managed():
-		c.adopted = true
+	case !old.hasTopology():
+		c.topologyAdded = true
 		return true
-	case !c.New.managed():
-		c.dropped = true
+	case !c.New.hasTopology():
+		c.topologyRemoved = true
 	}
 	c.Old = old
 	return true
 }
 
-// observe collects what else is known.
-func (c *Change) observe(m *matcher) {
+// findRelatedObjects looks up the control plane, the class, the CRD and in-place update extensions.
+func (c *Change) findRelatedObjects(builder *changeBuilder) {
 	if c.Old != nil {
 		c.controlPlane = c.inventory.controlPlane(c.Old)
 	}
-	c.class, c.classChanges = m.findClass(c.New.class, m.New, m.Base)
-	c.oldClass, _ = m.findClass(c.New.class, nil, m.Base)
-	for _, s := range []*model.Snapshot{m.New, m.Base} {
+	c.class, c.classInInput = builder.findClass(c.New.class, builder.New, builder.Base)
+	c.oldClass, _ = builder.findClass(c.New.class, nil, builder.Base)
+	for _, s := range []*model.Snapshot{builder.New, builder.Base} {
 		if s == nil {
 			continue
 		}
 		if crd, ok := s.Get(crdKind, "", crdName); ok {
 			c.crd = crd
 		}
-		c.inPlace = c.inPlace || updatesInPlace(s)
+		c.hasInPlaceUpdater = c.hasInPlaceUpdater || updatesInPlace(s)
 	}
 }
 
 // findClass prefers the class of the input, which is applied with the change.
-func (m *matcher) findClass(name className, input, base *model.Snapshot) (class *Class, changes bool) {
+func (builder *changeBuilder) findClass(name className, input, base *model.Snapshot) (class *Class, fromInput bool) {
 	for _, s := range []*model.Snapshot{input, base} {
 		if s == nil {
 			continue
 		}
 		if o, ok := s.Get(classKind, name.namespace, name.name); ok && len(o.Duplicates) == 0 {
-			if m.classes[o] == nil {
-				m.classes[o] = newClass(o)
+			if builder.classes[o] == nil {
+				builder.classes[o] = newClass(o)
 			}
-			return m.classes[o], s == input
+			return builder.classes[o], s == input
 		}
 	}
 	return nil, false
@@ -160,9 +163,9 @@ func updatesInPlace(s *model.Snapshot) bool {
 	return s.Registered("CanUpdateMachine") || s.Registered("CanUpdateMachineSet") || s.Registered("UpdateMachine")
 }
 
-// join matches the entries of both sides by name. Of entries that share a name
-// the first one counts; a rule refuses the others.
-func (c *Change) join() {
+// matchPools pairs the old and new entries by name. If a name is repeated, the first entry counts, and
+// a rule refuses the others.
+func (c *Change) matchPools() {
 	pools := map[entryKey]*Pool{}
 	for _, e := range c.New.entries {
 		if pools[e.key()] == nil {
@@ -170,6 +173,7 @@ func (c *Change) join() {
 			pools[e.key()].New = e
 		}
 	}
+
 	if c.Old != nil {
 		for _, e := range c.Old.entries {
 			p := pools[e.key()]
@@ -182,21 +186,22 @@ func (c *Change) join() {
 			}
 		}
 	}
+
 	slices.SortStableFunc(c.Pools, func(a, b *Pool) int { return cmp.Compare(a.Lane, b.Lane) })
 	for i, p := range c.Pools {
 		p.order = i + 1
-		c.complete(p)
+		c.addPinsAndWorker(p)
 	}
 }
 
 func (c *Change) addPool(e *Entry) *Pool {
-	p := &Pool{Lane: e.lane, Name: e.name}
+	p := &Pool{Lane: e.kind, Name: e.name}
 	c.Pools = append(c.Pools, p)
 	return p
 }
 
-// complete adds the pins that count and the object made of the entry.
-func (c *Change) complete(p *Pool) {
+// addPinsAndWorker fills in a pool's pins, if the profile supports pins, and its object from the base.
+func (c *Change) addPinsAndWorker(p *Pool) {
 	if c.Profile != Released {
 		if p.Old != nil {
 			p.oldPin = p.Old.pin.Version

@@ -9,36 +9,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Class is what a ClusterClass says about versions and bootstrap.
+// Class holds a ClusterClass's Kubernetes versions and worker classes.
 type Class struct {
 	*model.Object
-	list     model.Value
-	versions []string
-	// extension is true when a runtime extension decides the upgrade plan.
-	extension bool
-	workers   map[entryKey]model.Value
+	versionsField model.Value
+	versions      []string
+	// hasPlanExtension is true if a runtime extension decides the upgrade plan.
+	hasPlanExtension bool
+	workerClasses    map[entryKey]model.Value
 }
 
 func newClass(o *model.Object) *Class {
-	c := &Class{Object: o, list: o.Get("spec", "kubernetesVersions"), workers: map[entryKey]model.Value{}}
-	c.versions = lists.Map(c.list.Items(), model.Value.Text)
-	c.extension = o.Get("spec", "upgrade", "external", "generateUpgradePlanExtension").Text() != ""
-	for _, lane := range lanes {
-		for _, v := range o.Get("spec", "workers", lane.list).Items() {
-			c.workers[entryKey{lane.Lane, v.Get("class").Text()}] = v
+	c := &Class{Object: o, versionsField: o.Get("spec", "kubernetesVersions"), workerClasses: map[entryKey]model.Value{}}
+	c.versions = lists.Map(c.versionsField.Items(), model.Value.Text)
+	c.hasPlanExtension = o.Get("spec", "upgrade", "external", "generateUpgradePlanExtension").Text() != ""
+	for _, kind := range workerKinds {
+		for _, v := range o.Get("spec", "workers", kind.listField).Items() {
+			c.workerClasses[entryKey{kind.Lane, v.Get("class").Text()}] = v
 		}
 	}
 	return c
 }
 
-// lists reports whether the class allows the text; a class without versions
-// allows all. The comparison is one of strings.
-func (c *Class) lists(text string) bool {
+// allowsVersion reports whether kubernetesVersions is empty or contains exactly this text.
+func (c *Class) allowsVersion(text string) bool {
 	return len(c.versions) == 0 || slices.Contains(c.versions, text)
 }
 
-// parsed are the listed versions, in the order of the list.
-func (c *Class) parsed() []version.Version {
+func (c *Class) parsedVersions() []version.Version {
 	return lists.Pick(c.versions, func(text string) (version.Version, bool) {
 		v, err := version.ParseTolerant(text)
 		return v, err == nil
@@ -47,17 +45,17 @@ func (c *Class) parsed() []version.Version {
 
 // bootstrapKind is the kind of the bootstrap template of a worker class, empty
 // when the class does not have it.
-func (c *Class) bootstrapKind(lane plan.Lane, class string) string {
-	worker := c.workers[entryKey{lane, class}]
+func (c *Class) bootstrapKind(kind plan.Lane, class string) string {
+	worker := c.workerClasses[entryKey{kind, class}]
 	if ref := worker.Get("bootstrap", "templateRef"); ref.Present() {
 		return ref.Get("kind").Text()
 	}
 	return worker.Get("template", "bootstrap", "ref", "kind").Text()
 }
 
-// annotation of the objects that a worker class makes.
-func (c *Class) annotation(lane plan.Lane, class, key string) string {
-	worker := c.workers[entryKey{lane, class}]
+// annotation returns an annotation that a worker class sets on its pools.
+func (c *Class) annotation(kind plan.Lane, class, key string) string {
+	worker := c.workerClasses[entryKey{kind, class}]
 	if v := worker.Get("metadata", "annotations", key); v.Present() {
 		return v.Text()
 	}

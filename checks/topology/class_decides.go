@@ -12,27 +12,27 @@ var classDecides = Rule{Meta: model.Meta{
 		"A change to another build of the same release works only if the class has no such list.",
 	Fix:    "Pass the ClusterClass with --filename or --base, or upgrade to the next minor first.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0")),
-	Passes: update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")),
+	Fails:  updateExample(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0")),
+	Passes: updateExample(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.class != nil || c.classMissing() {
+	if c.class != nil || c.isClassMissing() {
 		return
 	}
-	if !c.bumps() || len(c.refused) > 0 {
+	if !c.changesVersion() || len(c.versionRefusals) > 0 {
 		return
 	}
-	if text := c.undecided(); text != "" {
-		f := c.find(c.New.version.Value, "%s is more than one minor above %s: %s", c.To(), c.From(), text)
-		out.Report(fix(f, "pass the ClusterClass with --filename or --base, or upgrade to %s first", version.MinorOf(c.From().Major(), c.From().Minor()+1)))
+	if text := c.whyStepsUnknown(); text != "" {
+		f := c.newFinding(c.New.version.Value, "%s is more than one minor above %s: %s", c.To(), c.From(), text)
+		out.Report(withAdvice(f, "pass the ClusterClass with --filename or --base, or upgrade to %s first", version.MinorOf(c.From().Major(), c.From().Minor()+1)))
 	}
-	if c.rebuilds() {
-		f := c.find(c.New.version.Value, "%s and %s are builds of one release: if ClusterClass %s lists versions, the change is accepted and the topology then stops reconciling", c.From(), c.To(), c.New.class)
-		out.Report(fix(f, "pass the ClusterClass with --filename or --base"))
+	if c.changesOnlyBuild() {
+		f := c.newFinding(c.New.version.Value, "%s and %s are builds of one release: if ClusterClass %s lists versions, the change is accepted and the topology then stops reconciling", c.From(), c.To(), c.New.class)
+		out.Report(withAdvice(f, "pass the ClusterClass with --filename or --base"))
 	}
 }}
 
-// rebuilds reports whether the versions differ in their build only, and can be
-// planned for without a list.
-func (c *Change) rebuilds() bool {
+// changesOnlyBuild reports whether the versions differ only in build metadata, and the upgrade can be
+// planned.
+func (c *Change) changesOnlyBuild() bool {
 	return c.planErr == nil && version.Compare(c.From(), c.To(), version.Plain) == version.Equal
 }

@@ -47,7 +47,7 @@ func TestUnknownClass(t *testing.T) {
 // nothing happens.
 func TestWorkersLeftBehind(t *testing.T) {
 	listed := scene{class: []string{"v1.32.1", "v1.33.0", "v1.34.0", "v1.35.0"}, runs: map[string]string{"md-0": "v1.28.3"}}
-	skip := cluster("v1.35.0", "md-0").annotated(skipVersionAnnotation + `: ""`)
+	skip := cluster("v1.35.0", "md-0").withAnnotations(skipVersionAnnotation + `: ""`)
 	_, got := evaluate(t, gateOn(), []string{skip.manifest()}, listed.documents(cluster("v1.32.1", "md-0"))...)
 	assert.Contains(t, found(got, true), "e topology/version-unplannable")
 	assert.Contains(t, got.Stuck, "the control plane goes to v1.35.0, the workers stay behind")

@@ -9,17 +9,17 @@ var clusterNotStable = Rule{Meta: model.Meta{
 		"Another pinned pool may roll. The draft implementation waits for that one too, but removes a pin as soon as its own pool is stable.",
 	Fix:    "Wait until the upgrade in progress has ended.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
-	Fails:  update(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlane("v1.32.1", "v1.32.1"), runs("md-0", "v1.31.4"), runs("md-1", "v1.31.4")),
-	Passes: update(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlane("v1.32.1", "v1.32.1"), runs("md-0", "v1.31.4"), runs("md-1", "v1.32.1")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlaneYAML("v1.32.1", "v1.32.1"), workerYAML("md-0", "v1.31.4"), workerYAML("md-1", "v1.31.4")),
+	Passes: updateExample(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlaneYAML("v1.32.1", "v1.32.1"), workerYAML("md-0", "v1.31.4"), workerYAML("md-1", "v1.32.1")),
 	CEL:    celNotStable("(!p.set || p.pin != '')"),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.editsPins() {
-		c.skipControlPlane(out)
-		c.skipStability(out)
-		c.skipKubelets(out)
+		c.noteMissingControlPlane(out)
+		c.noteUnknownStability(out)
+		c.noteMissingKubelets(out)
 	}
 	for _, p := range c.Pools {
-		if !p.pinEdited() {
+		if !p.isPinEdited() {
 			continue
 		}
 		reasons := c.whyNotStable(p)
@@ -29,13 +29,14 @@ var clusterNotStable = Rule{Meta: model.Meta{
 		if reasons == "" {
 			continue
 		}
-		f := c.findPin(p, "the pin of %s cannot change while the cluster is not settled: %s", p, reasons)
-		out.Report(fix(f, "wait until the upgrade in progress has ended"))
+		f := c.pinFinding(p, "the pin of %s cannot change while the cluster is not settled: %s", p, reasons)
+		out.Report(withAdvice(f, "wait until the upgrade in progress has ended"))
 	}
 }}
 
-// celNotStable takes the condition for the edits that need a stable cluster.
+// celNotStable returns the CEL form of the rule. edits is the condition for the pin edits that need a
+// stable cluster.
 func celNotStable(edits string) string {
-	return eachPinned("variables.updates && "+edits+" && p.pin != p.old && size(variables.unsettled) > 0",
+	return celForEachPinnedPool("variables.updates && "+edits+" && p.pin != p.old && size(variables.unsettled) > 0",
 		"'the pin cannot change while the cluster is not settled: ' + variables.unsettled.join(', ')")
 }

@@ -18,22 +18,22 @@ func TestNodesOfACluster(t *testing.T) {
 		return snapshot(t, "", doc).All()[0]
 	}
 	for annotations, want := range map[string]bool{
-		"":                                false,
-		nodeClusterAnnotation + ": prod":  true,
-		nodeClusterAnnotation + ": other": false,
-		nodeSpaceAnnotation + ": default": false,
-		placed("prod", "default"):         true,
-		placed("prod", "elsewhere"):       false,
-		placed("other", "default"):        false,
+		"":                                    false,
+		nodeClusterAnnotation + ": prod":      true,
+		nodeClusterAnnotation + ": other":     false,
+		nodeNamespaceAnnotation + ": default": false,
+		placed("prod", "default"):             true,
+		placed("prod", "elsewhere"):           false,
+		placed("other", "default"):            false,
 	} {
 		inv := &inventory{live: true}
-		assert.Equal(t, want, inv.nodeOf(node(annotations), clusterKey{"default", "prod"}), annotations)
+		assert.Equal(t, want, inv.mayBelongTo(node(annotations), clusterKey{"default", "prod"}), annotations)
 	}
-	assert.True(t, (&inventory{}).nodeOf(node(""), clusterKey{"default", "prod"}), "a dump of the workload cluster")
+	assert.True(t, (&inventory{}).mayBelongTo(node(""), clusterKey{"default", "prod"}), "a dump of the workload cluster")
 }
 
 func placed(name, namespace string) string {
-	return nodeClusterAnnotation + ": " + name + ", " + nodeSpaceAnnotation + ": " + namespace
+	return nodeClusterAnnotation + ": " + name + ", " + nodeNamespaceAnnotation + ": " + namespace
 }
 
 // Neither side is a topology's, or one of them is.
@@ -42,38 +42,38 @@ func TestClustersThatEnterAndLeaveTopologies(t *testing.T) {
 	changes := func(desired, base string) []*Change {
 		return Changes(Input{Settings: gateOn(), New: snapshot(t, "new.yaml", desired), Base: snapshot(t, "base.yaml", base)})
 	}
-	require.Empty(t, changes(unmanaged, unmanaged))
-	adopted, dropped := changes(managed, unmanaged), changes(unmanaged, managed)
+	require.Empty(t, changes(clusterWithoutTopology, clusterWithoutTopology))
+	adopted, dropped := changes(managed, clusterWithoutTopology), changes(clusterWithoutTopology, managed)
 	require.Len(t, adopted, 1)
 	require.Len(t, dropped, 1)
-	assert.Equal(t, []bool{true, false}, []bool{adopted[0].adopted, adopted[0].dropped})
-	assert.Equal(t, []bool{false, true}, []bool{dropped[0].adopted, dropped[0].dropped})
+	assert.Equal(t, []bool{true, false}, []bool{adopted[0].topologyAdded, adopted[0].topologyRemoved})
+	assert.Equal(t, []bool{false, true}, []bool{dropped[0].topologyAdded, dropped[0].topologyRemoved})
 }
 
 // Without versions on both sides there is nothing to plan with, and that is told.
 func TestWhatCannotBePlanned(t *testing.T) {
-	wanted, base := cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").persisted()
+	wanted, base := cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").stored()
 	for _, v := range []struct {
-		wanted        sample
+		wanted        exampleCluster
 		base          string
 		planned, told bool
 	}{
 		{wanted: wanted, base: base, planned: true},
-		{wanted: wanted, base: unmanaged},
+		{wanted: wanted, base: clusterWithoutTopology},
 		{wanted: cluster("latest", "md-0"), base: base},
 		{wanted: cluster("v1.32.1", "md-0@${PIN}"), base: base},
-		{wanted: wanted, base: cluster("latest", "md-0").persisted(), told: true},
-		{wanted: wanted, base: cluster("v1.31.4", "md-0@latest").persisted(), planned: true, told: true},
+		{wanted: wanted, base: cluster("latest", "md-0").stored(), told: true},
+		{wanted: wanted, base: cluster("v1.31.4", "md-0@latest").stored(), planned: true, told: true},
 	} {
 		c, got := evaluate(t, gateOn(), []string{v.wanted.manifest()}, v.base)
-		assert.Equal(t, []bool{v.planned, v.told}, []bool{c.plannable, slices.Contains(missing(got), notObservedBase)}, "%v %s", v.wanted, v.base)
+		assert.Equal(t, []bool{v.planned, v.told}, []bool{c.plannable, slices.Contains(missing(got), baseNotLiveNoteID)}, "%v %s", v.wanted, v.base)
 	}
 }
 
 // Evidence that only a new version needs is not missed without one.
 func TestNewPoolNeedsNoSettledCluster(t *testing.T) {
-	_, got := evaluate(t, gateOn(), []string{cluster("v1.31.4", "md-0", "md-1").manifest()}, cluster("v1.31.4", "md-0").persisted())
-	assert.NotContains(t, missing(got), noStability)
+	_, got := evaluate(t, gateOn(), []string{cluster("v1.31.4", "md-0", "md-1").manifest()}, cluster("v1.31.4", "md-0").stored())
+	assert.NotContains(t, missing(got), stabilityNoteID)
 }
 
 // What is created, and what no plan is known for, is not told to roll.

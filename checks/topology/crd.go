@@ -6,27 +6,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// crdName is the CRD that would hold pins.
+// crdName is the CRD of Clusters, whose schema shows whether pins (workers.*.version) are supported.
 const crdName = "clusters.cluster.x-k8s.io"
 
-// served tells whether the API server keeps a field.
-type served int
+// fieldSupport tells whether the API server keeps a field.
+type fieldSupport int
 
 const (
-	servedUnknown served = iota
-	servedNo
-	servedYes
+	supportUnknown fieldSupport = iota
+	fieldAbsent
+	fieldPresent
 )
 
-func (c *Change) servesPin(lane plan.Lane) served {
-	return servesPin(c.crd, c.New.Version(), lanes[lane].list)
+func (c *Change) pinSupport(kind plan.Lane) fieldSupport {
+	return pinSupportInCRD(c.crd, c.New.Version(), workerKinds[kind].listField)
 }
 
-// servesPin reads from the CRD whether the schema of an API version has the pin
-// of a lane. A schema that keeps unknown fields keeps pins too.
-func servesPin(crd *model.Object, apiVersion, list string) served {
+// pinSupportInCRD reports whether the schema of an API version has the version field in a list of
+// workers. A schema that preserves unknown fields keeps pins too.
+func pinSupportInCRD(crd *model.Object, apiVersion, listField string) fieldSupport {
 	if crd == nil {
-		return servedUnknown
+		return supportUnknown
 	}
 	for _, v := range crd.Get("spec", "versions").Items() {
 		if v.Get("name").Text() != apiVersion {
@@ -34,18 +34,18 @@ func servesPin(crd *model.Object, apiVersion, list string) served {
 		}
 		schema := v.Get("schema", "openAPIV3Schema")
 		if !schema.Exists() {
-			return servedUnknown
+			return supportUnknown
 		}
-		return follow(schema, "spec", "topology", "workers", list, "", "version")
+		return schemaSupports(schema, "spec", "topology", "workers", listField, "", "version")
 	}
-	return servedUnknown
+	return supportUnknown
 }
 
-// follow goes down a schema; "" stands for the items of a list.
-func follow(schema model.Value, path ...string) served {
+// schemaSupports looks a path up in a schema. "" stands for the items of a list.
+func schemaSupports(schema model.Value, path ...string) fieldSupport {
 	for _, key := range path {
 		if poolspec.IsTrue(schema.Get("x-kubernetes-preserve-unknown-fields")) {
-			return servedYes
+			return fieldPresent
 		}
 		if key == "" {
 			schema = schema.Get("items")
@@ -53,8 +53,8 @@ func follow(schema model.Value, path ...string) served {
 			schema = schema.Get("properties", key)
 		}
 		if !schema.Present() {
-			return servedNo
+			return fieldAbsent
 		}
 	}
-	return servedYes
+	return fieldPresent
 }

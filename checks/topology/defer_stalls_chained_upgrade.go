@@ -14,24 +14,24 @@ var deferStalls = Rule{Meta: model.Meta{
 	Why:    "The control plane does not go more than three minors above a pool that follows the topology. It waits at that minor until the annotation is removed, and no webhook warns.",
 	Fix:    "Remove the annotation, or upgrade in two changes.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.34.1", "md-0+"+deferAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
-	Passes: update(cluster("v1.34.1", "md-0"), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
+	Fails:  updateExample(cluster("v1.34.1", "md-0+"+deferAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
+	Passes: updateExample(cluster("v1.34.1", "md-0"), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.plan.Stall == nil || c.plan.Stall.Manual {
 		return
 	}
-	stopping := lists.Map(c.plan.Stall.Pools, plan.Pool.String)
+	blockingPools := lists.Map(c.plan.Stall.Pools, plan.Pool.String)
 	for _, p := range c.Pools {
-		if slices.Contains(stopping, p.String()) {
-			out.Report(c.stops(p))
+		if slices.Contains(blockingPools, p.String()) {
+			out.Report(c.stalledUpgradeFinding(p))
 		}
 	}
 }}
 
-func (c *Change) stops(p *Pool) model.Finding {
-	running, assumed := c.running(p)
-	v, _ := p.New.keeper()
-	at := c.plan.Stall.ControlPlane
-	f := c.findEntry(p, v, "%s is kept at %s, so the control plane stops at %s on its way to %s until the annotation is removed", p, running, at, c.To())
-	return fix(assumeRunning(f, assumed), "remove the annotation, or upgrade to %s first and continue once %s has caught up", at, p)
+func (c *Change) stalledUpgradeFinding(p *Pool) model.Finding {
+	running, assumed := c.runningVersion(p)
+	v, _ := p.New.holdingAnnotation()
+	stalledAt := c.plan.Stall.ControlPlane
+	f := c.entryFinding(p, v, "%s is kept at %s, so the control plane stops at %s on its way to %s until the annotation is removed", p, running, stalledAt, c.To())
+	return withAdvice(markIfVersionAssumed(f, assumed), "remove the annotation, or upgrade to %s first and continue once %s has caught up", stalledAt, p)
 }

@@ -11,17 +11,17 @@ var deferred = Rule{Meta: model.Meta{
 	Why:    "The annotation defer-upgrade holds one pool; hold-upgrade-sequence also holds every later entry in its list. Further version changes are refused until those pools catch up.",
 	Fix:    "Remove the annotation when the pool may roll.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  update(cluster("v1.32.1", "md-0+"+deferAnnotation), cluster("v1.31.4", "md-0")),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0+"+deferAnnotation), cluster("v1.31.4", "md-0")),
+	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	running, _ := c.running(p)
-	if !c.bumps() || !p.keptBack() {
+	running, _ := c.runningVersion(p)
+	if !c.changesVersion() || !p.isHeldByAnnotation() {
 		return
 	}
 	if version.SamePrinted(running, c.To()) {
 		return
 	}
-	v, key := p.New.keeper()
-	f := c.findEntry(p, v, "%s stays at %s while the topology goes to %s: the annotation %s%s defers its upgrade", p, running, c.To(), key, p.New.onWhom())
-	out.Report(fix(f, "remove the annotation when the pool may roll"))
+	v, key := p.New.holdingAnnotation()
+	f := c.entryFinding(p, v, "%s stays at %s while the topology goes to %s: the annotation %s%s defers its upgrade", p, running, c.To(), key, p.New.holderSuffix())
+	out.Report(withAdvice(f, "remove the annotation when the pool may roll"))
 })}

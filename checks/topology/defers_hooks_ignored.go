@@ -11,14 +11,14 @@ var hooksIgnored = Rule{Meta: model.Meta{
 	Why:    "AfterClusterUpgrade fires although pinned pools are behind, and BeforeWorkersUpgrade does not cover them. An extension cannot assume that all nodes are upgraded.",
 	Fix:    "Make the extension check the version of each pool.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
-	Passes: update(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+	Passes: updateExample(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4")),
 }, Check: func(c *Change, out *model.Sink) {
-	if !c.bumps() {
+	if !c.changesVersion() {
 		return
 	}
-	behind := c.named(func(p *Pool) bool { return p.pinned() && version.Older(p.pin, c.To(), version.BuildTags) })
+	behind := c.poolNames(func(p *Pool) bool { return p.isPinned() && version.Older(p.pin, c.To(), version.BuildTags) })
 	if len(behind) > 0 {
-		out.Report(c.find(c.New.version.Value, "AfterClusterUpgrade will fire although pinned pools stay behind (%s)", names(behind)))
+		out.Report(c.newFinding(c.New.version.Value, "AfterClusterUpgrade will fire although pinned pools stay behind (%s)", abbreviateNames(behind)))
 	}
 }}

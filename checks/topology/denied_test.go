@@ -23,9 +23,9 @@ func TestRefusedListsAreNamed(t *testing.T) {
 	changes := Changes(Input{Settings: gateOn(), New: snapshot(t, "new.yaml", plain("v1.32.1").manifest()), Base: b.Snapshot(), Live: true})
 	require.Len(t, changes, 1)
 	got := NewEvaluator().Evaluate(changes[0])
-	require.Contains(t, missing(got), noStability)
+	require.Contains(t, missing(got), stabilityNoteID)
 	for _, n := range got.NotEvaluated {
-		if n.ID == noStability {
+		if n.ID == stabilityNoteID {
 			assert.Contains(t, n.Because, "(machines: forbidden)")
 			assert.NotContains(t, n.Because, "customresourcedefinitions")
 		}

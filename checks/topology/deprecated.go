@@ -7,7 +7,7 @@ import (
 // Strings lists the values that rules read as strings.
 //
 // Deprecated: Read the fields with Get.
-func (c *Cluster) Strings() []model.Value { return c.strings() }
+func (c *Cluster) Strings() []model.Value { return c.stringFields() }
 
 // IsCoreManager reports whether an object is the Deployment of the Cluster API controllers.
 //

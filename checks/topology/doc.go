@@ -1,22 +1,21 @@
-// Package topology holds the rules about changes of managed Cluster API
-// clusters: what today's webhooks refuse, what worker version pins add to that,
-// and what a change makes roll.
+// Package topology checks changes to Clusters with a managed topology: what the webhooks refuse,
+// what worker version pins add to that, and which pools roll.
 //
-// A Change joins one Cluster as it is persisted and as it shall become with what
-// else is known of it: control plane, worker objects, Machines, Nodes, class and
-// CRD. Rules look at the Change alone. Evidence that is missing is never taken
-// for good news: a rule then says so, and what it concludes nevertheless is
-// marked as assumed.
+// A Change holds the old and the new Cluster with everything else that is known about it: control
+// plane, workers, Machines, Nodes, class and CRD. Rules read only the Change. If input is missing,
+// a rule adds a note, and marks its findings as assumed.
 //
-// To see why a pin is refused, begin with Rules, which lists the webhook's rules in the
-// terms of the proposal. Pool.pinEdit says which step of its workflow a change takes,
-// and draft.go where the draft implementation decides otherwise.
-// The proposal's other terms are:
+// A pin is a worker pool's own version. A pool is held if a pin or the annotation defer-upgrade
+// or hold-upgrade-sequence keeps it from the topology version. The base is the old state.
+//
+// To see why a pin is refused, begin with Rules, which lists the webhook's rules in the terms of
+// the pinning proposal. Pool.pinEdit says which step of its workflow a change takes, and draft.go
+// says where the draft implementation differs. The proposal's other terms are:
 //
 //	the proposal as a profile   CAEP (settings.go)
-//	MD/MP.version               Pool.pin; its persisted value is Pool.oldPin
-//	currentVersion              Change.running
-//	spec.topology.version       Change.From (persisted) and Change.To (requested)
+//	MD/MP.version               Pool.pin; its old value is Pool.oldPin
+//	currentVersion              Change.runningVersion
+//	spec.topology.version       Change.From (old) and Change.To (new)
 //	stable                      also "settled": Change.whyNotStable (stability.go)
 //
 // Refused makes the decision from the findings. refusal.go is only about the topology version.

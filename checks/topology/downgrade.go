@@ -11,11 +11,11 @@ var pinDowngrade = Rule{Meta: model.Meta{
 	Why:    "A pin cannot be lowered. Pre-releases and numeric build identifiers count in the comparison; other build identifiers have no order.",
 	Fix:    "Keep the pin, or raise it.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
-	Fails:  update(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0@v1.32.0")),
-	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
-	CEL:    eachPinned("p.down", "'the pin goes down from ' + p.old + ' to ' + p.pin"),
+	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0@v1.32.0")),
+	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
+	CEL:    celForEachPinnedPool("p.down", "'the pin goes down from ' + p.old + ' to ' + p.pin"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if p.pinChanged() && version.Older(p.pin, p.oldPin, version.BuildTags) {
-		out.Report(fix(c.findPin(p, "the pin of %s goes down from %s to %s", p, p.oldPin, p.pin), "keep %s, or raise the pin", p.oldPin))
+	if p.isPinChanged() && version.Older(p.pin, p.oldPin, version.BuildTags) {
+		out.Report(withAdvice(c.pinFinding(p, "the pin of %s goes down from %s to %s", p, p.oldPin, p.pin), "keep %s, or raise the pin", p.oldPin))
 	}
 })}

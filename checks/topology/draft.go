@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// This file has the webhook of the draft implementation where it differs from the proposal.
+// Two versions of the rules for pins (a worker pool's own version) exist: Cluster API's proposal
+// and its draft implementation. This file has the places where the draft differs.
 // Source: its page of the Cluster API book, Worker Version Pinning.
 
 // The rules about the update of a pin.
@@ -19,29 +20,31 @@ const (
 	firstSetID      = "pin/first-set-mismatch"
 )
 
-// draftBypassable are the rules that disable-update-version-check skips: stability, decrease, first pin and unpin.
+// draftBypassable are the rules that the annotation disable-update-version-check turns off in the
+// draft.
 var draftBypassable = []string{notStableID, pinDowngradeID, belowRunningID, unpinMismatchID}
 
-// unlessBypassed silences a rule of draftBypassable where the webhook skips it.
+// unlessBypassed turns a rule of draftBypassable off if the Cluster's annotation makes the draft's
+// webhook skip it.
 func unlessBypassed(r Rule) Rule {
 	check := r.Check
 	r.Check = func(c *Change, out *model.Sink) {
-		if c.Profile != DraftImpl || !c.bypassed() {
+		if c.Profile != DraftImpl || !c.bypassesVersionChecks() {
 			check(c, out)
 		}
 	}
 	return r
 }
 
-// mustUnpin is true while the gate is off. Existing pins still hold, but the next update
-// has to remove them, so that is always allowed.
-func (c *Change) mustUnpin() bool { return c.Profile == DraftImpl && c.Gates.off(PinningGate) }
+// mustUnpin reports whether the draft's feature gate is off. Existing pins still apply, but the next
+// update must remove them, so that is always allowed.
+func (c *Change) mustUnpin() bool { return c.Profile == DraftImpl && c.Gates.isOff(PinningGate) }
 
-// whyNotStableInDraft is whyNotStable. Any pool that rolls keeps a pin from being set or
-// raised, a pinned one too. An unpin waits only for its own pool.
+// whyNotStableInDraft is the draft's version of whyNotStable. Any rolling pool, pinned or not, blocks
+// setting or raising a pin. Removing a pin waits only for its own pool.
 func (c *Change) whyNotStableInDraft(p *Pool) string {
-	if p.unpinned() {
-		if state := c.stability.pools[p]; state != "" && !c.mustUnpin() {
+	if p.isPinRemoved() {
+		if state := c.stability.poolReasons[p]; state != "" && !c.mustUnpin() {
 			return p.String() + " " + state
 		}
 		return ""
@@ -50,11 +53,12 @@ func (c *Change) whyNotStableInDraft(p *Pool) string {
 	if reasons := c.whyNotStable(p); reasons != "" {
 		return reasons
 	}
-	return enumerate(c.stability.pinned)
+	return abbreviateReasons(c.stability.pinnedReasons)
 }
 
-// skipsControlPlaneSkew reports whether the preflight check ControlPlaneVersionSkew leaves a pool out by itself.
-func (c *Change) skipsControlPlaneSkew(p *Pool) bool { return c.Profile == DraftImpl && p.pinned() }
+// skipsControlPlaneSkew reports whether the preflight check ControlPlaneVersionSkew skips a pool
+// without an annotation.
+func (c *Change) skipsControlPlaneSkew(p *Pool) bool { return c.Profile == DraftImpl && p.isPinned() }
 
 // ceilingMode is how a pin is compared with the control plane: the draft leaves pre-releases out.
 func (c *Change) ceilingMode() version.Mode {
@@ -64,7 +68,7 @@ func (c *Change) ceilingMode() version.Mode {
 	return version.BuildTags
 }
 
-// draftCEL is the expression of a rule for the draft, and empty if it has no such rule.
+// draftCEL returns a rule's CEL expression for the draft, or "" if the draft has no such rule.
 func draftCEL(m model.Meta) string {
 	expression := m.CEL
 	switch m.ID {

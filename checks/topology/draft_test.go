@@ -11,13 +11,15 @@ import (
 
 func TestTheDraftImplementation(t *testing.T) {
 	const current, older = "v1.32.1", "v1.31.4"
-	at := func(pools ...string) sample { return cluster(current, pools...) }
-	unsafe := func(pools ...string) sample { return at(pools...).annotated(skipVersionAnnotation + `: ""`) }
+	at := func(pools ...string) exampleCluster { return cluster(current, pools...) }
+	unsafe := func(pools ...string) exampleCluster {
+		return at(pools...).withAnnotations(skipVersionAnnotation + `: ""`)
+	}
 	const behind, level, deferred = "md-0@" + older, "md-0@" + current, "md-0+" + deferAnnotation
 	const gate = "pin/feature-gate"
 
 	for name, v := range map[string]struct {
-		from, to sample
+		from, to exampleCluster
 		// lagging are the pools that run the older version.
 		lagging        string
 		gateOff        bool
@@ -38,17 +40,17 @@ func TestTheDraftImplementation(t *testing.T) {
 
 		"gate off, no update":      {gateOff: true, from: at(behind), to: at(behind), lagging: "md-0"},
 		"gate off, another pool":   {gateOff: true, from: at(level), to: at(level, "md-1"), refusal: gate},
-		"gate off, an annotation":  {gateOff: true, from: at(level), to: at(level).annotated("team: a"), refusal: gate},
+		"gate off, an annotation":  {gateOff: true, from: at(level), to: at(level).withAnnotations("team: a"), refusal: gate},
 		"gate off, an early unpin": {gateOff: true, from: at(behind), to: at("md-0"), lagging: "md-0", rolls: "md-0"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			base := []string{v.from.persisted(), controlPlane(current, current)}
+			base := []string{v.from.stored(), controlPlaneYAML(current, current)}
 			for _, pool := range []string{"md-0", "md-1"} {
 				running := current
 				if strings.Contains(v.lagging, pool) {
 					running = older
 				}
-				base = append(base, runs(pool, running))
+				base = append(base, workerYAML(pool, running))
 			}
 			c, got := evaluate(t, Settings{Profile: DraftImpl, Gates: Gates{PinningGate: !v.gateOff}}, []string{v.to.manifest()}, base...)
 

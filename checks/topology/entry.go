@@ -5,23 +5,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// The lanes of worker pools.
+// The kinds of worker pools.
 const (
 	MachineDeployment = plan.MachineDeployment
 	MachinePool       = plan.MachinePool
 )
 
-// lanes are the two lists of worker pools, in the order of findings.
-var lanes = []struct {
+// workerKinds are the kinds of worker pools, in the order of findings.
+var workerKinds = []struct {
 	plan.Lane
-	list string // field of spec.topology.workers, and of a class's
+	listField string // in spec.topology.workers, and in spec.workers of a class
 }{
 	{MachineDeployment, "machineDeployments"},
 	{MachinePool, "machinePools"},
 }
 
-// laneKinds are the kinds that entries become.
-var laneKinds = map[plan.Lane]model.GroupKind{
+var workerGroupKinds = map[plan.Lane]model.GroupKind{
 	MachineDeployment: {Group: clusterGroup, Kind: "MachineDeployment"},
 	MachinePool:       {Group: clusterGroup, Kind: "MachinePool"},
 }
@@ -29,47 +28,51 @@ var laneKinds = map[plan.Lane]model.GroupKind{
 // Entry is one item of spec.topology.workers.
 type Entry struct {
 	model.Value
-	lane            plan.Lane
-	index           int
-	name            string
-	class           string
-	pin             written
-	deferred, holds bool
-	// back is true when an annotation, its own or a hold before it, keeps the
-	// entry at its version; heldBy is the entry of that hold, nil for its own.
-	back   bool
-	heldBy *Entry
+	// kind is MachineDeployment or MachinePool.
+	kind  plan.Lane
+	index int
+	name  string
+	class string
+	// pin is the entry's own version, if any.
+	pin versionField
+	// hasDefer and hasHold are the entry's own annotations defer-upgrade and hold-upgrade-sequence.
+	hasDefer, hasHold bool
+	// upgradeHeld is true if the entry's own annotation, or a hold on an earlier entry, keeps it at its
+	// version. heldBy is that earlier entry, if any.
+	upgradeHeld bool
+	heldBy      *Entry
 }
 
-func newEntry(lane plan.Lane, index int, v model.Value) *Entry {
+func newEntry(kind plan.Lane, index int, v model.Value) *Entry {
 	e := &Entry{
-		Value: v, lane: lane, index: index,
+		Value: v, kind: kind, index: index,
 		name: v.Get("name").Text(), class: v.Get("class").Text(), pin: readPin(v.Get("version")),
 	}
-	e.deferred, e.holds = e.annotation(deferAnnotation).Present(), e.annotation(holdAnnotation).Present()
+	e.hasDefer = e.annotation(deferAnnotation).Present()
+	e.hasHold = e.annotation(holdAnnotation).Present()
 	return e
 }
 
-// key identifies an entry: both lists may use a name.
-func (e *Entry) key() entryKey { return entryKey{e.lane, e.name} }
+// key identifies an entry. A MachineDeployment and a MachinePool may have the same name.
+func (e *Entry) key() entryKey { return entryKey{e.kind, e.name} }
 
 type entryKey struct {
-	lane plan.Lane
+	kind plan.Lane
 	name string
 }
 
-// annotation of the entry's own metadata: the controller reads no other.
+// annotation reads the entry's own metadata. The controller ignores upgrade annotations elsewhere.
 func (e *Entry) annotation(key string) model.Value { return e.Find("metadata", "annotations", key) }
 
 // defersOrHolds reports whether the entry itself has one of the annotations.
-func (e *Entry) defersOrHolds() bool { return e.deferred || e.holds }
+func (e *Entry) defersOrHolds() bool { return e.hasDefer || e.hasHold }
 
-// keeper is the annotation that keeps the entry back and its key.
-func (e *Entry) keeper() (v model.Value, key string) {
+// holdingAnnotation returns the annotation that keeps the entry at its version, and its key.
+func (e *Entry) holdingAnnotation() (v model.Value, key string) {
 	switch {
-	case e.deferred:
+	case e.hasDefer:
 		return e.annotation(deferAnnotation), deferAnnotation
-	case e.holds:
+	case e.hasHold:
 		return e.annotation(holdAnnotation), holdAnnotation
 	case e.heldBy != nil:
 		return e.heldBy.annotation(holdAnnotation), holdAnnotation
@@ -77,22 +80,22 @@ func (e *Entry) keeper() (v model.Value, key string) {
 	return model.Value{}, ""
 }
 
-// keepBack marks the entries that annotations keep at their version, list by
-// list.
-func keepBack(entries []*Entry) {
-	for _, lane := range lanes {
+// markHeldEntries sets upgradeHeld and heldBy. A hold affects only the later entries of its own kind.
+func markHeldEntries(entries []*Entry) {
+	for _, kind := range workerKinds {
 		var list []*Entry
 		var marks []plan.Mark
 		for _, e := range entries {
-			if e.lane == lane.Lane {
+			if e.kind == kind.Lane {
 				list = append(list, e)
-				marks = append(marks, plan.Mark{Defer: e.deferred, Hold: e.holds})
+				marks = append(marks, plan.Mark{Defer: e.hasDefer, Hold: e.hasHold})
 			}
 		}
 		var hold *Entry
-		for i, back := range plan.KeepBack(marks) {
-			list[i].back, list[i].heldBy = back, hold
-			if hold == nil && list[i].holds {
+		for i, held := range plan.KeepBack(marks) {
+			list[i].upgradeHeld = held
+			list[i].heldBy = hold
+			if hold == nil && list[i].hasHold {
 				hold = list[i]
 			}
 		}

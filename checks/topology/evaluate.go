@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Outcome is the answer about one change.
+// Outcome is the result of evaluating the change of one Cluster.
 type Outcome struct {
 	model.Result
 	// Plan is what rolls, in order, unless the change is refused; see Steps.
@@ -17,69 +17,76 @@ type Outcome struct {
 	Held []string
 	// Stalled says where a chained upgrade stops, "" when it does not.
 	Stalled string
-	// Undecided says on what the steps depend where none is sure; empty when they
-	// are known.
+	// Undecided says what the steps depend on if they are unknown, and is otherwise empty.
 	Undecided string
-	// Conditional is true when missing evidence could change the plan.
+	// Conditional is true if missing input could change the plan.
 	Conditional bool
-	// Headroom is nil without pins.
+	// Headroom is how many minors the control plane can go up before a pin blocks it. It is nil without
+	// pins.
 	Headroom *int
 	// Stays describes the pools of Held.
 	Stays []Stay
-	// Stuck tells what becomes of a change that admission takes and the controller
-	// cannot plan; empty when it can, and when admission refuses.
+	// Stuck, if set, says what happens to a change that admission accepts but the controller cannot
+	// plan.
 	Stuck string
-	// Refused is true when there is an error that counts: admission takes all or
-	// nothing.
+	// Refused is true if any error rejects the whole Cluster.
 	Refused bool
-	// NextEdits is how a refused change can be made after all, in order.
+	// NextEdits lists the steps by which a refused change can be made.
 	NextEdits []string
 }
 
 // Evaluator runs the rules. It may be used from any goroutine.
-type Evaluator struct{ rules, dropped, class []Rule }
+type Evaluator struct{ allRules, topologyRemovedRules, classOnlyRules []Rule }
 
 // NewEvaluator prepares the rules.
 func NewEvaluator() *Evaluator {
 	return &Evaluator{
-		rules: Rules(), dropped: []Rule{comparing(topologyRemoved)},
-		class: []Rule{versionNotInClass, classVersionRemoved},
+		allRules: Rules(), topologyRemovedRules: []Rule{onUpdate(topologyRemoved)},
+		classOnlyRules: []Rule{versionNotInClass, classVersionRemoved},
 	}
 }
 
-// Evaluate judges one change.
+// Evaluate runs the rules on one change, and adds its upgrade plan.
 func (e *Evaluator) Evaluate(c *Change) Outcome {
-	if c.first != nil {
-		out := e.Evaluate(c.first)
-		first := out.Result
+	if c.representative != nil {
+		out := e.Evaluate(c.representative)
+		shared := out.Result
 		out.Result = model.Result{}
-		c.says(first, &out.Result)
+		c.copyResult(shared, &out.Result)
 		return out
 	}
-	rules := e.rules
+
+	rules := e.allRules
 	switch {
-	case c.dropped:
-		rules = e.dropped
-	case c.bystander:
-		rules = e.class
+	case c.topologyRemoved:
+		rules = e.topologyRemovedRules
+	case c.onlyClassChanges:
+		rules = e.classOnlyRules
 	}
-	out := Outcome{Result: yield(model.Run(rules, c))}
-	out.Held, out.Headroom, out.Stays = c.plan.Held, c.plan.Headroom, c.stays()
+
+	out := Outcome{Result: dropSuperseded(model.Run(rules, c))}
+	out.Held = c.plan.Held
+	out.Headroom = c.plan.Headroom
+	out.Stays = c.heldPools()
 	if c.plannable && c.planErr == nil {
-		out.Plan, out.Stalled = c.plan.Steps, c.plan.Stall.String()
+		out.Plan = c.plan.Steps
+		out.Stalled = c.plan.Stall.String()
 	}
-	out.Undecided, out.Stuck = c.undecided(), c.stuck()
-	if out.Judge(out.Findings); out.Refused {
+	out.Undecided = c.whyStepsUnknown()
+	out.Stuck = c.stuckMessage()
+
+	out.Judge(out.Findings)
+	if out.Refused {
 		out.NextEdits = c.nextEdits(out.Findings)
 	}
-	out.Conditional = c.conditional(out.NotEvaluated)
+	out.Conditional = c.notesAffectPlan(out.NotEvaluated)
 	if c.Reported() {
-		out.Findings = append(out.Findings, model.AmbiguousScalars(c.New.Object, c.New.strings()...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalars(c.New.Object, c.New.stringFields()...)...)
 	}
 	return out
 }
 
-// Steps is the plan, none for a change that is refused.
+// Steps returns the plan, or nil if the change is refused.
 func (o Outcome) Steps() []plan.Step {
 	if o.Refused {
 		return nil
@@ -87,21 +94,20 @@ func (o Outcome) Steps() []plan.Step {
 	return o.Plan
 }
 
-// Judge decides from all findings about the Cluster, also those of other groups,
-// whether the change is refused.
+// Judge sets Refused from all findings about the Cluster, which may include those of other packages. It
+// clears Stuck if admission refuses the change.
 func (o *Outcome) Judge(findings []model.Finding) {
 	o.Refused = Refused(findings)
-	if slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule != unplannableID && refuses(f) }) {
+	if slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule != unplannableID && isRefusal(f) }) {
 		o.Stuck = ""
 	}
 }
 
-// Refused reports whether one of the findings about a Cluster stops its change.
-// Errors about the contract of MachinePools and those of the user's own limits do
-// not: the Cluster is accepted. Nor does a pin that the API lacks, which may just be dropped.
-func Refused(findings []model.Finding) bool { return slices.ContainsFunc(findings, refuses) }
+// Refused reports whether a finding about a Cluster means that its change is rejected. Errors of the
+// machinepool/ and rollout/ rules do not. Nor does a pin that the API lacks, which may just be dropped.
+func Refused(findings []model.Finding) bool { return slices.ContainsFunc(findings, isRefusal) }
 
-func refuses(f model.Finding) bool {
+func isRefusal(f model.Finding) bool {
 	if f.Severity != model.Error || f.Rule == fieldNotServedID {
 		return false
 	}

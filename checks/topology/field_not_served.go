@@ -13,18 +13,18 @@ var fieldNotServed = Rule{Meta: model.Meta{
 		"The verdict counts the second case: the pool is upgraded with its Cluster. The CRD, the version of the controller or --profile released shows that the field is missing.",
 	Fix:    "Remove the pin, and hold the pool with the annotation " + deferAnnotation + ".",
 	Source: "API types of Cluster API v1.14.2",
-	Fails:  update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), coreProviderYAML("v1.14.2")),
-	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("version: {type: string}")),
+	Fails:  updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), coreProviderYAML("v1.14.2")),
+	Passes: updateExample(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("version: {type: string}")),
 }, Check: func(c *Change, out *model.Sink) {
 	for _, p := range c.Pools {
-		if fate, clause := c.fateOf(p); fate == pinDropped {
-			f := c.findPin(p, "%s: either the Cluster is refused, or the pin of %s is dropped and the pool follows the topology version", clause, p)
-			out.Report(fix(f, "%s", c.insteadOfPin(p)))
+		if effect, reason := c.effectOfPin(p); effect == pinDropped {
+			f := c.pinFinding(p, "%s: either the Cluster is refused, or the pin of %s is dropped and the pool follows the topology version", reason, p)
+			out.Report(withAdvice(f, "%s", c.pinAlternativeAdvice(p)))
 		}
 	}
-	unsure := func(p *Pool) bool { return p.pinned() && c.servesPin(p.Lane) == servedUnknown }
-	if c.Kind != Unchanged && slices.ContainsFunc(c.Pools, unsure) {
-		out.Skip(c.lacks(noSchema, "add the CRD "+crdName+" to --base, or use --base live",
+	supportIsUnknown := func(p *Pool) bool { return p.isPinned() && c.pinSupport(p.Lane) == supportUnknown }
+	if c.Kind != Unchanged && slices.ContainsFunc(c.Pools, supportIsUnknown) {
+		out.Skip(c.newNote(crdSchemaNoteID, "add the CRD "+crdName+" to --base, or use --base live",
 			"it is unknown whether the CRD of %s keeps spec.topology.workers.*.version", c.New.APIVersion))
 	}
 }}

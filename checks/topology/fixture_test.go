@@ -48,11 +48,11 @@ type scene struct {
 }
 
 // documents of the base: the persisted cluster and what is observed of it.
-func (s scene) documents(old sample) []string {
+func (s scene) documents(old exampleCluster) []string {
 	if s.hook {
-		old = old.annotated(hooksAnnotation + ": " + afterClusterUpgrade)
+		old = old.withAnnotations(hooksAnnotation + ": " + afterClusterUpgrade)
 	}
-	docs := []string{old.persisted()}
+	docs := []string{old.stored()}
 	if s.has("controlplane") {
 		docs = append(docs, s.plane(old))
 	}
@@ -70,7 +70,7 @@ func (s scene) documents(old sample) []string {
 
 func (s scene) has(what string) bool { return !slices.Contains(s.without, what) }
 
-func (s scene) plane(old sample) string {
+func (s scene) plane(old exampleCluster) string {
 	spec, status := old.version, old.version
 	if s.spec != "" {
 		spec, status = s.spec, s.spec
@@ -78,14 +78,14 @@ func (s scene) plane(old sample) string {
 	if s.status != "" {
 		status = s.status
 	}
-	doc := controlPlane(spec, status)
+	doc := controlPlaneYAML(spec, status)
 	if s.status == "none" {
 		doc = strings.Replace(doc, "  version: none\n", "  replicas: 1\n", 1)
 	}
 	return doc
 }
 
-func (s scene) pool(old sample, text string) []string {
+func (s scene) pool(old exampleCluster, text string) []string {
 	text, _, _ = strings.Cut(text, "+")
 	name, v, _ := strings.Cut(text, "@")
 	if v == "" {
@@ -104,15 +104,15 @@ func (s scene) pool(old sample, text string) []string {
 	if strings.HasPrefix(name, "mp") {
 		return s.machinePool(name, v, n)
 	}
-	docs := []string{runs(name, v)}
+	docs := []string{workerYAML(name, v)}
 	if s.has("machines") {
-		docs = append(docs, machine(name, n, n))
+		docs = append(docs, machineYAML(name, n, n))
 	}
 	return docs
 }
 
 func (s scene) machinePool(name, v, kubelet string) []string {
-	docs := []string{runs(name, v) + fmt.Sprintf("status:\n  nodeRefs:\n  - name: node-%s\n", name)}
+	docs := []string{workerYAML(name, v) + fmt.Sprintf("status:\n  nodeRefs:\n  - name: node-%s\n", name)}
 	if s.has("nodes") {
 		docs = append(docs, fmt.Sprintf("apiVersion: v1\nkind: Node\nmetadata:\n  name: node-%s\nstatus:\n  nodeInfo:\n    kubeletVersion: %s\n", name, kubelet))
 	}
@@ -168,7 +168,7 @@ func steps(list []plan.Step) []string {
 	return out
 }
 
-func (s sample) ofClass(name string) sample {
+func (s exampleCluster) ofClass(name string) exampleCluster {
 	s.class = name
 	return s
 }

@@ -11,7 +11,7 @@ var gateOff = Rule{Meta: model.Meta{
 	Fails:  example(createArgs+" --feature-gates ClusterTopology=false", []string{cluster("v1.32.1").manifest()}),
 	Passes: example(createArgs+" --feature-gates ClusterTopology=true", []string{cluster("v1.32.1").manifest()}),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.Gates.off(TopologyGate) {
-		out.Report(fix(c.find(c.New.topology, "spec.topology is refused while the feature gate %s is off", TopologyGate), "enable the feature gate in the controllers"))
+	if c.Gates.isOff(TopologyGate) {
+		out.Report(withAdvice(c.newFinding(c.New.topology, "spec.topology is refused while the feature gate %s is off", TopologyGate), "enable the feature gate in the controllers"))
 	}
 }}

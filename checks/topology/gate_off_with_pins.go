@@ -8,30 +8,30 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 	Why:    "Builds of Cluster API differ in whether they still honor existing pins and accept other edits. A pinned pool may be upgraded with the topology.",
 	Fix:    "Re-enable the feature gate, or unpin before disabling it.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  unpinning(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"))),
-	Passes: update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+	Fails:  withPinningGateOff(updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"))),
+	Passes: updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 }, Check: func(c *Change, out *model.Sink) {
-	if !c.Gates.off(PinningGate) || c.creates() {
+	if !c.Gates.isOff(PinningGate) || c.isCreate() {
 		return
 	}
-	pinned := c.named((*Pool).wasPinned)
+	pinned := c.poolNames((*Pool).wasPinned)
 	if len(pinned) == 0 {
 		return
 	}
 	if c.mustUnpin() {
-		if !c.writesCluster() {
-			f := c.find(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): they still hold, but any update that keeps them is refused", PinningGate, names(pinned))
-			out.Report(fix(f, "re-enable the feature gate, or unpin with the next update"))
+		if !c.editsCluster() {
+			f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): they still hold, but any update that keeps them is refused", PinningGate, abbreviateNames(pinned))
+			out.Report(withAdvice(f, "re-enable the feature gate, or unpin with the next update"))
 		}
 		return
 	}
 
 	if c.Kind != Unchanged {
 		out.Skip(model.NotEvaluated{
-			ID: noGate, How: "enable the feature gate, or try the change in a test environment of the same build",
+			ID: featureGateNoteID, How: "enable the feature gate, or try the change in a test environment of the same build",
 			Because: "whether existing pins hold while the feature gate " + PinningGate + " is off depends on the build",
 		})
 	}
-	f := c.find(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): whether they hold depends on the build", PinningGate, names(pinned))
-	out.Report(fix(f, "re-enable the feature gate, or unpin before disabling it"))
+	f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): whether they hold depends on the build", PinningGate, abbreviateNames(pinned))
+	out.Report(withAdvice(f, "re-enable the feature gate, or unpin before disabling it"))
 }}

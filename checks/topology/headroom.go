@@ -12,38 +12,41 @@ var headroom = Rule{Meta: model.Meta{
 	Why:    "The topology can be three minors above a pin. At that limit, the next minor upgrade is refused until the pin is raised. One minor before the limit, the severity is info. A deferred pool blocks every further version change until it has caught up.",
 	Fix:    "Raise the pin, or remove the annotation, before the next upgrade.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Risks and Mitigations",
-	Fails:  update(cluster("v1.34.0", "md-0@v1.31.0"), cluster("v1.33.0", "md-0@v1.31.0")),
-	Passes: update(cluster("v1.33.1", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
-	CEL: eachPinned("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed,
+	Fails:  updateExample(cluster("v1.34.0", "md-0@v1.31.0"), cluster("v1.33.0", "md-0@v1.31.0")),
+	Passes: updateExample(cluster("v1.33.1", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
+	CEL: celForEachPinnedPool("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed,
 		"'at ' + p.pin + ' it leaves no room above ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if p.keptBack() && c.behind(p) {
-		if c.bumps() && !version.SamePrinted(c.heldAt(p), c.From()) {
-			return // this is that next upgrade, and it is refused
+	if p.isHeldByAnnotation() && c.isHeldBehind(p) {
+		if c.changesVersion() && !version.SamePrinted(c.heldVersion(p), c.From()) {
+			return // this change is already that next upgrade, and another rule refuses it
 		}
-		f := c.findHeld(p, "%s, deferred at %s, leaves no room: any version after %s is refused until the pool has caught up", p, c.heldAt(p), c.To())
-		out.Report(fix(f, "%s before the next upgrade", p.catchUp(c.To().MinorString())))
+		f := c.heldPoolFinding(p, "%s, deferred at %s, leaves no room: any version after %s is refused until the pool has caught up", p, c.heldVersion(p), c.To())
+		out.Report(withAdvice(f, "%s before the next upgrade", p.catchUpAdvice(c.To().MinorString())))
 		return
 	}
-	if !p.pinned() {
+
+	if !p.isPinned() {
 		return
 	}
 	if c.To().IsZero() || !version.SameMajor(p.pin, c.To()) {
 		return
 	}
-	left := plan.Headroom(c.To(), p.pin)
-	if left > 1 {
+
+	minorsLeft := plan.Headroom(c.To(), p.pin)
+	if minorsLeft > 1 {
 		return
 	}
+
 	major, minor := c.To().Major(), c.To().Minor()
-	reach := version.MinorOf(major, p.pin.Minor()+version.MaxSkew)
-	switch left {
+	highestMinor := version.MinorOf(major, p.pin.Minor()+version.MaxSkew)
+	switch minorsLeft {
 	case 0:
-		f := c.findPin(p, "%s at %s leaves no room: the topology can go to %s at most, so the next minor upgrade is refused until the pin is raised", p, p.pin, reach)
-		out.Report(fix(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+1-version.MaxSkew), version.MinorOf(major, minor+1)))
+		f := c.pinFinding(p, "%s at %s leaves no room: the topology can go to %s at most, so the next minor upgrade is refused until the pin is raised", p, p.pin, highestMinor)
+		out.Report(withAdvice(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+1-version.MaxSkew), version.MinorOf(major, minor+1)))
 	case 1:
-		f := c.findPin(p, "%s at %s leaves room for one minor: the topology can go to %s at most", p, p.pin, reach)
+		f := c.pinFinding(p, "%s at %s leaves room for one minor: the topology can go to %s at most", p, p.pin, highestMinor)
 		f.Severity = model.Info
-		out.Report(fix(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+2-version.MaxSkew), version.MinorOf(major, minor+2)))
+		out.Report(withAdvice(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+2-version.MaxSkew), version.MinorOf(major, minor+2)))
 	}
 })}

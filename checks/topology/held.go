@@ -8,24 +8,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A pin and the annotations defer-upgrade and hold-upgrade-sequence all keep a pool from the
-// topology version. The rules about the resulting skew treat them alike.
+// A pool is held if a pin (its own version) or the annotation defer-upgrade or
+// hold-upgrade-sequence keeps it from the topology version. The skew rules treat these alike.
 
-// heldAt is the version at which a pin or an annotation keeps a pool, zero if neither does.
-func (c *Change) heldAt(p *Pool) version.Version {
-	if !p.keptBack() {
+// heldVersion returns the version at which a pool is held, or zero.
+func (c *Change) heldVersion(p *Pool) version.Version {
+	if !p.isHeldByAnnotation() {
 		return p.pin
 	}
-	running, _ := c.running(p)
+	running, _ := c.runningVersion(p)
 	if version.SamePrinted(running, c.To()) {
 		return version.Version{}
 	}
 	return running
 }
 
-// behind reports whether a pool is held below, or at another build of, the topology version.
-func (c *Change) behind(p *Pool) bool {
-	at := c.heldAt(p)
+// isHeldBehind reports whether a pool is held below, or at another build of, the topology version.
+func (c *Change) isHeldBehind(p *Pool) bool {
+	at := c.heldVersion(p)
 	if at.IsZero() || c.To().IsZero() {
 		return false
 	}
@@ -35,46 +35,48 @@ func (c *Change) behind(p *Pool) bool {
 	return !version.SameString(at, c.To()) && !version.Newer(at, c.To(), version.BuildTags)
 }
 
-// findHeld is a finding at the pin or the annotation that holds a pool.
-func (c *Change) findHeld(p *Pool, format string, args ...any) model.Finding {
-	if !p.keptBack() {
-		return c.findPin(p, format, args...)
+// heldPoolFinding is a finding at the pin or the annotation that holds a pool.
+func (c *Change) heldPoolFinding(p *Pool, format string, args ...any) model.Finding {
+	if !p.isHeldByAnnotation() {
+		return c.pinFinding(p, format, args...)
 	}
-	annotation, _ := p.New.keeper()
-	_, assumed := c.running(p)
-	return assumeRunning(c.findEntry(p, annotation, format, args...), assumed)
+	annotation, _ := p.New.holdingAnnotation()
+	_, assumed := c.runningVersion(p)
+	return markIfVersionAssumed(c.entryFinding(p, annotation, format, args...), assumed)
 }
 
-// catchUp says how a held pool gets to a minor version.
-func (p *Pool) catchUp(minor string) string {
-	if p.keptBack() {
-		_, key := p.New.keeper()
-		return "remove the annotation " + key + p.New.onWhom()
+// catchUpAdvice says how a held pool gets to a minor version.
+func (p *Pool) catchUpAdvice(minor string) string {
+	if p.isHeldByAnnotation() {
+		_, key := p.New.holdingAnnotation()
+		return "remove the annotation " + key + p.New.holderSuffix()
 	}
 	return "raise the pin to at least " + minor
 }
 
-// howToSkip says how preflight checks are switched off for a held pool. The topology
+// skipPreflightAdvice says how preflight checks are switched off for a held pool. The topology
 // controller does not update a deferred MachineDeployment, not even its annotations.
-func (c *Change) howToSkip(p *Pool, names ...string) string {
-	// The annotation holds one list, so a value without the checks that are off would switch them on.
-	off := strings.Fields(strings.ReplaceAll(c.skipped(p), ",", " "))
-	value := strings.Join(lists.Distinct(append(off, names...)), ",")
+func (c *Change) skipPreflightAdvice(p *Pool, checks ...string) string {
+	// The annotation holds one list, so the new value must repeat the checks that are already skipped.
+	alreadySkipped := strings.Fields(strings.ReplaceAll(c.skippedPreflightChecks(p), ",", " "))
+	value := strings.Join(lists.Distinct(append(alreadySkipped, checks...)), ",")
 
-	how := "set `" + skipPreflight + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
-	if p.keptBack() {
+	how := "set `" + skipPreflightAnnotation + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
+	if p.isHeldByAnnotation() {
 		return how + " in a change before the upgrade, or on the MachineDeployment itself once it is deferred"
 	}
 	return how
 }
 
-// keptBack reports whether an annotation holds a pool that follows the topology.
-func (p *Pool) keptBack() bool { return p.kept() && !p.pinned() && p.New.back }
+// isHeldByAnnotation reports whether an annotation holds an existing pool without a pin.
+func (p *Pool) isHeldByAnnotation() bool {
+	return p.existsOnBothSides() && !p.isPinned() && p.New.upgradeHeld
+}
 
-// onWhom says where a hold stands that is not the entry's own.
-func (e *Entry) onWhom() string {
+// holderSuffix names the earlier entry whose hold applies, as in " of MachineDeployment/md-0".
+func (e *Entry) holderSuffix() string {
 	if e.defersOrHolds() || e.heldBy == nil {
 		return ""
 	}
-	return " of " + e.lane.String() + "/" + e.heldBy.name
+	return " of " + e.kind.String() + "/" + e.heldBy.name
 }

@@ -10,8 +10,8 @@ import (
 func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 	const deferring = "md-0+" + deferAnnotation
 	all := []string{"pin/headroom", "pin/kubeadm-join", "pin/preflight-blocks-scale"}
-	skipping := func(s sample) string {
-		return strings.Replace(s.manifest(), deferAnnotation+`: ""`, deferAnnotation+": \"\"\n            "+skipPreflight+": All", 1)
+	skipping := func(s exampleCluster) string {
+		return strings.Replace(s.manifest(), deferAnnotation+`: ""`, deferAnnotation+": \"\"\n            "+skipPreflightAnnotation+": All", 1)
 	}
 	before := scene{}.documents(cluster("v1.31.4", "md-0"))
 	for name, v := range map[string]struct {
@@ -48,8 +48,8 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 
 func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 	annotated := func(version string) string {
-		text := cluster(version, "md-0@v1.31.4+"+skipPreflight).manifest()
-		return strings.Replace(text, skipPreflight+`: ""`, skipPreflight+": ControlPlaneIsStable", 1)
+		text := cluster(version, "md-0@v1.31.4+"+skipPreflightAnnotation).manifest()
+		return strings.Replace(text, skipPreflightAnnotation+`: ""`, skipPreflightAnnotation+": ControlPlaneIsStable", 1)
 	}
 	_, got := evaluate(t, Settings{Profile: CAEP}, []string{annotated("v1.32.1")}, annotated("v1.31.4"), classYAML(sampleClass))
 	fixes := map[string]string{}
@@ -63,6 +63,6 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew",
 		kubeadmJoin.ID:          "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 	} {
-		assert.Contains(t, fixes[rule], "`"+skipPreflight+": "+value+"` in metadata.annotations of the pool's entry", rule)
+		assert.Contains(t, fixes[rule], "`"+skipPreflightAnnotation+": "+value+"` in metadata.annotations of the pool's entry", rule)
 	}
 }

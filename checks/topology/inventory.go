@@ -8,61 +8,60 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// inventory finds, in the base, what belongs to a cluster and a pool. It is
-// built once: looking through all objects for each pool would be quadratic.
+// inventory indexes the objects of the base (the old state) by cluster and pool. Searching all objects
+// for each pool would be quadratic.
 type inventory struct {
 	base    *model.Snapshot
 	live    bool
 	workers map[poolKey]*Worker
-	// holds says of which kinds the base has an object of the cluster.
-	holds map[ownedKind]bool
-	// owned lists the workers of each cluster, in the order of their objects.
-	owned map[clusterKey][]poolKey
-	// planes are control planes by their cluster label.
-	planes map[clusterKey]*model.Object
+	// hasKind says for which clusters the base has an object of a kind.
+	hasKind          map[clusterAndKind]bool
+	workersByCluster map[clusterKey][]poolKey
+	// controlPlanes are indexed by their cluster label.
+	controlPlanes map[clusterKey]*model.Object
 }
 
 type clusterKey struct{ namespace, name string }
 
 type poolKey struct {
 	clusterKey
-	lane plan.Lane
+	kind plan.Lane
 	name string
 }
 
-type ownedKind struct {
+type clusterAndKind struct {
 	clusterKey
 	kind model.GroupKind
 }
 
 func newInventory(base *model.Snapshot, live bool) *inventory {
 	inv := &inventory{
-		base: base, live: live, workers: map[poolKey]*Worker{}, owned: map[clusterKey][]poolKey{},
-		holds: map[ownedKind]bool{}, planes: map[clusterKey]*model.Object{},
+		base: base, live: live, workers: map[poolKey]*Worker{}, workersByCluster: map[clusterKey][]poolKey{},
+		hasKind: map[clusterAndKind]bool{}, controlPlanes: map[clusterKey]*model.Object{},
 	}
 	if base == nil {
 		return inv
 	}
-	for _, lane := range lanes {
-		inv.addWorkers(lane.Lane)
+	for _, kind := range workerKinds {
+		inv.addWorkers(kind.Lane)
 	}
 	inv.addMachines()
 	inv.addNodes()
 	for _, gk := range base.Kinds() {
-		if !controlPlaneKind(gk) {
+		if !isControlPlaneKind(gk) {
 			continue
 		}
-		for _, o := range inv.usable(gk) {
-			if key := ownerOf(o); inv.planes[key] == nil {
-				inv.planes[key] = o
+		for _, o := range inv.listUnambiguous(gk) {
+			if key := ownerOf(o); inv.controlPlanes[key] == nil {
+				inv.controlPlanes[key] = o
 			}
 		}
 	}
 	return inv
 }
 
-// usable lists the objects of a kind that say one thing only.
-func (inv *inventory) usable(gk model.GroupKind) []*model.Object {
+// listUnambiguous lists the objects of a kind that have no duplicate YAML keys.
+func (inv *inventory) listUnambiguous(gk model.GroupKind) []*model.Object {
 	return slices.DeleteFunc(slices.Clone(inv.base.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
@@ -72,36 +71,38 @@ func ownerOf(o *model.Object) clusterKey {
 	return clusterKey{o.Namespace, name}
 }
 
-// addWorkers takes the objects that the webhook would list: those with the label
-// of the cluster and of the topology. Of several for one entry the lowest
-// version counts.
-func (inv *inventory) addWorkers(lane plan.Lane) {
+// addWorkers indexes the objects that the webhook would list: those with the labels of a cluster and of
+// its topology. If an entry has several, the one with the lowest version counts.
+func (inv *inventory) addWorkers(kind plan.Lane) {
 	label := deploymentLabel
-	if lane == MachinePool {
+	if kind == MachinePool {
 		label = poolLabel
 	}
-	for _, o := range inv.usable(laneKinds[lane]) {
+	for _, o := range inv.listUnambiguous(workerGroupKinds[kind]) {
 		owner := ownerOf(o)
-		inv.holds[ownedKind{owner, laneKinds[lane]}] = true
+		inv.hasKind[clusterAndKind{owner, workerGroupKinds[kind]}] = true
 		name, ok := o.Label(label)
-		if owned, there := o.Label(ownedLabel); !ok || !there || owned != "" {
-			continue // controllers and webhook select the label without a value
+		ownedValue, hasOwnedLabel := o.Label(ownedLabel)
+		if !ok || !hasOwnedLabel || ownedValue != "" {
+			continue // the controllers and the webhook select the label with an empty value
 		}
-		key, w := poolKey{owner, lane, name}, newWorker(o)
+
+		key := poolKey{owner, kind, name}
+		w := newWorker(o)
 		old := inv.workers[key]
 		if old == nil {
-			inv.owned[owner] = append(inv.owned[owner], key)
+			inv.workersByCluster[owner] = append(inv.workersByCluster[owner], key)
 		}
-		if old == nil || version.Older(w.running, old.running, version.BuildTags) {
+		if old == nil || version.Older(w.version, old.version, version.BuildTags) {
 			inv.workers[key] = w
 		}
 	}
 }
 
 func (inv *inventory) addMachines() {
-	for _, o := range inv.usable(machineKind) {
+	for _, o := range inv.listUnambiguous(machineKind) {
 		owner := ownerOf(o)
-		inv.holds[ownedKind{owner, machineKind}] = true
+		inv.hasKind[clusterAndKind{owner, machineKind}] = true
 		name, ok := o.Label(deploymentLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {
 			w.machines = append(w.machines, o)
@@ -111,67 +112,69 @@ func (inv *inventory) addMachines() {
 
 func (inv *inventory) addNodes() {
 	for key, w := range inv.workers {
-		if key.lane != MachinePool {
+		if key.kind != MachinePool {
 			continue
 		}
 		for _, ref := range w.Get("status", "nodeRefs").Items() {
 			name := ref.Get("name").Text()
-			if node, ok := inv.base.Get(nodeKind, "", name); ok && inv.nodeOf(node, key.clusterKey) {
-				w.kubelets = append(w.kubelets, node)
+			if node, ok := inv.base.Get(nodeKind, "", name); ok && inv.mayBelongTo(node, key.clusterKey) {
+				w.nodes = append(w.nodes, node)
 				continue
 			}
-			w.unread = append(w.unread, name)
+			w.missingNodes = append(w.missingNodes, name)
 		}
 	}
 }
 
-// nodeOf reports whether a Node can be one of the cluster's. A live base holds
-// the Nodes of the management cluster, so there the annotation must say so.
-func (inv *inventory) nodeOf(node *model.Object, c clusterKey) bool {
+// mayBelongTo reports whether a Node may belong to a cluster. A live base has the management cluster's
+// own Nodes, so there the annotation is required.
+func (inv *inventory) mayBelongTo(node *model.Object, c clusterKey) bool {
 	name, ok := node.Annotation(nodeClusterAnnotation)
 	if !ok {
 		return !inv.live
 	}
-	namespace, ok := node.Annotation(nodeSpaceAnnotation)
+	namespace, ok := node.Annotation(nodeNamespaceAnnotation)
 	return name == c.name && (!ok || namespace == c.namespace)
 }
 
-// observed reports whether the base has more of a cluster than its manifest.
-func (inv *inventory) observed(o *model.Object) bool {
+// hasRelatedObjects reports whether more than its manifest is known about a Cluster.
+func (inv *inventory) hasRelatedObjects(o *model.Object) bool {
 	key := clusterKey{o.Namespace, o.Name}
-	return inv.planes[key] != nil || o.Get("spec", "controlPlaneRef").Exists() ||
-		slices.ContainsFunc([]model.GroupKind{laneKinds[MachineDeployment], laneKinds[MachinePool], machineKind}, func(gk model.GroupKind) bool { return inv.holds[ownedKind{key, gk}] })
+	hasObjects := func(gk model.GroupKind) bool { return inv.hasKind[clusterAndKind{key, gk}] }
+	machineKinds := []model.GroupKind{workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool], machineKind}
+	return inv.controlPlanes[key] != nil || o.Get("spec", "controlPlaneRef").Exists() || slices.ContainsFunc(machineKinds, hasObjects)
 }
 
-// complete reports whether the base holds every object of the kind for the
-// cluster: lists do, and so does a base that holds one of them.
-func (inv *inventory) complete(gk model.GroupKind, c clusterKey) bool {
-	return inv.base != nil && (inv.base.Complete(gk, c.namespace) || inv.holds[ownedKind{c, gk}])
+// hasAllOfKind reports whether the base has all of a cluster's objects of a kind. That is assumed if it
+// has at least one.
+func (inv *inventory) hasAllOfKind(gk model.GroupKind, c clusterKey) bool {
+	return inv.base != nil && (inv.base.Complete(gk, c.namespace) || inv.hasKind[clusterAndKind{c, gk}])
 }
 
-// controlPlane follows the reference of the persisted cluster; without one, the
-// label of the cluster decides.
+// controlPlane finds the old Cluster's control plane by its controlPlaneRef, or else by label.
 func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 	if inv.base == nil {
 		return ControlPlane{}
 	}
 	ref := c.Get("spec", "controlPlaneRef")
+	// A manifest in git has no references, but a stored Cluster gets them once its objects exist.
 	if !ref.Exists() && (inv.live || c.Get("spec", "infrastructureRef").Exists()) {
-		return ControlPlane{broken: "the Cluster has no controlPlaneRef: its control plane has not been created yet"}
+		return ControlPlane{versionProblem: "the Cluster has no controlPlaneRef: its control plane has not been created yet"}
 	}
 	if !ref.Exists() {
-		if o := inv.planes[clusterKey{c.Namespace, c.Name}]; o != nil {
+		if o := inv.controlPlanes[clusterKey{c.Namespace, c.Name}]; o != nil {
 			return newControlPlane(o)
 		}
 		return ControlPlane{}
 	}
+
 	kind, name := model.RefKind(ref), ref.Get("name").Text()
 	o, ok := inv.base.Get(kind, c.Namespace, name)
 	switch {
 	case ok && len(o.Duplicates) == 0:
 		return newControlPlane(o)
 	case !ok && inv.base.Complete(kind, c.Namespace):
-		return ControlPlane{broken: kind.Kind + "/" + name + ", to which controlPlaneRef points, does not exist"}
+		return ControlPlane{versionProblem: kind.Kind + "/" + name + ", to which controlPlaneRef points, does not exist"}
 	}
 	return ControlPlane{}
 }

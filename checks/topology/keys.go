@@ -13,8 +13,7 @@ const (
 	bootstrapGroup = "bootstrap.cluster.x-k8s.io"
 )
 
-// Kinds that a Change is made of. Control planes are found by reference, since
-// their kinds are open.
+// The kinds that a Change is built from. Control planes can have any kind, and are found by reference.
 var (
 	clusterKind   = model.GroupKind{Group: clusterGroup, Kind: "Cluster"}
 	classKind     = model.GroupKind{Group: clusterGroup, Kind: "ClusterClass"}
@@ -36,17 +35,17 @@ const (
 
 // Annotations. Source: webhooks of Cluster API.
 const (
-	deferAnnotation       = "topology.cluster.x-k8s.io/defer-upgrade"
-	holdAnnotation        = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
-	concurrencyAnnotation = "topology.cluster.x-k8s.io/upgrade-concurrency"
-	stepAnnotation        = "topology.internal.cluster.x-k8s.io/upgrade-step"
-	hooksAnnotation       = "runtime.cluster.x-k8s.io/pending-hooks"
-	skipVersionAnnotation = "unsafe.topology.cluster.x-k8s.io/disable-update-version-check"
-	skipClassAnnotation   = "unsafe.topology.cluster.x-k8s.io/disable-update-class-name-check"
-	skipPreflight         = "machineset.cluster.x-k8s.io/skip-preflight-checks"
-	pausedAnnotation      = poolspec.PausedAnnotation
-	nodeClusterAnnotation = "cluster.x-k8s.io/cluster-name"
-	nodeSpaceAnnotation   = "cluster.x-k8s.io/cluster-namespace"
+	deferAnnotation         = "topology.cluster.x-k8s.io/defer-upgrade"
+	holdAnnotation          = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
+	concurrencyAnnotation   = "topology.cluster.x-k8s.io/upgrade-concurrency"
+	stepAnnotation          = "topology.internal.cluster.x-k8s.io/upgrade-step"
+	hooksAnnotation         = "runtime.cluster.x-k8s.io/pending-hooks"
+	skipVersionAnnotation   = "unsafe.topology.cluster.x-k8s.io/disable-update-version-check"
+	skipClassAnnotation     = "unsafe.topology.cluster.x-k8s.io/disable-update-class-name-check"
+	skipPreflightAnnotation = "machineset.cluster.x-k8s.io/skip-preflight-checks"
+	pausedAnnotation        = poolspec.PausedAnnotation
+	nodeClusterAnnotation   = "cluster.x-k8s.io/cluster-name"
+	nodeNamespaceAnnotation = "cluster.x-k8s.io/cluster-namespace"
 
 	// Everything below this prefix is written by controllers.
 	internalPrefix = "topology.internal.cluster.x-k8s.io/"
@@ -54,14 +53,13 @@ const (
 	afterClusterUpgrade = "AfterClusterUpgrade"
 )
 
-// Needs reports whether objects of the kind can matter to Changes. The kinds of
-// control planes are open: what is named like one, or is in a group of providers
-// where references to control planes point, counts.
+// Needs reports whether objects of a kind can matter to Changes. Control planes can have any kind, so
+// it accepts kinds named like one, the control plane groups, and infrastructure clusters.
 func Needs(gk model.GroupKind) bool {
 	switch gk {
-	case clusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, laneKinds[MachineDeployment], laneKinds[MachinePool]:
+	case clusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, workerGroupKinds[MachineDeployment], workerGroupKinds[MachinePool]:
 		return true
 	}
-	provider := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")
-	return controlPlaneKind(gk) || strings.HasPrefix(gk.Group, "controlplane.") || provider
+	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")
+	return isControlPlaneKind(gk) || strings.HasPrefix(gk.Group, "controlplane.") || isInfraCluster
 }

@@ -13,46 +13,46 @@ var kubeadmJoin = Rule{Meta: model.Meta{
 		"and without it the node cannot join unless its image has the kubeadm of the control plane.",
 	Fix:    "Install the control plane's kubeadm at bootstrap (a file with contentFormat Template and controlPlane.version), then skip the check for the pool.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Key prerequisite",
-	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
-	Passes: update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
+	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
+	Passes: updateExample(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
 }, Check: func(c *Change, out *model.Sink) {
-	unknown := false
+	bootstrapUnknown := false
 	for _, p := range c.Pools {
-		if !c.behind(p) || c.heldAt(p).Minor() == c.To().Minor() {
+		if !c.isHeldBehind(p) || c.heldVersion(p).Minor() == c.To().Minor() {
 			continue
 		}
 		kind := c.bootstrapKind(p)
-		unknown = unknown || kind == ""
-		if strings.HasPrefix(kind, "KubeadmConfig") && !c.skips(p, "KubeadmVersionSkew") {
-			out.Report(c.cannotJoin(p))
+		bootstrapUnknown = bootstrapUnknown || kind == ""
+		if strings.HasPrefix(kind, "KubeadmConfig") && !c.isPreflightSkipped(p, "KubeadmVersionSkew") {
+			out.Report(c.cannotJoinFinding(p))
 		}
 	}
-	if unknown && c.Kind != Unchanged {
-		out.Skip(c.lacks(noBootstrap, "add the ClusterClass, or the MachineDeployments and MachinePools, to --base",
+	if bootstrapUnknown && c.Kind != Unchanged {
+		out.Skip(c.newNote(bootstrapKindNoteID, "add the ClusterClass, or the MachineDeployments and MachinePools, to --base",
 			"the bootstrap configuration of the pinned or deferred pools is unknown"))
 	}
 }}
 
-func (c *Change) cannotJoin(p *Pool) model.Finding {
-	until := "scaling up, remediation and autoscaling stop until then"
+func (c *Change) cannotJoinFinding(p *Pool) model.Finding {
+	consequence := "scaling up, remediation and autoscaling stop until then"
 	if p.Lane == MachinePool {
-		until = "no preflight check stops instances that lack it"
+		consequence = "no preflight check stops instances that lack it"
 	}
-	f := c.findHeld(p, "new nodes of %s at %s need the kubeadm of the control plane at %s to join: %s", p, c.heldAt(p), c.To().MinorString(), until)
-	return fix(f, "%s", c.howToJoin(p))
+	f := c.heldPoolFinding(p, "new nodes of %s at %s need the kubeadm of the control plane at %s to join: %s", p, c.heldVersion(p), c.To().MinorString(), consequence)
+	return withAdvice(f, "%s", c.joinAdvice(p))
 }
 
-func (c *Change) howToJoin(p *Pool) string {
-	how := "install the kubeadm of the control plane at bootstrap"
-	if p.keptBack() {
-		how = "keep the deferral short; or, before the upgrade, " + how
+func (c *Change) joinAdvice(p *Pool) string {
+	advice := "install the kubeadm of the control plane at bootstrap"
+	if p.isHeldByAnnotation() {
+		advice = "keep the deferral short; or, before the upgrade, " + advice
 	}
 	if p.Lane == MachinePool {
-		return how + ", then suppress this warning"
+		return advice + ", then suppress this warning"
 	}
 	if c.skipsControlPlaneSkew(p) {
-		return how + ", and have Cluster API skip its version check: " + c.howToSkip(p, "KubeadmVersionSkew")
+		return advice + ", and have Cluster API skip its version check: " + c.skipPreflightAdvice(p, "KubeadmVersionSkew")
 	}
 	// Another minor fails both checks.
-	return how + ", and have Cluster API skip its version checks: " + c.howToSkip(p, "ControlPlaneVersionSkew", "KubeadmVersionSkew")
+	return advice + ", and have Cluster API skip its version checks: " + c.skipPreflightAdvice(p, "ControlPlaneVersionSkew", "KubeadmVersionSkew")
 }

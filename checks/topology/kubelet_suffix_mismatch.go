@@ -9,16 +9,16 @@ var kubeletSuffix = Rule{Meta: model.Meta{
 		"or v1.36.3-eks-cb19647 for v1.36.3, therefore looks as if it were upgrading for ever, and every change of a version is refused.",
 	Fix:    "Use a release of Cluster API that compares the numbers, or override the check with " + skipVersionAnnotation + " after checking the nodes.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  update(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), runs("md-0", "v1.33.1+k0s"), machine("md-0", "v1.33.1+k0s", "v1.33.1+k0s.0")),
-	Passes: update(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), runs("md-0", "v1.33.1+k0s"), machine("md-0", "v1.33.1+k0s", "v1.33.1+k0s")),
+	Fails:  updateExample(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), workerYAML("md-0", "v1.33.1+k0s"), machineYAML("md-0", "v1.33.1+k0s", "v1.33.1+k0s.0")),
+	Passes: updateExample(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), workerYAML("md-0", "v1.33.1+k0s"), machineYAML("md-0", "v1.33.1+k0s", "v1.33.1+k0s")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !c.bumps() && !c.editsPins() {
+	if !c.changesVersion() && !c.editsPins() {
 		return
 	}
-	if c.stability.pools[p] == "" || p.worker.suffixed() == "" {
+	if c.stability.poolReasons[p] == "" || p.worker.kubeletVersionWithOtherSuffix() == "" {
 		return
 	}
-	f := c.findAt(p, c.New.version.Value, "%s counts as upgrading only because its kubelets report %s instead of %s: they are compared as text, "+
-		"so waiting does not help", p, p.worker.suffixed(), p.worker.text())
-	out.Report(fix(f, "use a release of Cluster API that compares the numbers; %s overrides the check", skipVersionAnnotation))
+	f := c.poolFinding(p, c.New.version.Value, "%s counts as upgrading only because its kubelets report %s instead of %s: they are compared as text, "+
+		"so waiting does not help", p, p.worker.kubeletVersionWithOtherSuffix(), p.worker.versionText())
+	out.Report(withAdvice(f, "use a release of Cluster API that compares the numbers; %s overrides the check", skipVersionAnnotation))
 })}

@@ -11,15 +11,16 @@ var legacyKubelet = Rule{Meta: model.Meta{
 	Why:    "Cluster API allows three minors for every kubelet; the policy of Kubernetes allows kubelets below 1.25 only two.",
 	Fix:    "Raise the pin before the topology version.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.27.6", "md-0@v1.24.9"), cluster("v1.26.9", "md-0@v1.24.9")),
-	Passes: update(cluster("v1.26.9", "md-0@v1.24.9"), cluster("v1.25.9", "md-0@v1.24.9")),
+	Fails:  updateExample(cluster("v1.27.6", "md-0@v1.24.9"), cluster("v1.26.9", "md-0@v1.24.9")),
+	Passes: updateExample(cluster("v1.26.9", "md-0@v1.24.9"), cluster("v1.25.9", "md-0@v1.24.9")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	at := c.heldAt(p)
-	skew, supported := version.Skew(c.To(), at), version.PolicySkew(at)
+	heldVersion := c.heldVersion(p)
+	skew := version.Skew(c.To(), heldVersion)
+	supported := version.PolicySkew(heldVersion)
 	acceptedButUnsupported := supported < skew && skew <= version.MaxSkew
-	if !c.behind(p) || !acceptedButUnsupported {
+	if !c.isHeldBehind(p) || !acceptedButUnsupported {
 		return
 	}
-	f := c.findHeld(p, "%s is held at %s, %d minors behind %s: Cluster API accepts it, Kubernetes supports only %d for kubelets below 1.25", p, at, skew, c.To(), supported)
-	out.Report(fix(f, "%s", p.catchUp(version.MinorOf(c.To().Major(), c.To().Minor()-supported))))
+	f := c.heldPoolFinding(p, "%s is held at %s, %d minors behind %s: Cluster API accepts it, Kubernetes supports only %d for kubelets below 1.25", p, heldVersion, skew, c.To(), supported)
+	out.Report(withAdvice(f, "%s", p.catchUpAdvice(version.MinorOf(c.To().Major(), c.To().Minor()-supported))))
 })}

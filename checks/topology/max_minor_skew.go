@@ -11,16 +11,16 @@ var maxMinorSkew = Rule{Meta: model.Meta{
 	Why:    "--max-minor-skew sets a stricter limit than the three minor versions that Kubernetes allows. With 0, only the patch version may differ.",
 	Fix:    "Raise the pin or remove the annotation, or leave the topology where it is.",
 	Source: "Cluster API issue 12466",
-	Fails:  flagged(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 0"),
-	Passes: flagged(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 1"),
+	Fails:  withFlag(updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 0"),
+	Passes: withFlag(updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 1"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.MaxMinorSkew == nil || c.To().IsZero() {
 		return
 	}
-	at := c.heldAt(p)
-	if !c.behind(p) || version.Skew(c.To(), at) <= *c.MaxMinorSkew {
+	heldVersion := c.heldVersion(p)
+	if !c.isHeldBehind(p) || version.Skew(c.To(), heldVersion) <= *c.MaxMinorSkew {
 		return
 	}
-	f := c.findHeld(p, "%s is held at %s, %d minors behind %s; --max-minor-skew allows %d", p, at, version.Skew(c.To(), at), c.To(), *c.MaxMinorSkew)
-	out.Report(fix(f, "%s", p.catchUp(version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew))))
+	f := c.heldPoolFinding(p, "%s is held at %s, %d minors behind %s; --max-minor-skew allows %d", p, heldVersion, version.Skew(c.To(), heldVersion), c.To(), *c.MaxMinorSkew)
+	out.Report(withAdvice(f, "%s", p.catchUpAdvice(version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew))))
 })}

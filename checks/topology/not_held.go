@@ -8,21 +8,22 @@ var notHeld = Rule{Meta: model.Meta{
 	Why:    "hold-upgrade-sequence holds every later entry in its list, except pinned ones, which follow only their pin.",
 	Fix:    "None. To hold the pool, leave its pin unchanged.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.32.1"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
-	Passes: update(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.32.1"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
+	Passes: updateExample(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !p.pinned() || p.New.heldBy == nil {
+	if !p.isPinned() || p.New.heldBy == nil {
 		return
 	}
-	if p.New.heldBy.pin.valid() {
+	if p.New.heldBy.pin.isValid() {
 		return // annotationConflict refuses that hold
 	}
-	if !c.bumps() && !p.pinEdited() {
+	if !c.changesVersion() && !p.isPinEdited() {
 		return
 	}
 
-	v, key := p.New.heldBy.annotation(holdAnnotation), holdAnnotation
-	f := c.findPin(p, "%s is pinned, so the annotation %s of %s/%s does not hold it", p, key, p.Lane, p.New.heldBy.name)
+	key := holdAnnotation
+	v := p.New.heldBy.annotation(key)
+	f := c.pinFinding(p, "%s is pinned, so the annotation %s of %s/%s does not hold it", p, key, p.Lane, p.New.heldBy.name)
 	f.Related = []model.Related{{Position: c.New.At(v), Message: "the hold"}}
 	out.Report(f)
 })}

@@ -9,12 +9,12 @@ var pinNotImplemented = Rule{Meta: model.Meta{
 		"All of v1.15 counts like that candidate until a release is shown to hold pins.",
 	Fix:    "Hold the pool with the annotation " + deferAnnotation + " instead.",
 	Source: "Cluster API migration guide v1.14 to v1.15, at 0d4c4611; release notes of v1.15.0-rc.0",
-	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), coreProviderYAML("v1.15.0-rc.0")),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0"), coreProviderYAML("v1.15.0-rc.0")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), coreProviderYAML("v1.15.0-rc.0")),
+	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0"), coreProviderYAML("v1.15.0-rc.0")),
 }, Check: func(c *Change, out *model.Sink) {
 	for _, p := range c.Pools {
-		if fate, clause := c.fateOf(p); fate == pinIgnored {
-			out.Report(fix(c.findPin(p, "%s: %s follows the topology version despite its pin", clause, p), "%s", c.insteadOfPin(p)))
+		if effect, reason := c.effectOfPin(p); effect == pinIgnored {
+			out.Report(withAdvice(c.pinFinding(p, "%s: %s follows the topology version despite its pin", reason, p), "%s", c.pinAlternativeAdvice(p)))
 		}
 	}
 }}

@@ -76,9 +76,9 @@ func TestEvidenceDecidesWhetherPinsHold(t *testing.T) {
 func TestAdviceInsteadOfPinsHoldsTheSamePools(t *testing.T) {
 	base := append(scene{without: []string{"crd"}}.documents(cluster("v1.31.4", "md-0", "md-1")), coreProviderYAML("v1.14.4"))
 	for _, v := range []struct {
-		wanted   sample
+		wanted   exampleCluster
 		advice   string
-		followed sample
+		followed exampleCluster
 	}{
 		{
 			cluster("v1.31.4", "md-0@v1.32.1", "md-1"),

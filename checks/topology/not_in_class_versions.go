@@ -8,21 +8,21 @@ var pinNotInClass = Rule{Meta: model.Meta{
 	Why:    "When a ClusterClass lists kubernetesVersions, a pin must match one exactly.",
 	Fix:    "Use a version from the list, or add this one to the ClusterClass first.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.32.1", "md-0@v1.31.9"), cluster("v1.32.1", "md-0@v1.31.4"), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
-	Passes: update(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4"), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.31.9"), cluster("v1.32.1", "md-0@v1.31.4"), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
+	Passes: updateExample(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4"), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.pinned() {
-		c.skipClass(out)
+	if c.hasPins() {
+		c.noteMissingClass(out)
 	}
 	if c.class == nil {
 		return
 	}
 
 	for _, p := range c.Pools {
-		if !p.pinned() || c.class.lists(p.pin.String()) {
+		if !p.isPinned() || c.class.allowsVersion(p.pin.String()) {
 			continue
 		}
-		f := c.findPin(p, "the pin %s of %s is not among the kubernetesVersions of ClusterClass %s (%s)", p.pin, p, c.class.Name, names(c.class.versions))
-		out.Report(fix(f, "use a version that the class lists"))
+		f := c.pinFinding(p, "the pin %s of %s is not among the kubernetesVersions of ClusterClass %s (%s)", p.pin, p, c.class.Name, abbreviateNames(c.class.versions))
+		out.Report(withAdvice(f, "use a version that the class lists"))
 	}
 }}

@@ -14,22 +14,22 @@ var notReconciling = Rule{Meta: model.Meta{
 	Why:    "While the topology controller fails, it applies nothing: the change is accepted and no step of it starts. A new version rarely fixes the existing error.",
 	Fix:    "Fix the error in the TopologyReconciled condition first.",
 	Source: "condition TopologyReconciled of Cluster API v1.14.2",
-	Fails:  update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").reporting(failing)),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").reporting(strings.NewReplacer("False", "True", "ReconcileFailed", "ReconcileSucceeded").Replace(failing))),
+	Fails:  updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").withStatus(exampleFailingStatus)),
+	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").withStatus(strings.NewReplacer("False", "True", "ReconcileFailed", "ReconcileSucceeded").Replace(exampleFailingStatus))),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.Kind == Unchanged && !c.classChanges {
+	if c.Kind == Unchanged && !c.classInInput {
 		return
 	}
-	failed, ok := c.Old.failure()
+	failed, ok := c.Old.reconcileFailure()
 	if !ok {
 		return
 	}
-	f := c.find(c.New.topology, "the topology is failing to reconcile, and this change does not start until that is fixed: %s", excerpt(mask.Message(failed.Get("message").Text())))
-	f.Related = []model.Related{{Position: c.Old.At(failed), Message: "the condition " + reconciled}}
-	out.Report(fix(f, "fix the error in the condition first, unless this change fixes it"))
+	f := c.newFinding(c.New.topology, "the topology is failing to reconcile, and this change does not start until that is fixed: %s", excerpt(mask.Message(failed.Get("message").Text())))
+	f.Related = []model.Related{{Position: c.Old.At(failed), Message: "the condition " + topologyReconciled}}
+	out.Report(withAdvice(f, "fix the error in the condition first, unless this change fixes it"))
 }}
 
-const failing = `status:
+const exampleFailingStatus = `status:
   conditions:
   - type: TopologyReconciled
     status: "False"
@@ -37,19 +37,18 @@ const failing = `status:
     message: "error computing the desired state of the Cluster topology: failed to apply patches"
 `
 
-const reconciled = conditions.TopologyReconciled
+const topologyReconciled = conditions.TopologyReconciled
 
 // topologyConditions returns TopologyReconciled from both lists of conditions. Either may be zero.
 func (c *Cluster) topologyConditions() []conditions.Condition {
 	return []conditions.Condition{
-		conditions.Read(c.Get("status", "conditions")).Get(reconciled),
-		conditions.Read(c.Get("status", "v1beta2", "conditions")).Get(reconciled),
+		conditions.Read(c.Get("status", "conditions")).Get(topologyReconciled),
+		conditions.Read(c.Get("status", "v1beta2", "conditions")).Get(topologyReconciled),
 	}
 }
 
-// failure finds the condition that says that the topology is not applied. Other
-// reasons for False are upgrades that wait.
-func (c *Cluster) failure() (model.Value, bool) {
+// reconcileFailure returns TopologyReconciled if it reports a failure, as opposed to a waiting upgrade.
+func (c *Cluster) reconcileFailure() (model.Value, bool) {
 	for _, condition := range c.topologyConditions() {
 		state := conditions.ClassifyTopology(condition)
 		failed := state == conditions.TopologyFails || state == conditions.TopologyAwaitsClass
@@ -60,7 +59,7 @@ func (c *Cluster) failure() (model.Value, bool) {
 	return model.Value{}, false
 }
 
-// excerpt is the beginning of a text of somebody else's, on one line.
+// excerpt shortens a controller's message to one line of limited length.
 func excerpt(text string) string {
 	const longest = 300
 	text = strings.Join(strings.Fields(text), " ")

@@ -28,7 +28,7 @@ func TestTopologyThatFails(t *testing.T) {
 		{list: list, kind: "Ready", status: "False", reason: "ReconcileFailed"},
 	} {
 		t.Run(v.kind+v.status+v.reason, func(t *testing.T) {
-			base := cluster("v1.31.4", "md-0").persisted() + fmt.Sprintf(v.list, v.kind, v.status, v.reason)
+			base := cluster("v1.31.4", "md-0").stored() + fmt.Sprintf(v.list, v.kind, v.status, v.reason)
 			_, got := evaluate(t, gateOn(), []string{cluster("v1.32.1", "md-0").manifest()}, base)
 			assert.Equal(t, v.fails, slices.Contains(found(got, true), "w topology/not-reconciling"))
 		})

@@ -8,13 +8,13 @@ var pinNull = Rule{Meta: model.Meta{
 	Why:    "The API server treats null as absent, which a reader may not expect: the pool is not pinned, and a pin that it had is removed.",
 	Fix:    "Remove the key.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  creation(cluster("v1.34.0", "md-0@null")),
-	Passes: creation(cluster("v1.34.0", "md-0")),
+	Fails:  createExample(cluster("v1.34.0", "md-0@null")),
+	Passes: createExample(cluster("v1.34.0", "md-0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.Profile == Released {
 		return
 	}
 	if p.New != nil && p.New.pin.Null() {
-		out.Report(fix(c.findPin(p, "the pin of %s is null, which counts as absent", p), "remove the key"))
+		out.Report(withAdvice(c.pinFinding(p, "the pin of %s is null, which counts as absent", p), "remove the key"))
 	}
 })}

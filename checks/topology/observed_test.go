@@ -20,9 +20,9 @@ func TestObservedStateAsTheWebhookReadsIt(t *testing.T) {
 		return []string{out}
 	}
 	hook := func(value string) []string {
-		return scene{}.documents(cluster("v1.31.4", "md-0").annotated(hooksAnnotation + ": " + value))
+		return scene{}.documents(cluster("v1.31.4", "md-0").withAnnotations(hooksAnnotation + ": " + value))
 	}
-	plane := []string{"e " + planeSettledID}
+	plane := []string{"e " + controlPlaneNotSettledID}
 	status := "status:\n  version: v1.31.4\n"
 	for _, v := range []struct {
 		name string
@@ -42,9 +42,9 @@ func TestObservedStateAsTheWebhookReadsIt(t *testing.T) {
 			base: append([]string{strings.Replace(settled[0], "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: prod}\n", 1)},
 				scene{status: "v1.30.0"}.documents(cluster("v1.31.4", "md-0"))[1:]...),
 		},
-		{name: "a pool that the topology has no more", base: append(slices.Clone(settled), runs("md-9", "v1.30.0")), want: []string{"e " + deployedID + " MachineDeployment/md-9"}},
-		{name: "and that waits for nothing", base: append(slices.Clone(settled), runs("md-9", "v1.31.4"))},
-		{name: "a pool of people", base: append(slices.Clone(settled), strings.Replace(runs("md-9", "v1.30.0"), "topology.cluster.x-k8s.io/owned", "example.com/owned", 1))},
+		{name: "a pool that the topology has no more", base: append(slices.Clone(settled), workerYAML("md-9", "v1.30.0")), want: []string{"e " + machineDeploymentNotSettledID + " MachineDeployment/md-9"}},
+		{name: "and that waits for nothing", base: append(slices.Clone(settled), workerYAML("md-9", "v1.31.4"))},
+		{name: "a pool of people", base: append(slices.Clone(settled), strings.Replace(workerYAML("md-9", "v1.30.0"), "topology.cluster.x-k8s.io/owned", "example.com/owned", 1))},
 		{
 			name: "owned label with a value", // the webhook does not find this pool
 			base: edit("topology.cluster.x-k8s.io/owned: \"\"\n    "+deploymentLabel+": md-0\nspec:\n  clusterName: prod\n  template:\n    spec:\n      version: v1.31.4",
@@ -91,7 +91,7 @@ func TestWhatPeopleReplace(t *testing.T) {
 // TestControlPlaneThatDoesNotExist tells an object that is missing from one that
 // was not read.
 func TestControlPlaneThatDoesNotExist(t *testing.T) {
-	old := strings.Replace(plain("v1.31.4").persisted(), "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: gone}\n", 1)
+	old := strings.Replace(plain("v1.31.4").stored(), "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: gone}\n", 1)
 	for _, complete := range []bool{true, false} {
 		b := model.NewBuilder()
 		for _, o := range snapshot(t, "base.yaml", old, classYAML(sampleClass)).All() {
@@ -102,7 +102,7 @@ func TestControlPlaneThatDoesNotExist(t *testing.T) {
 		}
 		c := Changes(Input{Settings: gateOn(), New: snapshot(t, "new.yaml", plain("v1.32.1").manifest()), Base: b.Snapshot()})[0]
 		ids := found(NewEvaluator().Evaluate(c), false)
-		assert.Equal(t, complete, slices.Contains(ids, "e "+planeSettledID), "%q", ids)
+		assert.Equal(t, complete, slices.Contains(ids, "e "+controlPlaneNotSettledID), "%q", ids)
 	}
 }
 
@@ -118,9 +118,9 @@ func TestUpgradesInTheStatus(t *testing.T) {
 		{"workers", "v1.32.1", "md-0", 0},
 		{"workers", "none", "md-0", 0},
 	} {
-		base := cluster("v1.32.1", v.pool).persisted() + "status: {" + v.part + ": {versions: [{version: " + v.version + "}]}}\n"
+		base := cluster("v1.32.1", v.pool).stored() + "status: {" + v.part + ": {versions: [{version: " + v.version + "}]}}\n"
 		c, _ := evaluate(t, gateOn(), []string{cluster("v1.32.2", v.pool).manifest()}, base)
-		assert.Len(t, c.stability.upgrade, v.upgrades, "%v", v)
+		assert.Len(t, c.stability.upgradeSigns, v.upgrades, "%v", v)
 	}
 }
 
@@ -133,7 +133,7 @@ func TestPinWaitsForTheTopologyCondition(t *testing.T) {
 		strings.Replace(upgrading, "ClusterUpgrading", "Paused", 1):                     false,
 		strings.Replace(upgrading, "False", "True", 1):                                  false,
 	} {
-		base := cluster("v1.32.1", "md-0@v1.31.4").persisted() + "status: {" + status + "}\n"
+		base := cluster("v1.32.1", "md-0@v1.31.4").stored() + "status: {" + status + "}\n"
 		c, _ := evaluate(t, gateOn(), []string{cluster("v1.32.1", "md-0@v1.32.1").manifest()}, base)
 		assert.Equal(t, waits, c.whyNotStable(c.Pools[0]) != "", status)
 	}
@@ -141,24 +141,24 @@ func TestPinWaitsForTheTopologyCondition(t *testing.T) {
 
 // A manifest of a control plane has no status to conclude anything from.
 func TestControlPlaneFromGit(t *testing.T) {
-	plane, _, _ := strings.Cut(controlPlane("v1.31.4", "v1.31.4"), "status:")
+	plane, _, _ := strings.Cut(controlPlaneYAML("v1.31.4", "v1.31.4"), "status:")
 	base := append(scene{without: []string{"controlplane"}}.documents(plain("v1.31.4")), plane)
 	_, got := evaluate(t, gateOn(), []string{plain("v1.32.1").manifest()}, base...)
-	assert.Equal(t, []string{noStability}, missing(got))
+	assert.Equal(t, []string{stabilityNoteID}, missing(got))
 }
 
 func TestLongListsAreCounted(t *testing.T) {
-	assert.Equal(t, "a; b; c", enumerate([]string{"a", "b", "c"}))
-	assert.Equal(t, "a; b; c; and 1 more", enumerate([]string{"a", "b", "c", "d"}))
-	assert.Equal(t, "a; b; c", (&Change{stability: stability{clusterManaged: []string{"a", "b", "c"}}}).whyNotStable(&Pool{}))
+	assert.Equal(t, "a; b; c", abbreviateReasons([]string{"a", "b", "c"}))
+	assert.Equal(t, "a; b; c; and 1 more", abbreviateReasons([]string{"a", "b", "c", "d"}))
+	assert.Equal(t, "a; b; c", (&Change{stability: stability{unpinnedReasons: []string{"a", "b", "c"}}}).whyNotStable(&Pool{}))
 }
 
 // A class that changes alone concerns the Clusters of the base that use it.
 func TestClustersOfAChangedClass(t *testing.T) {
-	other := strings.Replace(cluster("v1.31.4").ofClass("other").persisted(), "name: prod", "name: other", 1)
+	other := strings.Replace(cluster("v1.31.4").ofClass("other").stored(), "name: prod", "name: other", 1)
 	in := Input{
 		Settings: gateOn(), New: snapshot(t, "new.yaml", classYAML(sampleClass, "v1.32.1")),
-		Base: snapshot(t, "base.yaml", cluster("v1.31.4").persisted(), other, strings.Replace(unmanaged, "name: prod", "name: plain", 1)),
+		Base: snapshot(t, "base.yaml", cluster("v1.31.4").stored(), other, strings.Replace(clusterWithoutTopology, "name: prod", "name: plain", 1)),
 	}
 	changes := Changes(in)
 	assert.Len(t, changes, 1)

@@ -8,21 +8,21 @@ var orderChanged = Rule{Meta: model.Meta{
 	Why:    "Unpinned pools are upgraded in list order, so this changes the sequence of the next upgrade. Nothing rolls now.",
 	Fix:    "None if the new order is intended.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.32.1", "md-1", "md-0"), cluster("v1.32.1", "md-0", "md-1")),
-	Passes: update(cluster("v1.32.1", "md-0", "md-1"), cluster("v1.32.1", "md-0", "md-1")),
+	Fails:  updateExample(cluster("v1.32.1", "md-1", "md-0"), cluster("v1.32.1", "md-0", "md-1")),
+	Passes: updateExample(cluster("v1.32.1", "md-0", "md-1"), cluster("v1.32.1", "md-0", "md-1")),
 }, Check: func(c *Change, out *model.Sink) {
-	for _, lane := range lanes {
-		last := -1
+	for _, kind := range workerKinds {
+		previousIndex := -1
 		for _, p := range c.Pools {
-			if p.Lane != lane.Lane || !p.kept() {
+			if p.Lane != kind.Lane || !p.existsOnBothSides() {
 				continue
 			}
-			if p.Old.index < last {
-				v := c.New.topology.Get("workers", lane.list)
-				out.Report(c.find(v, "the order of %s changed: this rolls nothing, but the next upgrade rolls unpinned pools in the new order", lane.list))
+			if p.Old.index < previousIndex {
+				v := c.New.topology.Get("workers", kind.listField)
+				out.Report(c.newFinding(v, "the order of %s changed: this rolls nothing, but the next upgrade rolls unpinned pools in the new order", kind.listField))
 				return
 			}
-			last = p.Old.index
+			previousIndex = p.Old.index
 		}
 	}
 }}

@@ -10,38 +10,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// Owner is a part of a topology that owns machines, and what the versions of a
-// change do to it.
+// Owner is the control plane or a worker pool of a topology, with what the version change does to it.
 type Owner struct {
-	// Kind of the object; "ControlPlane" where the kind of a control plane is not
-	// known. Name is empty while the object does not exist or was not observed.
+	// Kind is "ControlPlane" if the control plane's kind is unknown. Name is empty if the object does
+	// not exist or is not in the base.
 	Kind, Name string
 	// Pool is its name in the topology, empty for the control plane.
 	Pool string
 	// Machines is how many are asked for, nil when that is not known.
 	Machines *int
-	// Manual is true when people replace the machines.
+	// Manual is true if the machines must be replaced by hand.
 	Manual bool
-	// Rolls is true when the plan takes it to another version, be it later.
+	// Rolls is true if the plan upgrades it, now or after other pools.
 	Rolls bool
-	// From and To are those versions; Field and Position tell where To is written.
-	// They are empty for what does not roll.
+	// From and To are the versions of that upgrade. Field and Position locate To in the manifest.
 	From, To, Field string
 	model.Position
 }
 
-// Owners lists the control plane and the pools of the new side.
+// Owners lists the control plane and the pools of the new topology.
 func (c *Change) Owners() []Owner {
-	if c.first != nil {
-		out := c.first.Owners()
+	if c.representative != nil {
+		out := c.representative.Owners()
 		for i := range out {
-			out[i].Position = c.twins.Position(out[i].Position)
+			out[i].Position = c.objectPairs.Position(out[i].Position)
 		}
 		return out
 	}
-	rolls := c.rolling()
+	rolls := c.upgradedByPlan()
 	out := make([]Owner, 0, 1+len(c.Pools))
-	out = append(out, c.planeOwner(rolls[plan.ControlPlane]))
+	out = append(out, c.controlPlaneOwner(rolls[plan.ControlPlane]))
 	for _, p := range c.Pools {
 		if p.New != nil {
 			out = append(out, c.poolOwner(p, rolls[p.String()]))
@@ -50,12 +48,12 @@ func (c *Change) Owners() []Owner {
 	return out
 }
 
-// rolling names what the plan takes to another version, with the pools that wait
-// for others before they follow.
-func (c *Change) rolling() map[string]bool {
+// upgradedByPlan returns the names of everything that the plan upgrades, including pools that wait for
+// others.
+func (c *Change) upgradedByPlan() map[string]bool {
 	out := map[string]bool{}
 	if errors.Is(c.planErr, plan.ErrStranded) {
-		out[plan.ControlPlane] = true // it goes on alone
+		out[plan.ControlPlane] = true // it upgrades without the workers
 	}
 	for _, s := range c.plan.Steps {
 		if s.Create || s.Target == plan.Delete {
@@ -64,10 +62,10 @@ func (c *Change) rolling() map[string]bool {
 		if s.Target == plan.ControlPlane {
 			out[plan.ControlPlane] = true
 		}
-		for lane, batches := range map[plan.Lane][][]string{MachineDeployment: s.MachineDeployments, MachinePool: s.MachinePools} {
+		for kind, batches := range map[plan.Lane][][]string{MachineDeployment: s.MachineDeployments, MachinePool: s.MachinePools} {
 			for _, batch := range batches {
 				for _, name := range batch {
-					out[lane.String()+"/"+name] = true
+					out[kind.String()+"/"+name] = true
 				}
 			}
 		}
@@ -80,26 +78,29 @@ func (c *Change) rolling() map[string]bool {
 	return out
 }
 
-func (c *Change) planeOwner(rolls bool) Owner {
+func (c *Change) controlPlaneOwner(rolls bool) Owner {
 	o := Owner{Kind: "ControlPlane", Rolls: rolls}
 	if rolls {
-		present, _ := c.present()
-		o.From, o.To = present.String(), c.To().String()
-		o.Field, o.Position = c.New.version.Path(), c.New.At(c.New.version.Value)
+		current, _ := c.currentControlPlaneVersion()
+		o.From = current.String()
+		o.To = c.To().String()
+		o.Field = c.New.version.Path()
+		o.Position = c.New.At(c.New.version.Value)
 	}
-	if kind := c.planeKind(); kind != "" {
+	if kind := c.controlPlaneKind(); kind != "" {
 		o.Kind = kind
 	}
 	observed := model.Value{}
 	if c.controlPlane.Object != nil {
-		o.Name, observed = c.controlPlane.Name, poolspec.SizeOf(c.controlPlane.Object).Replicas
+		o.Name = c.controlPlane.Name
+		observed = poolspec.SizeOf(c.controlPlane.Object).Replicas
 	}
 	o.Machines = replicas(c.New.topology.Get("controlPlane", "replicas"), observed)
 	return o
 }
 
-// planeKind is the kind of the control plane object, from whoever knows it.
-func (c *Change) planeKind() string {
+// controlPlaneKind takes the kind from the object, the Cluster's reference or the class.
+func (c *Change) controlPlaneKind() string {
 	if c.controlPlane.Object != nil {
 		return c.controlPlane.Kind
 	}
@@ -121,28 +122,33 @@ func (c *Change) planeKind() string {
 func (c *Change) poolOwner(p *Pool, rolls bool) Owner {
 	o := Owner{Kind: p.Lane.String(), Pool: p.Name, Rolls: rolls}
 	if rolls {
-		c.moves(p, &o)
+		c.addUpgradeDetails(p, &o)
 	}
 	observed := model.Value{}
 	if p.worker != nil {
-		o.Name, observed = p.worker.Name, poolspec.SizeOf(p.worker.Object).Replicas
+		o.Name = p.worker.Name
+		observed = poolspec.SizeOf(p.worker.Object).Replicas
 	}
 	o.Machines = replicas(p.New.Get("replicas"), observed)
 	return o
 }
 
-// moves tells from where to where a pool rolls.
-func (c *Change) moves(p *Pool, o *Owner) {
-	running, _ := c.running(p)
-	_, why := c.byHand(p)
-	o.From, o.To, o.Manual = running.String(), c.To().String(), why != ""
+func (c *Change) addUpgradeDetails(p *Pool, o *Owner) {
+	running, _ := c.runningVersion(p)
+	_, manualReason := c.manualReplacement(p)
+	o.Manual = manualReason != ""
+	o.From = running.String()
+	o.To = c.To().String()
+
 	at := c.New.version.Value
-	if p.pinned() {
-		at, o.To = p.New.pin.Value, p.pin.String()
+	if p.isPinned() {
+		at = p.New.pin.Value
+		o.To = p.pin.String()
 	}
-	o.Field, o.Position = at.Path(), c.New.At(at)
+	o.Field = at.Path()
+	o.Position = c.New.At(at)
 }
 
-// replicas is what the topology asks for, else the observed number: then an
-// autoscaler or a default decides.
-func replicas(asked, observed model.Value) *int { return cmp.Or(asked.Count(), observed.Count()) }
+// replicas returns the topology's number, or else the observed one, which an autoscaler or a default
+// has set.
+func replicas(desired, observed model.Value) *int { return cmp.Or(desired.Count(), observed.Count()) }

@@ -10,51 +10,52 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// makePlan asks the planner, unless the versions leave nothing to plan with.
+// makePlan computes the upgrade plan, unless a version is missing, invalid or unresolved.
 func (c *Change) makePlan() {
-	blank := slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.blank })
-	if c.adopted || blank {
+	hasUnresolvedPin := slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.isPlaceholder })
+	if c.topologyAdded || hasUnresolvedPin {
 		return
 	}
 
-	fromUnreadable := !c.creates() && c.From().IsZero()
+	fromUnreadable := !c.isCreate() && c.From().IsZero()
 	if fromUnreadable || c.To().IsZero() {
 		return
 	}
 	c.plannable = true
-	c.plan, c.planErr = plan.Compute(c.planning())
+	c.plan, c.planErr = plan.Compute(c.planInput())
 }
 
-// planned is the whole input of the plan, empty where there is none.
-func (c *Change) planned() plan.Input {
+func (c *Change) planInputIfPlannable() plan.Input {
 	if !c.plannable {
 		return plan.Input{}
 	}
-	return c.planning()
+	return c.planInput()
 }
 
-// present is the version of the control plane before the change, the persisted one
-// where none is known.
-func (c *Change) present() (v version.Version, assumed bool) {
+// currentControlPlaneVersion returns the version before the change. If the control plane is unknown, it
+// returns the old topology version, and assumed is true.
+func (c *Change) currentControlPlaneVersion() (v version.Version, assumed bool) {
 	switch {
 	case !c.plannable:
 		return v, false
-	case !c.controlPlane.known():
+	case !c.controlPlane.isKnown():
 		return c.From(), true
 	}
-	return c.controlPlane.spec, false
+	return c.controlPlane.desiredVersion, false
 }
 
-func (c *Change) planning() plan.Input {
+func (c *Change) planInput() plan.Input {
 	in := plan.Input{
-		Create: c.creates(), From: c.From(), To: c.To(), Lowest: c.controlPlane.lowest,
+		Create: c.isCreate(), From: c.From(), To: c.To(), Lowest: c.controlPlane.lowestRunning,
 		Concurrency: c.concurrency(),
 	}
-	in.ControlPlane, in.ControlPlaneAssumed = c.present()
-	if c.newestRelease.LacksChains() {
-		in.ClassKnown = true // whatever it lists, that release ignores
+	in.ControlPlane, in.ControlPlaneAssumed = c.currentControlPlaneVersion()
+	if c.newestRelease.LacksChains() { // no chained upgrades before Cluster API v1.12
+		in.ClassKnown = true // that release ignores kubernetesVersions
 	} else if c.class != nil {
-		in.ClassKnown, in.ClassVersions, in.Extension = true, c.class.parsed(), c.class.extension
+		in.ClassKnown = true
+		in.ClassVersions = c.class.parsedVersions()
+		in.Extension = c.class.hasPlanExtension
 	}
 	in.Pools = make([]plan.Pool, 0, len(c.Pools))
 	for _, p := range c.Pools {
@@ -65,21 +66,22 @@ func (c *Change) planning() plan.Input {
 
 func (c *Change) planPool(p *Pool) plan.Pool {
 	out := plan.Pool{Lane: p.Lane, Name: p.Name, OldPin: p.oldPin, Pin: p.pin}
-	out.Running, out.Assumed = c.running(p)
+	out.Running, out.Assumed = c.runningVersion(p)
 	switch {
 	case p.Old == nil:
 		out.Presence = plan.Added
 	case p.New == nil:
 		out.Presence = plan.Removed
 	}
-	out.Back = p.New != nil && p.New.back
-	_, why := c.byHand(p)
-	out.Manual = why != ""
-	out.WasBack = p.Old != nil && p.Old.back
+	out.Back = p.New != nil && p.New.upgradeHeld
+	_, manualReason := c.manualReplacement(p)
+	out.Manual = manualReason != ""
+	out.WasBack = p.Old != nil && p.Old.upgradeHeld
 	return out
 }
 
-// concurrency of each lane; an unusable annotation is reported elsewhere.
+// concurrency returns how many pools of one kind upgrade at a time. Another rule reports an invalid
+// annotation.
 func (c *Change) concurrency() int {
 	text, _ := c.New.annotation(concurrencyAnnotation)
 	n, err := strconv.Atoi(text)
@@ -89,35 +91,35 @@ func (c *Change) concurrency() int {
 	return max(1, n)
 }
 
-// unplannable is the planner's complaint, nil when there is none.
-func (c *Change) unplannable() error {
+// unplannableError returns why the topology controller cannot plan the upgrade, or nil.
+func (c *Change) unplannableError() error {
 	if c.plannable && errors.Is(c.planErr, plan.ErrUnplannable) {
 		return c.planErr
 	}
 	return nil
 }
 
-// undecided says what the steps depend on where missing evidence leaves none that
-// is sure to be taken; empty when the steps are known.
-func (c *Change) undecided() string {
+// whyStepsUnknown says which missing input the upgrade steps depend on, or returns "".
+func (c *Change) whyStepsUnknown() string {
 	switch {
 	case !c.plannable || !errors.Is(c.planErr, plan.ErrUndecided):
 		return ""
 	case c.class == nil:
-		return c.branches()
+		return c.unknownClassMessage()
 	}
-	return "the upgrade plan extension of ClusterClass " + c.New.class.String() + " decides the steps; " + c.route()
+	return "the upgrade plan extension of ClusterClass " + c.New.class.String() + " decides the steps; " + c.describeIntermediateMinors()
 }
 
-// branches are the two worlds of an unknown class when minors lie between.
-func (c *Change) branches() string {
-	return "it is refused unless ClusterClass " + c.New.class.String() + " lists versions in between; then " + c.route()
+// unknownClassMessage describes an upgrade over several minors whose class is unknown.
+func (c *Change) unknownClassMessage() string {
+	return "it is refused unless ClusterClass " + c.New.class.String() + " lists versions in between; then " + c.describeIntermediateMinors()
 }
 
-// route names the minors that lie on the way.
-func (c *Change) route() string {
-	present, _ := c.present()
-	to, first, last := c.To(), present.Minor()+1, c.To().Minor()-1
+func (c *Change) describeIntermediateMinors() string {
+	current, _ := c.currentControlPlaneVersion()
+	to := c.To()
+	first := current.Minor() + 1
+	last := to.Minor() - 1
 	if first == last {
 		return fmt.Sprintf("the control plane goes through %s to %s", version.MinorOf(to.Major(), first), to)
 	}

@@ -5,25 +5,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Pool is one entry of the topology on both sides, with the object made of it.
+// Pool is one worker entry of the topology before and after a change. A pin is a pool's own version,
+// which overrides the topology's.
 type Pool struct {
+	// Lane is the kind: MachineDeployment or MachinePool.
 	Lane     plan.Lane
 	Name     string
 	Old, New *Entry // nil where the side does not have it
-	// oldPin and pin are the pins that count: none under a profile without pins,
-	// and none that is no version.
+	// oldPin and pin are zero if absent or invalid, and under a profile without pins.
 	oldPin, pin version.Version
-	worker      *Worker // nil when not observed
+	worker      *Worker // the pool's existing object, nil if unknown
 	order       int
 }
 
 // String is the subject of findings, "MachineDeployment/md-0".
 func (p *Pool) String() string { return p.Lane.String() + "/" + p.Name }
 
-// kept reports whether both sides have the pool.
-func (p *Pool) kept() bool { return p.Old != nil && p.New != nil }
+func (p *Pool) existsOnBothSides() bool { return p.Old != nil && p.New != nil }
 
-// entry is the new side, or the old one of a removed pool.
+// entry returns the new entry, or the old one of a removed pool.
 func (p *Pool) entry() *Entry {
 	if p.New != nil {
 		return p.New
@@ -31,55 +31,55 @@ func (p *Pool) entry() *Entry {
 	return p.Old
 }
 
-// pinned reports whether the pool has a pin after the change, and wasPinned whether before.
-func (p *Pool) pinned() bool    { return !p.pin.IsZero() }
+// isPinned reports whether the pool has a pin after the change, and wasPinned whether before.
+func (p *Pool) isPinned() bool  { return !p.pin.IsZero() }
 func (p *Pool) wasPinned() bool { return !p.oldPin.IsZero() }
 
-// clusterManaged reports whether the pool follows the topology version on both sides.
-func (p *Pool) clusterManaged() bool { return !p.pinned() && !p.wasPinned() }
+// isClusterManaged reports whether the pool follows the topology version on both sides.
+func (p *Pool) isClusterManaged() bool { return !p.isPinned() && !p.wasPinned() }
 
-// pinEdit is what a change does to a pin. The proposal's workflow is pin, diverge, unpin.
+// pinEdit is what a change does to a pin.
 type pinEdit int
 
 const (
 	noPinEdit pinEdit = iota
-	// firstSet opts a pool out of cluster-managed versioning, and must roll nothing.
-	firstSet
-	// diverge gives a pin another value. Raising it rolls that pool only.
-	diverge
-	// unpin returns a pool to cluster-managed versioning.
-	unpin
-	// addedWithPin is a new pool, which the proposal does not cover.
+	// pinAdded takes an existing pool off the topology version. It must roll nothing.
+	pinAdded
+	// pinChanged gives a pin another value. Raising it rolls that pool only.
+	pinChanged
+	// pinRemoved returns a pool to the topology version.
+	pinRemoved
+	// addedWithPin is a new pool that has a pin from the start.
 	addedWithPin
 )
 
-// pinEdit goes by the text: two spellings of one version make different templates.
+// pinEdit compares the pins as text, because two spellings of one version give different templates.
 func (p *Pool) pinEdit() pinEdit {
 	switch {
 	case p.New == nil:
 		return noPinEdit // the pool is deleted, not unpinned
-	case p.New.pin.unreadable():
+	case p.New.pin.isSetButInvalid():
 		return noPinEdit
 	case version.SameString(p.oldPin, p.pin):
 		return noPinEdit
 	case p.Old == nil:
 		return addedWithPin
 	case !p.wasPinned():
-		return firstSet
-	case !p.pinned():
-		return unpin
+		return pinAdded
+	case !p.isPinned():
+		return pinRemoved
 	}
-	return diverge
+	return pinChanged
 }
 
-func (p *Pool) pinEdited() bool  { return p.pinEdit() != noPinEdit }
-func (p *Pool) firstPin() bool   { return p.pinEdit() == firstSet }
-func (p *Pool) pinChanged() bool { return p.pinEdit() == diverge }
-func (p *Pool) unpinned() bool   { return p.pinEdit() == unpin }
+func (p *Pool) isPinEdited() bool  { return p.pinEdit() != noPinEdit }
+func (p *Pool) isFirstPin() bool   { return p.pinEdit() == pinAdded }
+func (p *Pool) isPinChanged() bool { return p.pinEdit() == pinChanged }
+func (p *Pool) isPinRemoved() bool { return p.pinEdit() == pinRemoved }
 
-// raised reports whether an existing pin goes up, or to another build.
-func (p *Pool) raised() bool {
-	if !p.pinChanged() {
+// isPinRaised reports whether an existing pin goes up, or to another build.
+func (p *Pool) isPinRaised() bool {
+	if !p.isPinChanged() {
 		return false
 	}
 	order := version.Compare(p.pin, p.oldPin, version.BuildTags)

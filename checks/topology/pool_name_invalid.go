@@ -12,8 +12,8 @@ var poolNameInvalid = Rule{Meta: model.Meta{
 	Why:    "Entries are matched by name within their list. The API server refuses an entry without a name and a second one of the same name.",
 	Fix:    "Give every entry in the list a unique name.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  creation(cluster("v1.32.1", "md-0", "md-0")),
-	Passes: creation(cluster("v1.32.1", "md-0", "md-1")),
+	Fails:  createExample(cluster("v1.32.1", "md-0", "md-0")),
+	Passes: createExample(cluster("v1.32.1", "md-0", "md-1")),
 }, Check: func(c *Change, out *model.Sink) {
 	seen := map[entryKey]*Entry{}
 	for i, e := range c.New.entries {
@@ -22,20 +22,21 @@ var poolNameInvalid = Rule{Meta: model.Meta{
 			seen[e.key()] = e
 			continue
 		}
-		out.Report(c.misnamed(e, first, i))
+		out.Report(c.invalidNameFinding(e, first, i))
 	}
 }}
 
-func (c *Change) misnamed(e, first *Entry, order int) model.Finding {
+func (c *Change) invalidNameFinding(e, first *Entry, order int) model.Finding {
 	v := e.Get("name")
-	f := c.find(v, "an entry of %ss has no name", e.lane)
-	f.Subject, f.Order = fmt.Sprintf("%s[%d]", e.lane, e.index), order
+	f := c.newFinding(v, "an entry of %ss has no name", e.kind)
+	f.Subject = fmt.Sprintf("%s[%d]", e.kind, e.index)
+	f.Order = order
 	if !v.Present() {
 		f.Position = c.New.At(e.Value)
 	}
 	if first != nil {
-		f.Message = fmt.Sprintf("%s/%s appears twice in its list", e.lane, e.name)
+		f.Message = fmt.Sprintf("%s/%s appears twice in its list", e.kind, e.name)
 		f.Related = []model.Related{{Position: c.New.At(first.Get("name")), Message: "the first one"}}
 	}
-	return fix(f, "give every entry a unique name")
+	return withAdvice(f, "give every entry a unique name")
 }

@@ -8,13 +8,13 @@ var poolReplaced = Rule{Meta: model.Meta{
 	Why:    "Entries are matched by name: under a new name a new pool is created and the old one is deleted, with all its nodes.",
 	Fix:    "Keep the name.",
 	Source: "API types and webhooks of Cluster API",
-	Fails:  update(cluster("v1.31.4", "md-new@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
-	Passes: update(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+	Fails:  updateExample(cluster("v1.31.4", "md-new@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
+	Passes: updateExample(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 }, Check: func(c *Change, out *model.Sink) {
 	removed := map[string][]*Pool{}
 	for _, p := range c.Pools {
 		if p.New == nil && p.wasPinned() {
-			key := p.likeness()
+			key := p.contentWithoutName()
 			removed[key] = append(removed[key], p)
 		}
 	}
@@ -22,16 +22,17 @@ var poolReplaced = Rule{Meta: model.Meta{
 		if p.pinEdit() != addedWithPin || len(removed) == 0 {
 			continue
 		}
-		key := p.likeness()
+		key := p.contentWithoutName()
 		if len(removed[key]) == 0 {
 			continue
 		}
 		old := removed[key][0]
 		removed[key] = removed[key][1:]
-		f := c.findPin(p, "%s is %s under another name: it is created, and %s is deleted with its Machines", p, old, old)
-		out.Report(fix(f, "keep the name %s", old.Name))
+		f := c.pinFinding(p, "%s is %s under another name: it is created, and %s is deleted with its Machines", p, old, old)
+		out.Report(withAdvice(f, "keep the name %s", old.Name))
 	}
 }}
 
-// likeness is everything about an entry but its name.
-func (p *Pool) likeness() string { return p.Lane.String() + canonical(p.entry().Value, "name") }
+func (p *Pool) contentWithoutName() string {
+	return p.Lane.String() + canonical(p.entry().Value, "name")
+}

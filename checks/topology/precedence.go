@@ -6,36 +6,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// precedence says which findings leave others unsaid: one cause, one finding.
+// precedence lists the findings that others make redundant, so that one cause gives one finding.
 var precedence = []struct {
-	rule   string
-	yields []string // the rules in whose presence it is left out
-	// cluster is true when they count wherever they are, else on the same pool.
-	cluster bool
+	rule         string
+	supersededBy []string
+	// anyPool is false if the other finding must be about the same pool.
+	anyPool bool
 }{
-	{rule: "pin/skew", yields: []string{"topology/skew-pinned-worker"}},
-	{rule: "pin/headroom", yields: []string{"pin/skew", "topology/skew-pinned-worker"}},
-	{rule: "pin/first-pin-rolls", yields: []string{notStableID}},
-	{rule: noRolloutID, yields: []string{"pin/with-topology-change"}},
-	{rule: "pin/not-in-class-versions", yields: []string{"pin/class-version-removed"}},
-	{rule: unplannableID, yields: []string{versionSyntaxID, notInClassID, downgradeID, ceilingID, hookPendingID}, cluster: true},
+	{rule: "pin/skew", supersededBy: []string{"topology/skew-pinned-worker"}},
+	{rule: "pin/headroom", supersededBy: []string{"pin/skew", "topology/skew-pinned-worker"}},
+	{rule: "pin/first-pin-rolls", supersededBy: []string{notStableID}},
+	{rule: noRolloutID, supersededBy: []string{"pin/with-topology-change"}},
+	{rule: "pin/not-in-class-versions", supersededBy: []string{"pin/class-version-removed"}},
+	{rule: unplannableID, supersededBy: []string{versionSyntaxID, notInClassID, downgradeID, ceilingID, hookPendingID}, anyPool: true},
 }
 
-// yield drops the findings that others make superfluous. The promise that a pin
-// edit rolls nothing stands only when nothing is refused.
-func yield(result model.Result) model.Result {
+// dropSuperseded removes redundant findings. If the change is refused, it also removes the info that a
+// pin edit rolls nothing.
+func dropSuperseded(result model.Result) model.Result {
 	found := map[[2]string]bool{}
 	for _, f := range result.Findings {
 		found[[2]string{f.Rule, f.Subject}] = true
-		found[[2]string{f.Rule, anywhere}] = true
+		found[[2]string{f.Rule, anySubject}] = true
 	}
+
 	refused := Refused(result.Findings)
 	kept := result.Findings[:0]
 	for _, f := range result.Findings {
 		if refused && f.Rule == noRolloutID {
 			continue
 		}
-		if superseded(f, found) {
+		if isSuperseded(f, found) {
 			continue
 		}
 		kept = append(kept, f)
@@ -44,19 +45,18 @@ func yield(result model.Result) model.Result {
 	return result
 }
 
-// anywhere stands for any subject in the set of findings.
-const anywhere = "*"
+const anySubject = "*"
 
-func superseded(f model.Finding, found map[[2]string]bool) bool {
+func isSuperseded(f model.Finding, found map[[2]string]bool) bool {
 	for _, p := range precedence {
 		if p.rule != f.Rule {
 			continue
 		}
 		subject := f.Subject
-		if p.cluster {
-			subject = anywhere
+		if p.anyPool {
+			subject = anySubject
 		}
-		for _, rule := range p.yields {
+		for _, rule := range p.supersededBy {
 			if found[[2]string{rule, subject}] {
 				return true
 			}

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// bootstrapKind is the kind of template that Machines of a pool are made with,
-// empty when neither the object nor the class tells.
+// bootstrapKind returns the kind of a pool's bootstrap template, from its object or its class, or "".
 func (c *Change) bootstrapKind(p *Pool) string {
 	if p.worker != nil {
 		if kind := p.worker.Get("spec", "template", "spec", "bootstrap", "configRef", "kind").Text(); kind != "" {
@@ -19,37 +18,41 @@ func (c *Change) bootstrapKind(p *Pool) string {
 	return c.class.bootstrapKind(p.Lane, p.entry().class)
 }
 
-// skips reports whether an annotation switches a preflight check off for the
-// Machines of a pool.
-func (c *Change) skips(p *Pool, check string) bool {
-	if c.Gates.off(PreflightGate) {
+// isPreflightSkipped reports whether a MachineSet preflight check is off for a pool, by feature gate or
+// annotation.
+func (c *Change) isPreflightSkipped(p *Pool, check string) bool {
+	if c.Gates.isOff(PreflightGate) {
 		return true
 	}
-	for item := range strings.SplitSeq(c.skipped(p), ",") {
-		if item = strings.TrimSpace(item); item == check || item == "All" {
+	for item := range strings.SplitSeq(c.skippedPreflightChecks(p), ",") {
+		item = strings.TrimSpace(item)
+		if item == check || item == "All" {
 			return true
 		}
 	}
 	return false
 }
 
-// skipped joins the lists of skipped checks that reach the Machines of a pool. A deferred
-// pool keeps those that it had.
-func (c *Change) skipped(p *Pool) string {
+// skippedPreflightChecks joins the skip lists of a pool's object, entry and class with commas. A
+// deferred pool is not updated, so its old lists count.
+func (c *Change) skippedPreflightChecks(p *Pool) string {
 	var observed string
 	if p.worker != nil {
-		observed, _ = p.worker.Annotation(skipPreflight)
+		observed, _ = p.worker.Annotation(skipPreflightAnnotation)
 	}
-	entry, class := p.entry(), c.class
-	if p.keptBack() {
+
+	entry := p.entry()
+	class := c.class
+	if p.isHeldByAnnotation() {
 		if p.worker != nil {
 			return observed
 		}
-		entry, class = p.Old, cmp.Or(c.oldClass, c.class)
+		entry = p.Old
+		class = cmp.Or(c.oldClass, c.class)
 	}
-	texts := observed + "," + entry.annotation(skipPreflight).Text()
+	texts := observed + "," + entry.annotation(skipPreflightAnnotation).Text()
 	if class != nil {
-		texts += "," + class.annotation(p.Lane, entry.class, skipPreflight)
+		texts += "," + class.annotation(p.Lane, entry.class, skipPreflightAnnotation)
 	}
 	return texts
 }

@@ -4,93 +4,94 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // The rules about a new topology version, in the order of the webhook.
 const (
-	downgradeID     = "topology/version-downgrade"
-	ceilingID       = "topology/version-ceiling"
-	hookPendingID   = "topology/after-cluster-upgrade-pending"
-	planeSettledID  = "topology/control-plane-not-settled"
-	deployedID      = "topology/machine-deployment-not-settled"
-	poolSettledID   = "topology/machine-pool-not-settled"
-	unplannableID   = "topology/version-unplannable"
-	notInClassID    = "topology/version-not-in-class"
-	versionSyntaxID = "topology/version-syntax"
+	downgradeID                   = "topology/version-downgrade"
+	ceilingID                     = "topology/version-ceiling"
+	hookPendingID                 = "topology/after-cluster-upgrade-pending"
+	controlPlaneNotSettledID      = "topology/control-plane-not-settled"
+	machineDeploymentNotSettledID = "topology/machine-deployment-not-settled"
+	machinePoolNotSettledID       = "topology/machine-pool-not-settled"
+	unplannableID                 = "topology/version-unplannable"
+	notInClassID                  = "topology/version-not-in-class"
+	versionSyntaxID               = "topology/version-syntax"
 )
 
 // refusal is one reason for which the webhook refuses a new topology version.
 type refusal struct {
 	rule    string
-	pool    *Pool  // for what concerns one pool
-	subject string // for a worker without an entry
+	pool    *Pool  // set if the refusal is about one pool
+	subject string // set for a worker object that has no topology entry
 	text    string
 }
 
-// refusals goes through the update checks as the webhook does: the first three
-// end it, the settle tests are collected. Source: webhooks of Cluster API.
-func (c *Change) refusals() []refusal {
-	if !c.bumps() {
+// findVersionRefusals runs the version checks in the order of Cluster API's webhook. The first three
+// stop at the first failure, and the stability checks are all collected.
+func (c *Change) findVersionRefusals() []refusal {
+	if !c.changesVersion() {
 		return nil
 	}
-	for _, check := range []func(*Change) *refusal{(*Change).downgrades, (*Change).overCeiling, (*Change).hookPending} {
+	for _, check := range []func(*Change) *refusal{(*Change).downgradeRefusal, (*Change).minorSkipRefusal, (*Change).pendingHookRefusal} {
 		if r := check(c); r != nil {
 			return []refusal{*r}
 		}
 	}
-	return c.unsettled()
+	return c.stabilityRefusals()
 }
 
-func (c *Change) unsettled() []refusal {
+func (c *Change) stabilityRefusals() []refusal {
 	var out []refusal
-	if c.stability.controlPlane != "" {
-		out = append(out, refusal{rule: planeSettledID, text: c.stability.controlPlane})
+	if c.stability.controlPlaneReason != "" {
+		out = append(out, refusal{rule: controlPlaneNotSettledID, text: c.stability.controlPlaneReason})
 	}
 	for _, p := range c.Pools {
-		if state := c.stability.pools[p]; state != "" {
-			out = append(out, refusal{rule: settledRule(p.Lane.String()), pool: p, text: p.String() + " " + state})
+		if reason := c.stability.poolReasons[p]; reason != "" {
+			out = append(out, refusal{rule: notSettledRuleID(p.Lane.String()), pool: p, text: p.String() + " " + reason})
 		}
 	}
-	for _, s := range c.stability.strays {
-		out = append(out, refusal{rule: settledRule(s.lane.String()), subject: s.String(), text: s.String() + ", which the topology no longer has, " + s.state})
+	for _, s := range c.stability.orphans {
+		out = append(out, refusal{rule: notSettledRuleID(s.kind.String()), subject: s.String(), text: s.String() + ", which the topology no longer has, " + s.reason})
 	}
 	return out
 }
 
-func settledRule(lane string) string {
-	if lane == MachinePool.String() {
-		return poolSettledID
+func notSettledRuleID(kind string) string {
+	if kind == MachinePool.String() {
+		return machinePoolNotSettledID
 	}
-	return deployedID
+	return machineDeploymentNotSettledID
 }
 
-// bypassed reports whether the manifest asks the webhook to skip the update
-// checks.
-func (c *Change) bypassed() bool {
+// bypassesVersionChecks reports whether the Cluster has the annotation disable-update-version-check.
+func (c *Change) bypassesVersionChecks() bool {
 	_, ok := c.New.annotation(skipVersionAnnotation)
 	return ok
 }
 
-// reportRefusals turns the refusals of one rule into findings. Where the version changes it
-// asks for the evidence first.
-func reportRefusals(id, fix string, evidence ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
+// reportRefusals returns a rule body that reports the refusals with the given rule id. If the version
+// changes, it first calls noteMissingInput.
+func reportRefusals(id, advice string, noteMissingInput ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
 	return func(c *Change, out *model.Sink) {
-		for _, ask := range evidence {
-			if c.bumps() {
-				ask(c, out)
+		for _, addNote := range noteMissingInput {
+			if c.changesVersion() {
+				addNote(c, out)
 			}
 		}
-		if c.bypassed() {
+		if c.bypassesVersionChecks() {
 			return
 		}
-		for _, r := range c.refused {
+		for _, r := range c.versionRefusals {
 			if r.rule != id {
 				continue
 			}
-			f := c.find(c.New.version.Value, "%s", r.text)
+			f := c.newFinding(c.New.version.Value, "%s", r.text)
 			if r.pool != nil {
-				f.Subject, f.Order = r.pool.String(), r.pool.order
+				f.Subject = r.pool.String()
+				f.Order = r.pool.order
 			}
 			if r.subject != "" {
-				f.Subject, f.Order = r.subject, len(c.Pools)+1
+				f.Subject = r.subject
+				f.Order = len(c.Pools) + 1
 			}
-			f.Fix = &model.Fix{Description: fix}
+			f.Fix = &model.Fix{Description: advice}
 			out.Report(f)
 		}
 	}

@@ -8,10 +8,10 @@ var topologyRemoved = Rule{Meta: model.Meta{
 	Why:    "The webhook refuses to turn a managed Cluster into an unmanaged one.",
 	Fix:    "Keep spec.topology.",
 	Source: "webhook of Cluster API main",
-	Fails:  example(sampleArgs, []string{unmanaged}, cluster("v1.31.4", "md-0").persisted()),
-	Passes: update(cluster("v1.31.4", "md-0"), cluster("v1.31.4", "md-0")),
+	Fails:  example(sampleArgs, []string{clusterWithoutTopology}, cluster("v1.31.4", "md-0").stored()),
+	Passes: updateExample(cluster("v1.31.4", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: func(c *Change, out *model.Sink) {
-	if c.dropped {
-		out.Report(fix(c.find(c.New.Get("spec"), "spec.topology cannot be removed from an existing Cluster"), "keep spec.topology"))
+	if c.topologyRemoved {
+		out.Report(withAdvice(c.newFinding(c.New.Get("spec"), "spec.topology cannot be removed from an existing Cluster"), "keep spec.topology"))
 	}
 }}

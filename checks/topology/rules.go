@@ -8,42 +8,42 @@ type Rule = model.Rule[*Change]
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule {
 	return []Rule{
-		// Whether a Cluster has a topology, and of which class.
+		// Whether a Cluster has a topology, and which class it uses.
 		topologyAdded, topologyRemoved, gateOff, classMissing, poolNameInvalid, concurrencyInvalid,
-		// Today's rules about spec.topology.version.
+		// The rules of released Cluster API about spec.topology.version.
 		versionSyntax, versionPrefixDefaulted, versionNotInClass,
-		comparing(versionDowngrade), comparing(versionCeiling), comparing(classDecides), comparing(afterClusterUpgradePending),
-		comparing(controlPlaneNotSettled), comparing(machineDeploymentNotSettled), comparing(machinePoolNotSettled),
-		comparing(versionUnplannable), comparing(unsafeAnnotation), kubeletSuffix,
+		onUpdate(versionDowngrade), onUpdate(versionCeiling), onUpdate(classDecides), onUpdate(afterClusterUpgradePending),
+		onUpdate(controlPlaneNotSettled), onUpdate(machineDeploymentNotSettled), onUpdate(machinePoolNotSettled),
+		onUpdate(versionUnplannable), onUpdate(unsafeAnnotation), kubeletSuffix,
 		// What a change does that a reader may not expect.
-		comparing(versionOrderUnknown), comparing(orderChanged), comparing(deferred), comparing(deferStalls), comparing(stallsBehind), comparing(notReconciling),
-		// Whether pins can be written at all.
+		onUpdate(versionOrderUnknown), onUpdate(orderChanged), onUpdate(deferred), onUpdate(deferStalls), onUpdate(stallsBehind), onUpdate(notReconciling),
+		// Whether pins (a worker pool's own version) can be used at all.
 		featureGate, gateOffWithPins, fieldNotServed, pinNotImplemented, pinSyntax, pinNull,
 
 		// Why the validating webhook refuses a pin. One error refuses the whole Cluster: see Refused.
 		pinNotInClass,
-		pinAboveControlPlane,                        // never above the control plane
-		comparing(pinFirstSet),                      // the first set never triggers an upgrade
-		unlessBypassed(comparing(pinBelowRunning)),  // never below the current version
-		unlessBypassed(comparing(pinDowngrade)),     // never a downgrade
-		pinSkew,                                     // the version skew policy, for the persisted and the new value
-		comparing(skewPinnedWorker),                 // the same, when the topology version changes
-		unlessBypassed(comparing(unpinMismatch)),    // back to cluster-managed versioning only at the topology version
-		unlessBypassed(comparing(clusterNotStable)), // set or changed only while the cluster is stable
-		annotationConflict,                          // no pin beside an annotation that defers or holds the upgrade
+		pinAboveControlPlane,                       // never above the control plane
+		onUpdate(pinFirstSet),                      // the first set never triggers an upgrade
+		unlessBypassed(onUpdate(pinBelowRunning)),  // never below the current version
+		unlessBypassed(onUpdate(pinDowngrade)),     // never a downgrade
+		pinSkew,                                    // the version skew policy, for the persisted and the new value
+		onUpdate(skewPinnedWorker),                 // the same, when the topology version changes
+		unlessBypassed(onUpdate(unpinMismatch)),    // back to cluster-managed versioning only at the topology version
+		unlessBypassed(onUpdate(clusterNotStable)), // set or changed only while the cluster is stable
+		annotationConflict,                         // no pin beside an annotation that defers or holds the upgrade
 		// Refusals by the user's own limit, and by the webhook of the class.
 		maxMinorSkew, classVersionRemoved,
 
-		// What is accepted and hurts.
-		headroom, kubeadmJoin, preflightBlocksScale, comparing(machinePoolNoPreflight), legacyKubelet,
-		comparing(parallelRollout), comparing(withTopologyChange), comparing(firstPinRolls),
-		comparing(noRolloutExpected), comparing(notHeld), comparing(hooksIgnored), comparing(inPlaceMinor),
-		// Pools that come and go.
-		newPoolBehind, comparing(stalePoolRemoved), comparing(poolReplaced),
+		// Changes that are accepted, but have drawbacks.
+		headroom, kubeadmJoin, preflightBlocksScale, onUpdate(machinePoolNoPreflight), legacyKubelet,
+		onUpdate(parallelRollout), onUpdate(withTopologyChange), onUpdate(firstPinRolls),
+		onUpdate(noRolloutExpected), onUpdate(notHeld), onUpdate(hooksIgnored), onUpdate(inPlaceMinor),
+		// Pools that are added or removed.
+		newPoolBehind, onUpdate(stalePoolRemoved), onUpdate(poolReplaced),
 	}
 }
 
-// eachPool makes a rule body from one about a single pool.
+// eachPool returns a rule body that calls check for every pool.
 func eachPool(check func(c *Change, p *Pool, out *model.Sink)) func(*Change, *model.Sink) {
 	return func(c *Change, out *model.Sink) {
 		for _, p := range c.Pools {
@@ -52,36 +52,37 @@ func eachPool(check func(c *Change, p *Pool, out *model.Sink)) func(*Change, *mo
 	}
 }
 
-// comparing makes a rule silent where nothing is persisted. With a base that no
-// API server has seen its findings are assumptions, and it says so as well when
-// it finds nothing.
-func comparing(r Rule) Rule {
+// onUpdate makes a rule run only if there is an old Cluster. If that is only a manifest, the real
+// cluster may differ, so the findings are marked as assumed and a note is added.
+func onUpdate(r Rule) Rule {
 	check := r.Check
 	r.Check = func(c *Change, out *model.Sink) {
-		if c.creates() {
+		if c.isCreate() {
 			return
 		}
-		if !c.git {
+		if !c.baseIsManifest {
 			check(c, out)
 			return
 		}
+
 		inner := model.Run([]Rule{{Meta: r.Meta, Check: check}}, c)
 		for _, f := range inner.Findings {
 			if !f.Assumed {
-				f = assume(f, "the cluster matches the base")
+				f = markAssumed(f, "the cluster matches the base")
 			}
 			out.Report(f)
 		}
 		for _, n := range inner.NotEvaluated {
 			out.Skip(n)
 		}
-		if c.concerns(r.ID) {
-			out.Skip(c.lacksBase())
+		if c.isRuleRelevant(r.ID) {
+			out.Skip(c.manifestBaseNote())
 		}
 	}
 	return r
 }
 
-// concerns reports whether a rule that compares has anything to compare in this
-// change.
-func (c *Change) concerns(id string) bool { return c.Kind == Update && (c.pins() || !isPinRule(id)) }
+// isRuleRelevant reports whether the topology changes and, for a pin rule, involves pins.
+func (c *Change) isRuleRelevant(id string) bool {
+	return c.Kind == Update && (c.involvesPins() || !isPinRule(id))
+}

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Profile says which revision of the pin rules applies.
+// Profile selects the version of Cluster API's rules for pins, which are worker pools' own versions.
 type Profile string
 
 // The profiles. The proposal about worker pins is provisional: what it becomes is not certain.
@@ -38,8 +38,8 @@ const (
 	PreflightGate = "MachineSetPreflightChecks"
 )
 
-// knownGates are the gates of Cluster API, so that a misspelt one is noticed and
-// the arguments of a manager can be given as they are.
+// knownGates lists all of Cluster API's gates, so that typos are noticed and a controller's whole flag
+// can be passed.
 var knownGates = []string{
 	PinningGate, TopologyGate, PreflightGate,
 	"AllAlpha", "AllBeta", "ClusterClassInlineTemplates", "ClusterResourceSet", "InPlaceUpdates", "KubeadmBootstrapFormatIgnition", "MachinePool",
@@ -69,8 +69,8 @@ func ParseGates(s string) (Gates, error) {
 	return gates, nil
 }
 
-// state of a gate. Both gates of topologies are alpha, so AllAlpha decides where
-// they are not named.
+// state returns whether a gate is on, if that is known. AllAlpha applies to the two topology gates,
+// which are alpha.
 func (g Gates) state(name string) (on, known bool) {
 	if on, known = g[name]; known {
 		return on, true
@@ -79,8 +79,8 @@ func (g Gates) state(name string) (on, known bool) {
 	return on, known && name != PreflightGate
 }
 
-// off reports whether a gate is known to be off.
-func (g Gates) off(name string) bool {
+// isOff reports whether a gate is known to be off.
+func (g Gates) isOff(name string) bool {
 	on, known := g.state(name)
 	return known && !on
 }

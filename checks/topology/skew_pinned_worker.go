@@ -14,33 +14,33 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 	Why:    "Upgrades skip a pinned pool, including chained upgrades. The new version must be within three minors of the pool's old pin, its new pin and its running version.",
 	Fix:    "Raise the pin first, wait for the pool, then raise the topology version.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
-	Fails:  update(cluster("v1.35.0", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
-	Passes: update(cluster("v1.34.1", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
-	CEL: eachPinned(celLeftBehind,
+	Fails:  updateExample(cluster("v1.35.0", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
+	Passes: updateExample(cluster("v1.34.1", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
+	CEL: celForEachPinnedPool(celLeftBehind,
 		"'it stays at ' + (p.old == '' ? variables.from : p.old) + ', more than 3 minors behind ' + variables.to + ': raise the pin first, wait for the pool, then raise the topology version'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !c.bumps() || p.New == nil {
+	if !c.changesVersion() || p.New == nil {
 		return
 	}
-	if p.clusterManaged() {
+	if p.isClusterManaged() {
 		return
 	}
-	running, assumed := c.running(p)
-	low := version.Lowest(p.pin, p.oldPin, running)
+	running, assumed := c.runningVersion(p)
+	lowest := version.Lowest(p.pin, p.oldPin, running)
 	if p.worker != nil {
-		low = version.Lowest(low, p.worker.oldest())
+		lowest = version.Lowest(lowest, p.worker.oldestVersion())
 	}
-	if version.SameMajor(c.To(), low) && version.Skew(c.To(), low) > version.MaxSkew {
-		f := c.leftBehind(p, low)
-		restsOnRunning := version.SameString(low, running) && !p.wasPinned()
-		out.Report(assumeRunning(f, assumed && restsOnRunning))
+	if version.SameMajor(c.To(), lowest) && version.Skew(c.To(), lowest) > version.MaxSkew {
+		f := c.leftBehindFinding(p, lowest)
+		dependsOnRunningVersion := version.SameString(lowest, running) && !p.wasPinned()
+		out.Report(markIfVersionAssumed(f, assumed && dependsOnRunningVersion))
 	}
 })}
 
-func (c *Change) leftBehind(p *Pool, low version.Version) model.Finding {
-	f := c.findPin(p, "%s stays at %s, %d minors behind %s; at most %d are allowed", p, low, version.Skew(c.To(), low), c.To(), version.MaxSkew)
-	if at, ok := plan.FirstViolation(c.planned(), low); ok {
+func (c *Change) leftBehindFinding(p *Pool, lowest version.Version) model.Finding {
+	f := c.pinFinding(p, "%s stays at %s, %d minors behind %s; at most %d are allowed", p, lowest, version.Skew(c.To(), lowest), c.To(), version.MaxSkew)
+	if at, ok := plan.FirstViolation(c.planInputIfPlannable(), lowest); ok {
 		f.Message += fmt.Sprintf(", and the first step that breaks it is %s", at)
 	}
-	return fix(f, "raise the pin to at least %s first, then the topology version", lowestAllowed(c.To()))
+	return withAdvice(f, "raise the pin to at least %s first, then the topology version", oldestAllowedMinor(c.To()))
 }

@@ -8,11 +8,11 @@ var stalePoolRemoved = Rule{Meta: model.Meta{
 	Why:    "Removing an entry deletes the pool with its Machines; it does not unpin it.",
 	Fix:    "None if you want to delete the pool. To unpin it, keep the entry and remove its version.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
-	Passes: update(cluster("v1.32.1", "md-0@v1.31.4", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
+	Fails:  updateExample(cluster("v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
+	Passes: updateExample(cluster("v1.32.1", "md-0@v1.31.4", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.New == nil && p.wasPinned() {
-		f := c.findPin(p, "%s, pinned to %s, is deleted with its Machines; it is not unpinned", p, p.oldPin)
-		out.Report(fix(f, "to unpin the pool instead, keep the entry and remove its version"))
+		f := c.pinFinding(p, "%s, pinned to %s, is deleted with its Machines; it is not unpinned", p, p.oldPin)
+		out.Report(withAdvice(f, "to unpin the pool instead, keep the entry and remove its version"))
 	}
 })}

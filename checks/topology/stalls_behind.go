@@ -12,25 +12,25 @@ var stallsBehind = Rule{Meta: model.Meta{
 		concurrencyAnnotation + " (1 by default), so later pools of its list do not start, and in a chained upgrade the control plane stays where it is.",
 	Fix:    "Put the pool last in its list, raise the concurrency, or defer it with " + deferAnnotation + " until you can replace its machines.",
 	Source: "topology controller of Cluster API v1.14.2",
-	Fails:  update(cluster("v1.32.1", "md-0+"+pausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
-	Passes: update(cluster("v1.32.1", "md-1", "md-0+"+pausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
+	Fails:  updateExample(cluster("v1.32.1", "md-0+"+pausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
+	Passes: updateExample(cluster("v1.32.1", "md-1", "md-0+"+pausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.plan.Stall == nil || !c.plan.Stall.Manual {
 		return
 	}
-	if v, why := c.byHand(p); p.String() == c.plan.Stall.Pools[0].String() {
-		f := c.find(v, "%s is %s, so it counts as upgrading until its machines are replaced manually; this blocks %s", p, why, names(c.plan.Stall.Waiting))
+	if v, reason := c.manualReplacement(p); p.String() == c.plan.Stall.Pools[0].String() {
+		f := c.newFinding(v, "%s is %s, so it counts as upgrading until its machines are replaced manually; this blocks %s", p, reason, abbreviateNames(c.plan.Stall.Waiting))
 		if !v.Present() || c.New.At(v).File == "" {
 			f.Position = c.New.At(p.New.Value)
 		}
-		out.Report(fix(f, "put it last in its list, raise %s, or defer it with %s", concurrencyAnnotation, deferAnnotation))
+		out.Report(withAdvice(f, "put it last in its list, raise %s, or defer it with %s", concurrencyAnnotation, deferAnnotation))
 	}
 })}
 
-// byHand tells why the machines of a pool are replaced by people only, and where
-// that is written; why is empty when a controller replaces them. What the topology
-// does not say its class says, and else the object as it was found.
-func (c *Change) byHand(p *Pool) (at model.Value, why string) {
+// manualReplacement says why a pool's machines must be replaced by hand (paused or OnDelete), and where
+// that is set. The reason is empty if a controller replaces them. The entry takes precedence over the
+// class, and the class over the existing object.
+func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
 	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
 		return model.Value{}, ""
 	}
@@ -39,7 +39,7 @@ func (c *Change) byHand(p *Pool) (at model.Value, why string) {
 	}
 	sources := []model.Value{p.New.Value}
 	if c.class != nil {
-		sources = append(sources, c.class.workers[entryKey{p.Lane, p.New.class}])
+		sources = append(sources, c.class.workerClasses[entryKey{p.Lane, p.New.class}])
 	}
 	if p.worker != nil {
 		if poolspec.OwnPause(p.worker.Object).Active() {

@@ -12,27 +12,29 @@ var unsafeAnnotation = Rule{Meta: model.Meta{
 		"The version must still be valid, and among the kubernetesVersions of the class.",
 	Fix:    "Remove the annotation as soon as you no longer need it.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.32.1", "md-0").annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.31.4")),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.32.0")),
+	Fails:  updateExample(cluster("v1.32.1", "md-0").withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0"), controlPlaneYAML("v1.32.0", "v1.31.4")),
+	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlaneYAML("v1.32.0", "v1.32.0")),
 }, Check: func(c *Change, out *model.Sink) {
-	if !c.bypassed() {
+	if !c.bypassesVersionChecks() {
 		return
 	}
 	v := c.New.Get("metadata", "annotations", skipVersionAnnotation)
-	f := c.find(v, "the annotation %s disables the update checks of the topology version", skipVersionAnnotation)
-	if ids, reasons := c.bypasses(); len(ids) > 0 {
-		f.Message += "; it bypasses " + list(ids) + ": " + enumerate(reasons)
+	f := c.newFinding(v, "the annotation %s disables the update checks of the topology version", skipVersionAnnotation)
+	if ids, reasons := c.bypassedRefusals(); len(ids) > 0 {
+		f.Message += "; it bypasses " + joinAll(ids) + ": " + abbreviateReasons(reasons)
 		f.Related = lists.Map(ids, func(id string) model.Related { return model.Related{Rule: id, Message: "bypassed"} })
 	}
-	if c.pins() && c.Profile == DraftImpl {
-		f.Message += "; for pins, it skips " + list(draftBypassable)
-	} else if c.pins() {
+	if c.involvesPins() && c.Profile == DraftImpl {
+		f.Message += "; for pins, it skips " + joinAll(draftBypassable)
+	} else if c.involvesPins() {
 		f.Message += "; whether it also bypasses the update rules about pins depends on the build, so those stay errors"
 	}
-	out.Report(fix(f, "remove the annotation as soon as you no longer need it"))
+	out.Report(withAdvice(f, "remove the annotation as soon as you no longer need it"))
 }}
 
-// bypasses lists the rules that the annotation silences, and their reasons.
-func (c *Change) bypasses() (ids, reasons []string) {
-	return lists.Distinct(lists.Map(c.refused, func(r refusal) string { return r.rule })), lists.Map(c.refused, func(r refusal) string { return r.text })
+// bypassedRefusals lists the rules that the annotation silences, and their reasons.
+func (c *Change) bypassedRefusals() (ids, reasons []string) {
+	ids = lists.Distinct(lists.Map(c.versionRefusals, func(r refusal) string { return r.rule }))
+	reasons = lists.Map(c.versionRefusals, func(r refusal) string { return r.text })
+	return ids, reasons
 }

@@ -11,7 +11,7 @@ import (
 type vector struct {
 	id       string
 	settings *Settings
-	old, new sample // old without a version: nothing exists yet
+	old, new exampleCluster // old without a version: nothing exists yet
 	state    scene
 	want     []string // findings, sorted; standing ones are left out
 	all      bool     // standing findings are wanted too
@@ -33,9 +33,9 @@ const (
 )
 
 // three pools as in the vectors: one may be written otherwise.
-func three(version, md0 string) sample { return cluster(version, md0, "md-1", "mp-0") }
+func three(version, md0 string) exampleCluster { return cluster(version, md0, "md-1", "mp-0") }
 
-func plain(version string) sample { return three(version, "md-0") }
+func plain(version string) exampleCluster { return three(version, "md-0") }
 
 func TestVectorsWithoutPins(t *testing.T) {
 	long := []string{"v1.31.4", "v1.32.1", "v1.33.2", "v1.34.0", "v1.35.1", "v1.36.3", "v1.37.0", "v1.38.0"}
@@ -77,7 +77,7 @@ func TestVectorsWithoutPins(t *testing.T) {
 			steps: []string{"control plane to v1.32.3", "workers to v1.32.3" + both}, open: true,
 		},
 		{
-			id: "V15", old: plain("v1.32.0"), new: plain("v1.32.1").annotated(skipVersionAnnotation + `: ""`), state: scene{status: "v1.31.4"},
+			id: "V15", old: plain("v1.32.0"), new: plain("v1.32.1").withAnnotations(skipVersionAnnotation + `: ""`), state: scene{status: "v1.31.4"},
 			want:  []string{"w topology/unsafe-annotation-present"},
 			steps: []string{"control plane to v1.32.0", "control plane to v1.32.1", "workers to v1.32.1" + both},
 		},
@@ -100,11 +100,11 @@ func TestVectorsWithoutPins(t *testing.T) {
 			want: []string{"e topology/machine-deployment-not-settled MachineDeployment/md-0", "i topology/deferred MachineDeployment/md-0"}, held: []string{"MachineDeployment/md-0"},
 		},
 		{
-			id: "V21", old: cluster("v1.31.4", "a", "b", "c", "mp-0"), new: cluster("v1.32.1", "a", "b", "c", "mp-0").annotated(concurrencyAnnotation + `: "2"`),
+			id: "V21", old: cluster("v1.31.4", "a", "b", "c", "mp-0"), new: cluster("v1.32.1", "a", "b", "c", "mp-0").withAnnotations(concurrencyAnnotation + `: "2"`),
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1: a + b, then c | mp-0"},
 		},
-		{id: "V22 zero", old: plain("v1.31.4"), new: plain("v1.31.4").annotated(concurrencyAnnotation + `: "0"`), want: []string{"e topology/upgrade-concurrency-invalid"}},
-		{id: "V22 word", old: plain("v1.31.4"), new: plain("v1.31.4").annotated(concurrencyAnnotation + `: abc`), want: []string{"e topology/upgrade-concurrency-invalid"}},
+		{id: "V22 zero", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(concurrencyAnnotation + `: "0"`), want: []string{"e topology/upgrade-concurrency-invalid"}},
+		{id: "V22 word", old: plain("v1.31.4"), new: plain("v1.31.4").withAnnotations(concurrencyAnnotation + `: abc`), want: []string{"e topology/upgrade-concurrency-invalid"}},
 		{
 			id: "V23 no v", old: plain("v1.31.4"), new: plain("1.32.0"), want: []string{"w topology/version-prefix-defaulted"},
 			steps: []string{"control plane to v1.32.0", "workers to v1.32.0" + both},

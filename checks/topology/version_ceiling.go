@@ -14,26 +14,26 @@ var versionCeiling = Rule{Meta: model.Meta{
 	Why:    "A control plane goes up one minor at a time. Without kubernetesVersions in the ClusterClass, and without an upgrade plan extension, one change can reach the next minor only; a pre-release counts as its release. Both need Cluster API v1.12.",
 	Fix:    "Upgrade to the next minor first, or list kubernetesVersions in the ClusterClass for a chained upgrade.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
-	Passes: update(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Fails:  updateExample(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Passes: updateExample(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.newestRelease.LacksChains() {
 		reportRefusals(ceilingID, "upgrade to the next minor first, or upgrade Cluster API to v1.12 or later")(c, out)
 		return
 	}
-	if c.bumps() && c.class == nil && c.beyondNextMinor() {
-		c.skipClass(out)
+	if c.changesVersion() && c.class == nil && c.beyondNextMinor() {
+		c.noteMissingClass(out)
 	}
-	if c.bumps() && c.class != nil && c.class.extension {
-		out.Skip(c.lacksPlanAnswer())
+	if c.changesVersion() && c.class != nil && c.class.hasPlanExtension {
+		out.Skip(c.planExtensionNote())
 	}
 	reportRefusals(ceilingID, "upgrade to the next minor first, or list kubernetesVersions in the ClusterClass")(c, out)
 }}
 
-// overCeiling applies when nothing else decides how far a version may go. With an
-// unknown class classDecides speaks, but for another major version, to which no
-// class leads.
-func (c *Change) overCeiling() *refusal {
+// minorSkipRefusal refuses an upgrade beyond the next minor, unless the class allows a chained upgrade.
+// If the class is unknown, it refuses only another major, and the rule classDecides warns about the
+// rest.
+func (c *Change) minorSkipRefusal() *refusal {
 	switch {
 	case !c.beyondNextMinor():
 		return nil
@@ -42,13 +42,14 @@ func (c *Change) overCeiling() *refusal {
 	case c.newestRelease.LacksChains():
 		return &refusal{rule: ceilingID, text: fmt.Sprintf(
 			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestRelease)}
-	case c.class == nil, len(c.class.versions) > 0, c.class.extension:
+	case c.class == nil, len(c.class.versions) > 0, c.class.hasPlanExtension:
 		return nil
 	}
 	return &refusal{rule: ceilingID, text: fmt.Sprintf(
 		"%s is more than one minor above %s, and ClusterClass %s lists no kubernetesVersions to get there in steps", c.To(), c.From(), c.class.Name)}
 }
 
+// beyondNextMinor reports whether the new version is at least two minors above the old one.
 func (c *Change) beyondNextMinor() bool {
 	ceiling, err := version.ParseStrict("v" + strconv.Itoa(c.From().Major()) + "." + strconv.Itoa(c.From().Minor()+2) + ".0")
 	return err == nil && !version.Older(c.To(), ceiling, version.CoreOnly)

@@ -13,14 +13,14 @@ var versionDowngrade = Rule{Meta: model.Meta{
 	Why:    "The webhook refuses a lower version. It compares only major, minor and patch. Other downgrades are accepted and then fail in the controller: see " + unplannableID + ".",
 	Fix:    "Keep the version, or use a newer one.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.31.4", "md-0"), cluster("v1.32.1", "md-0")),
-	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
+	Fails:  updateExample(cluster("v1.31.4", "md-0"), cluster("v1.32.1", "md-0")),
+	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: func(c *Change, out *model.Sink) {
-	c.skipVersions(out)
+	c.noteInvalidOldVersions(out)
 	reportRefusals(downgradeID, "keep the current version, or use a newer one")(c, out)
 }}
 
-func (c *Change) downgrades() *refusal {
+func (c *Change) downgradeRefusal() *refusal {
 	if !version.Older(c.To(), c.From(), version.CoreOnly) {
 		return nil
 	}

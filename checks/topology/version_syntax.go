@@ -8,17 +8,17 @@ var versionSyntax = Rule{Meta: model.Meta{
 	Why:    "The webhook requires \"v\" and a complete semantic version: three numbers without leading zeros. Unquoted, 1.30 is the number 1.3.",
 	Fix:    "Write a complete version such as v1.32.1.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  creation(cluster("v1.32", "md-0")),
-	Passes: creation(cluster("v1.32.1", "md-0")),
+	Fails:  createExample(cluster("v1.32", "md-0")),
+	Passes: createExample(cluster("v1.32.1", "md-0")),
 }, Check: func(c *Change, out *model.Sink) {
-	w := c.New.version
-	if w.problem == "" {
+	field := c.New.version
+	if field.problem == "" {
 		return
 	}
-	f := c.find(w.Value, "spec.topology.version %s is not a valid version: %s", quoted(w.Value), w.problem)
-	if !w.Present() {
-		f = c.find(w.Value, "spec.topology.version is missing")
+	f := c.newFinding(field.Value, "spec.topology.version %s is not a valid version: %s", quoted(field.Value), field.problem)
+	if !field.Present() {
+		f = c.newFinding(field.Value, "spec.topology.version is missing")
 		f.Position = c.New.At(c.New.topology)
 	}
-	out.Report(fix(f, "write a complete version in quotes or with its \"v\", for example v1.32.1"))
+	out.Report(withAdvice(f, "write a complete version in quotes or with its \"v\", for example v1.32.1"))
 }}

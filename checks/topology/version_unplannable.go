@@ -17,43 +17,42 @@ var versionUnplannable = Rule{Meta: model.Meta{
 		"upgrades the control plane completely, and then fails with the workers outside the supported version skew.",
 	Fix:    "Use a version above the current one; for builds of one release, leave them out of kubernetesVersions.",
 	Source: "webhooks and topology controller of Cluster API",
-	Fails:  update(cluster("v1.31.4-rc.1", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
-	Passes: update(cluster("v1.31.5", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Fails:  updateExample(cluster("v1.31.4-rc.1", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
+	Passes: updateExample(cluster("v1.31.5", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: checkUnplannable}
 
 func checkUnplannable(c *Change, out *model.Sink) {
-	if !c.bumps() {
+	if !c.changesVersion() {
 		return
 	}
-	c.skipControlPlane(out)
-	c.skipClass(out)
-	c.skipRunning(out)
-	if c.class != nil && c.class.extension {
-		out.Skip(c.lacksPlanAnswer())
+	c.noteMissingControlPlane(out)
+	c.noteMissingClass(out)
+	c.noteMissingWorkers(out)
+	if c.class != nil && c.class.hasPlanExtension {
+		out.Skip(c.planExtensionNote())
 	}
-	if c.unplannable() == nil {
+	if c.unplannableError() == nil {
 		return
 	}
-	f := c.find(c.New.version.Value, "%s%s", c.admission(), c.stuck())
-	guessed := slices.ContainsFunc(c.planned().Pools, func(p plan.Pool) bool { return p.Assumed })
-	if _, assumed := c.present(); assumed || guessed {
-		f = assume(f, "the control plane and pools run the versions in the base")
+	f := c.newFinding(c.New.version.Value, "%s%s", c.admissionPrefix(), c.stuckMessage())
+	poolVersionsAssumed := slices.ContainsFunc(c.planInputIfPlannable().Pools, func(p plan.Pool) bool { return p.Assumed })
+	if _, assumed := c.currentControlPlaneVersion(); assumed || poolVersionsAssumed {
+		f = markAssumed(f, "the control plane and pools run the versions in the base")
 	}
-	out.Report(fix(f, "use a version above %s that the controller can reach", c.From()))
+	out.Report(withAdvice(f, "use a version above %s that the controller can reach", c.From()))
 }
 
-// admission says whether the webhook lets a change through that cannot be planned.
-func (c *Change) admission() string {
-	if len(c.refused) > 0 && !c.bypassed() {
+// admissionPrefix begins the message by saying whether the webhook accepts the change.
+func (c *Change) admissionPrefix() string {
+	if len(c.versionRefusals) > 0 && !c.bypassesVersionChecks() {
 		return fmt.Sprintf("if admission accepts %s after %s, ", c.To(), c.From())
 	}
 	return fmt.Sprintf("admission accepts %s after %s, but ", c.To(), c.From())
 }
 
-// stuck tells what the topology controller makes of a change that it cannot plan,
-// empty when it can.
-func (c *Change) stuck() string {
-	err := c.unplannable()
+// stuckMessage says what the topology controller does with a change that it cannot plan, or returns "".
+func (c *Change) stuckMessage() string {
+	err := c.unplannableError()
 	switch {
 	case err == nil:
 		return ""

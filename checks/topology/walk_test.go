@@ -36,7 +36,7 @@ func newWalk(seed uint64) *walk {
 	return w
 }
 
-func (w *walk) sample() sample {
+func (w *walk) sample() exampleCluster {
 	var pools []string
 	for i, pin := range w.pins {
 		name := fmt.Sprintf("md-%d", i)
@@ -125,7 +125,7 @@ func rules(o Outcome) []string {
 // disproves, unless it says what it assumes, and what is lost is said.
 func TestLessEvidenceIsNeverMoreCertain(t *testing.T) {
 	parts := []string{"class", "controlplane", "workers", "machines", "nodes", "crd"}
-	changes := [][2]sample{
+	changes := [][2]exampleCluster{
 		{plain("v1.31.4"), plain("v1.32.1")},
 		{plain("v1.31.4"), plain("v1.33.1")},
 		{three("v1.32.1", "md-0@v1.31.4"), three("v1.32.1", "md-0@v1.32.1")},

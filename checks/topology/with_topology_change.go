@@ -11,21 +11,21 @@ var withTopologyChange = Rule{Meta: model.Meta{
 	Why:    "Both sides of the skew move at once: the pool starts to roll when the control plane does, and a mistake is hard to revert.",
 	Fix:    "Make two changes. Set a first pin before upgrading the topology; make other pin edits afterwards.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.33.0", "md-0@v1.32.0")),
-	Passes: update(cluster("v1.34.0", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
+	Fails:  updateExample(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.33.0", "md-0@v1.32.0")),
+	Passes: updateExample(cluster("v1.34.0", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !c.bumps() {
+	if !c.changesVersion() {
 		return
 	}
-	if p.kept() && p.pinEdited() {
-		f := c.findPin(p, "the pin of %s and the topology version change in one request", p)
+	if p.existsOnBothSides() && p.isPinEdited() {
+		f := c.pinFinding(p, "the pin of %s and the topology version change in one request", p)
 		switch {
-		case p.firstPin():
-			f = fix(f, "make two changes: set the pin first, then upgrade the topology to %s: otherwise the pool can roll before it is pinned", c.To())
-		case p.pinChanged() && version.Skew(c.To(), p.oldPin) > version.MaxSkew:
-			f = fix(f, "make two changes: raise the pin first, then upgrade the topology to %s", c.To())
+		case p.isFirstPin():
+			f = withAdvice(f, "make two changes: set the pin first, then upgrade the topology to %s: otherwise the pool can roll before it is pinned", c.To())
+		case p.isPinChanged() && version.Skew(c.To(), p.oldPin) > version.MaxSkew:
+			f = withAdvice(f, "make two changes: raise the pin first, then upgrade the topology to %s", c.To())
 		default:
-			f = fix(f, "make two changes: upgrade the topology to %s first, then edit the pin", c.To())
+			f = withAdvice(f, "make two changes: upgrade the topology to %s first, then edit the pin", c.To())
 		}
 		out.Report(f)
 	}

@@ -10,7 +10,7 @@ import (
 // leads where the user wants to be.
 func TestOrderOfPinAndTopologyVersion(t *testing.T) {
 	for name, v := range map[string]struct {
-		old, new sample
+		old, new exampleCluster
 		want     string
 	}{
 		"first pin":          {cluster("v1.32.0", "md-0"), cluster("v1.33.0", "md-0@v1.32.0"), "set the pin first"},
@@ -18,7 +18,7 @@ func TestOrderOfPinAndTopologyVersion(t *testing.T) {
 		"pin too far behind": {cluster("v1.33.0", "md-0@v1.30.0"), cluster("v1.34.0", "md-0@v1.31.0"), "raise the pin first"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, got := evaluate(t, gateOn(), []string{v.new.manifest()}, v.old.persisted())
+			_, got := evaluate(t, gateOn(), []string{v.new.manifest()}, v.old.stored())
 			var advice []string
 			for _, f := range got.Findings {
 				if f.Rule == "pin/with-topology-change" {

@@ -8,74 +8,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Worker is the MachineDeployment or MachinePool that was made of an entry, with
-// what runs behind it.
+// Worker is the existing MachineDeployment or MachinePool of a topology entry, with its Machines or
+// Nodes.
 type Worker struct {
 	*model.Object
-	running version.Version
+	version version.Version
 	// machines are those of a MachineDeployment.
 	machines []*model.Object
-	// kubelets are the Nodes of a MachinePool; unread names those that the input
-	// lacks.
-	kubelets []*model.Object
-	unread   []string
+	// nodes are those of a MachinePool. missingNodes names the ones that the input lacks.
+	nodes        []*model.Object
+	missingNodes []string
 }
 
 func newWorker(o *model.Object) *Worker {
-	return &Worker{Object: o, running: observed(o.Get("spec", "template", "spec", "version"))}
+	return &Worker{Object: o, version: parseVersion(o.Get("spec", "template", "spec", "version"))}
 }
 
-// text is the running version as written; the checks of Cluster API compare it
-// as a string with what kubelets report.
-func (w *Worker) text() string { return w.running.String() }
+// versionText returns the version as written. Cluster API compares it as a string with the kubelets'
+// versions.
+func (w *Worker) versionText() string { return w.version.String() }
 
-// oldest is the lowest version behind the worker: its own, or for a MachinePool
-// that of a kubelet that lags behind.
-func (w *Worker) oldest() version.Version {
-	low := w.running
-	for _, n := range w.kubelets {
-		if v := observed(n.Get("status", "nodeInfo", "kubeletVersion")); !v.IsZero() && version.Older(v, low, version.Plain) && v.Minor() < low.Minor() {
-			low = v
+// oldestVersion returns the worker's version, or that of a MachinePool's kubelet at an older minor.
+func (w *Worker) oldestVersion() version.Version {
+	lowest := w.version
+	for _, n := range w.nodes {
+		if v := parseVersion(n.Get("status", "nodeInfo", "kubeletVersion")); !v.IsZero() && version.Older(v, lowest, version.Plain) && v.Minor() < lowest.Minor() {
+			lowest = v
 		}
 	}
-	return low
+	return lowest
 }
 
-// rolling says which Machine or Node is not at the worker's version yet; empty
-// when all are. A Machine counts with its spec and with its kubelet, a Node with
-// its kubelet. Source: webhooks of Cluster API.
-func (w *Worker) rolling() string {
+// firstOutdatedMachine describes a Machine or Node that is not at the worker's version, or returns "".
+// Like Cluster API's webhook, it checks a Machine's spec and kubelet, and a Node's kubelet.
+func (w *Worker) firstOutdatedMachine() string {
 	for _, m := range w.machines {
-		if spec := m.Get("spec", "version").Text(); spec != w.text() {
+		if spec := m.Get("spec", "version").Text(); spec != w.versionText() {
 			return fmt.Sprintf("Machine/%s is at %s", m.Name, orNone(spec))
 		}
-		if kubelet := kubeletVersion(m); kubelet != "" && kubelet != w.text() {
+		if kubelet := kubeletVersion(m); kubelet != "" && kubelet != w.versionText() {
 			return fmt.Sprintf("the kubelet of Machine/%s reports %s", m.Name, kubelet)
 		}
 	}
-	for _, n := range w.kubelets {
-		if kubelet := kubeletVersion(n); kubelet != w.text() {
+	for _, n := range w.nodes {
+		if kubelet := kubeletVersion(n); kubelet != w.versionText() {
 			return fmt.Sprintf("the kubelet of Node/%s reports %s", n.Name, orNone(kubelet))
 		}
 	}
 	return ""
 }
 
-// suffixed returns a kubelet version that differs from the worker's in more than
-// nothing and less than the release numbers, when nothing else is the matter:
-// distributions report suffixes of their own.
-func (w *Worker) suffixed() string {
+// kubeletVersionWithOtherSuffix returns a kubelet's version if suffixes, which distributions add, are
+// the only difference from the worker's version. Otherwise it returns "".
+func (w *Worker) kubeletVersionWithOtherSuffix() string {
 	found := ""
-	for _, o := range append(append([]*model.Object{}, w.machines...), w.kubelets...) {
-		if o.Kind == machineKind.Kind && o.Get("spec", "version").Text() != w.text() {
+	for _, o := range append(append([]*model.Object{}, w.machines...), w.nodes...) {
+		if o.Kind == machineKind.Kind && o.Get("spec", "version").Text() != w.versionText() {
 			return ""
 		}
 		kubelet := kubeletVersion(o)
-		if kubelet == "" || kubelet == w.text() {
+		if kubelet == "" || kubelet == w.versionText() {
 			continue
 		}
-		v := observed(o.Get("status", "nodeInfo", "kubeletVersion"))
-		if v.IsZero() || version.Compare(v, w.running, version.CoreOnly) != version.Equal {
+		v := parseVersion(o.Get("status", "nodeInfo", "kubeletVersion"))
+		if v.IsZero() || version.Compare(v, w.version, version.CoreOnly) != version.Equal {
 			return ""
 		}
 		found = kubelet

@@ -12,11 +12,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Aligned gives two objects that were made for one place in a form in which they
-// can be compared: under one name, and with references that differ exactly where
-// the content of the templates does. The controller keeps a template whose spec
-// stays, whatever its class calls it. Edited tells whether an object that is no
-// template, as those of MachinePools, gets other content under its name.
+// Aligned makes the old and the new generated object of a pool comparable. It gives them the same name,
+// and their template references differ only where the templates' content does, because the topology
+// controller keeps a template whose spec is unchanged. edited is true if a referenced object that is
+// not a template, as in a MachinePool, changes under the same name.
 func Aligned(old, changed Made) (before, after Object, edited bool) {
 	before, after, edited = AlignedView(old, changed)
 	return runtime.DeepCopyJSON(before), runtime.DeepCopyJSON(after), edited
@@ -27,81 +26,85 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 	before = old.Object
 	after = changed.Object
 	name, _, _ := unstructured.NestedString(before, "metadata", "name")
-	after = renamed(after, name, "metadata", "name")
-	for path, is := range changed.Templates {
+	after = withName(after, name, "metadata", "name")
+	for path, newTemplate := range changed.Templates {
 		fields := append(strings.Split(path, "."), "name")
-		was, alike := old.Templates[path]
-		if !alike {
-			path = moved(path)
-			was = old.Templates[path]
+		oldTemplate, samePath := old.Templates[path]
+		if !samePath {
+			path = pathInOtherAPIVersion(path)
+			oldTemplate = old.Templates[path]
 		}
 
-		// The old name stays if it can, since each renaming copies the maps on its path.
+		// Both references get the same name first. The old name is reused if possible, because each
+		// renaming copies the maps on its path.
 		oldFields := append(strings.Split(path, "."), "name")
 		name, _, _ := unstructured.NestedString(before, oldFields...)
-		if name == "" || name == rotated {
+		if name == "" || name == rotatedName {
 			name = "made"
-			before = renamed(before, name, oldFields...)
+			before = withName(before, name, oldFields...)
 		}
 
-		switch kind, _ := is["kind"].(string); {
-		case sameContent(was, is):
+		switch kind, _ := newTemplate["kind"].(string); {
+		case sameContent(oldTemplate, newTemplate):
 		case strings.HasSuffix(kind, "Template"):
-			name = rotated
+			name = rotatedName
 		default:
 			edited = true
 		}
-		after = renamed(after, name, fields...)
+		after = withName(after, name, fields...)
 	}
 	return before, after, edited
 }
 
-// rotated is the name of a template whose content changes.
-const rotated = "rotated"
+// rotatedName is the name that the new reference gets if the content of its template changes.
+const rotatedName = "rotated"
 
-// sameContent reports whether the controller keeps a template. The cheapest test comes first.
-func sameContent(was, is Object) bool {
+// sameContent reports whether two templates are equivalent, so that the controller keeps the old one.
+// The cheapest test comes first.
+func sameContent(oldTemplate, newTemplate Object) bool {
 	switch {
-	case Equal(was["spec"], is["spec"]), equality.Semantic.DeepEqual(was["spec"], is["spec"]):
+	case Equal(oldTemplate["spec"], newTemplate["spec"]), equality.Semantic.DeepEqual(oldTemplate["spec"], newTemplate["spec"]):
 		return true
-	case equality.Semantic.DeepEqual(asDryRun(was)["spec"], asDryRun(is)["spec"]):
+	case equality.Semantic.DeepEqual(asDryRun(oldTemplate)["spec"], asDryRun(newTemplate)["spec"]):
 		return true
 	}
-	return provider.SameTemplate(was, is)
+	return provider.SameTemplate(oldTemplate, newTemplate)
 }
 
-// moved is where control planes of the other API version name the template of their machines.
-func moved(path string) string {
+// pathInOtherAPIVersion converts the path of a control plane's machine template between v1beta1 and
+// v1beta2.
+func pathInOtherAPIVersion(path string) string {
 	if older := strings.Replace(path, "machineTemplate.spec.", "machineTemplate.", 1); older != path {
 		return older
 	}
 	return strings.Replace(path, "machineTemplate.", "machineTemplate.spec.", 1)
 }
 
-// asDryRun is a template as API servers answer the dry run by which the controller
-// compares: in one version, and with the defaults that webhooks once wrote into it.
+// asDryRun returns a template as the controller's dry run would see it: in v1beta2, with the defaults
+// that older webhooks wrote.
 func asDryRun(o Object) Object {
 	if o["kind"] != "KubeadmConfigTemplate" {
-		if converted, err := ToHub(o); err == nil && isOld(o) {
+		if converted, err := ToHub(o); err == nil && isV1Beta1(o) {
 			return converted
 		}
 		return o
 	}
 
-	t, err := readConfigTemplate(o)
+	t, err := decodeConfigTemplate(o)
 	if err != nil {
 		return o
 	}
 
 	bootstrapadmission.ApplyPreviousKubeadmConfigDefaults(&t.Spec.Template.Spec)
-	if out, err := plain(t); err == nil {
+	if out, err := toUnstructured(t); err == nil {
 		return out
 	}
 	return o
 }
 
-// renamed sets a field if its parent exists, and copies only the maps on the way to it.
-func renamed(o Object, name string, path ...string) Object {
+// withName returns o with name at path, if the parent field exists. It copies only the maps on the
+// path.
+func withName(o Object, name string, path ...string) Object {
 	current, found, _ := unstructured.NestedFieldNoCopy(o, path...)
 	hasName := found && current == name
 	if o == nil || hasName {
@@ -114,7 +117,7 @@ func renamed(o Object, name string, path ...string) Object {
 		if !ok {
 			return o
 		}
-		value = renamed(child, name, path[1:]...)
+		value = withName(child, name, path[1:]...)
 	}
 
 	o = maps.Clone(o)

@@ -21,42 +21,43 @@ type Blueprint struct {
 	class *clusterv1.ClusterClass
 	// templates are those of the class, by reference.
 	templates map[clusterv1.ClusterClassTemplateReference]*unstructured.Unstructured
-	// Missing are the templates that were not found ("DockerMachineTemplate a"); an
-	// empty one stands for each.
+	// Missing names the templates that were not found, as in "DockerMachineTemplate a". An empty
+	// template replaces each.
 	Missing []string
 	// External is true when the class has patches or variables of extensions, which
 	// cannot be called.
 	External bool
-	// undiscovered is true if extensions define variables that the class does not show.
-	undiscovered bool
+	// hasUndiscoveredVariables is true if extensions define variables that the class's status does not
+	// list.
+	hasUndiscoveredVariables bool
 	// unpatched is the class without its patches, nil if it has none.
 	unpatched *Blueprint
-	// patches are set if patchSpecs can apply them.
+	// patches is set only if the fast path, patchSpecs, can apply them.
 	patches []cachedPatch
 }
 
 // Find looks a template up by kind and name, in the namespace of the class.
 type Find func(kind schema.GroupKind, name string) Object
 
-// Nothing finds no template.
+// Nothing is a [Find] that finds no template.
 func Nothing(schema.GroupKind, string) Object { return nil }
 
-// NewBlueprint reads a class.
+// NewBlueprint decodes a ClusterClass and looks up its templates.
 func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
-	defer guard(&err)
-	read, err := readClass(class)
+	defer recoverAsError(&err)
+	decoded, err := decodeClass(class)
 	if err != nil {
 		return nil, err
 	}
 
-	b := &Blueprint{class: read, templates: map[clusterv1.ClusterClassTemplateReference]*unstructured.Unstructured{}}
-	b.undiscovered = lacksDiscoveredVariables(b.class)
-	b.class.Status.Variables = definitions(b.class)
-	b.External = withoutExtensions(b.class)
-	complete(&b.class.Spec)
-	steady(&b.class.Spec)
+	b := &Blueprint{class: decoded, templates: map[clusterv1.ClusterClassTemplateReference]*unstructured.Unstructured{}}
+	b.hasUndiscoveredVariables = lacksDiscoveredVariables(b.class)
+	b.class.Status.Variables = statusVariables(b.class)
+	b.External = removeExternalPatches(b.class)
+	fillMissingRefs(&b.class.Spec)
+	makeNamesDeterministic(&b.class.Spec)
 	for _, ref := range b.references() {
-		if err := b.add(ref, find); err != nil {
+		if err := b.addTemplate(ref, find); err != nil {
 			return nil, err
 		}
 	}
@@ -70,17 +71,17 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 	return b, nil
 }
 
-// withoutExtensions removes the patches of extensions, which cannot be called, and
+// removeExternalPatches removes the patches of extensions, which cannot be called, and
 // reports whether there were any.
-func withoutExtensions(class *clusterv1.ClusterClass) bool {
+func removeExternalPatches(class *clusterv1.ClusterClass) bool {
 	all := len(class.Spec.Patches)
 	class.Spec.Patches = slices.DeleteFunc(class.Spec.Patches, func(p clusterv1.ClusterClassPatch) bool { return p.External != nil })
 	return len(class.Spec.Patches) < all
 }
 
-// definitions are what the controller writes into the status: the variables of
-// the class itself, and those that extensions added when it last ran.
-func definitions(class *clusterv1.ClusterClass) []clusterv1.ClusterClassStatusVariable {
+// statusVariables returns what the controller would write to status.variables: the variables of the
+// class itself, and those that extensions have already added to the status.
+func statusVariables(class *clusterv1.ClusterClass) []clusterv1.ClusterClassStatusVariable {
 	var out []clusterv1.ClusterClassStatusVariable
 	for _, v := range class.Spec.Variables {
 		out = append(out, clusterv1.ClusterClassStatusVariable{Name: v.Name, Definitions: []clusterv1.ClusterClassStatusVariableDefinition{{
@@ -100,8 +101,9 @@ func definitions(class *clusterv1.ClusterClass) []clusterv1.ClusterClassStatusVa
 	return out
 }
 
-// templates are the references of every class, in an order of their own.
-func templates(spec *clusterv1.ClusterClassSpec) []*clusterv1.ClusterClassTemplateReference {
+// requiredTemplateRefs returns the references that a class must set: the infrastructure, the control
+// plane, then those of the workers.
+func requiredTemplateRefs(spec *clusterv1.ClusterClassSpec) []*clusterv1.ClusterClassTemplateReference {
 	out := []*clusterv1.ClusterClassTemplateReference{&spec.Infrastructure.TemplateRef, &spec.ControlPlane.TemplateRef}
 	for i := range spec.Workers.MachineDeployments {
 		c := &spec.Workers.MachineDeployments[i]
@@ -115,42 +117,44 @@ func templates(spec *clusterv1.ClusterClassSpec) []*clusterv1.ClusterClassTempla
 	return out
 }
 
-// complete names a template wherever the class fails to; it will be missing.
-func complete(spec *clusterv1.ClusterClassSpec) {
-	for i, ref := range templates(spec) {
+// fillMissingRefs gives each undefined reference a name, so that its template is reported as missing.
+func fillMissingRefs(spec *clusterv1.ClusterClassSpec) {
+	const controlPlaneIndex = 1
+	for i, ref := range requiredTemplateRefs(spec) {
 		if ref.IsDefined() {
 			continue
 		}
 		*ref = clusterv1.ClusterClassTemplateReference{APIVersion: "infrastructure.cluster.x-k8s.io/v1beta2", Kind: "Template", Name: "without a name"}
-		if i == 1 {
+		if i == controlPlaneIndex {
 			ref.APIVersion = "controlplane.cluster.x-k8s.io/v1beta2"
 			ref.Kind = "KubeadmControlPlaneTemplate"
 		}
 	}
 }
 
-var random = regexp.MustCompile(`\$?\.random\b`)
+var randomVariable = regexp.MustCompile(`\$?\.random\b`)
 
-// steady takes the randomness out of the names of what is made, unless they are too long:
-// controllers keep the names of what is there, and patches can write them into templates.
-func steady(spec *clusterv1.ClusterClassSpec) {
-	name := func(template *string, usual, instead string) {
-		*template = random.ReplaceAllLiteralString(cmp.Or(*template, usual), instead)
+// makeNamesDeterministic replaces .random in the naming templates. Patches can copy names into
+// templates, where a random name would look like a change, although controllers keep existing names.
+// Names that are too long still get a random suffix.
+func makeNamesDeterministic(spec *clusterv1.ClusterClassSpec) {
+	replaceRandom := func(template *string, defaultTemplate, replacement string) {
+		*template = randomVariable.ReplaceAllLiteralString(cmp.Or(*template, defaultTemplate), replacement)
 	}
-	name(&spec.Infrastructure.Naming.Template, "{{ .cluster.name }}", "$.cluster.name")
-	name(&spec.ControlPlane.Naming.Template, "{{ .cluster.name }}", "$.cluster.name")
+	replaceRandom(&spec.Infrastructure.Naming.Template, "{{ .cluster.name }}", "$.cluster.name")
+	replaceRandom(&spec.ControlPlane.Naming.Template, "{{ .cluster.name }}", "$.cluster.name")
 	for i := range spec.Workers.MachineDeployments {
-		name(&spec.Workers.MachineDeployments[i].Naming.Template, "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}", "$.machineDeployment.topologyName")
+		replaceRandom(&spec.Workers.MachineDeployments[i].Naming.Template, "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}", "$.machineDeployment.topologyName")
 	}
 
 	for i := range spec.Workers.MachinePools {
-		name(&spec.Workers.MachinePools[i].Naming.Template, "{{ .cluster.name }}-{{ .machinePool.topologyName }}", "$.machinePool.topologyName")
+		replaceRandom(&spec.Workers.MachinePools[i].Naming.Template, "{{ .cluster.name }}-{{ .machinePool.topologyName }}", "$.machinePool.topologyName")
 	}
 }
 
-// references are the templates that the class names.
+// references returns the distinct templates that the class names, in sorted order.
 func (b *Blueprint) references() []clusterv1.ClusterClassTemplateReference {
-	all := templates(&b.class.Spec)
+	all := requiredTemplateRefs(&b.class.Spec)
 	if machines := &b.class.Spec.ControlPlane.MachineInfrastructure.TemplateRef; machines.IsDefined() {
 		all = append(all, machines)
 	}
@@ -164,9 +168,9 @@ func (b *Blueprint) references() []clusterv1.ClusterClassTemplateReference {
 	return slices.Compact(out)
 }
 
-// add takes a template over in the version that the class asks for, which is the
-// one that its patches speak of.
-func (b *Blueprint) add(ref clusterv1.ClusterClassTemplateReference, find Find) error {
+// addTemplate stores a template in the API version that the class refers to, because its patches are
+// written for that version.
+func (b *Blueprint) addTemplate(ref clusterv1.ClusterClassTemplateReference, find Find) error {
 	object := find(ref.GroupVersionKind().GroupKind(), ref.Name)
 	if object == nil {
 		b.Missing = append(b.Missing, ref.Kind+" "+ref.Name)
@@ -188,8 +192,9 @@ func (b *Blueprint) add(ref clusterv1.ClusterClassTemplateReference, find Find) 
 	return nil
 }
 
-// scope is what the generator works on. All scopes of a class share its templates.
-func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
+// newScope returns the input of Cluster API's generator for a Cluster. All scopes of a class share its
+// templates.
+func (b *Blueprint) newScope(cluster *clusterv1.Cluster) *scope.Scope {
 	spec := b.class.Spec
 	s := scope.New(cluster)
 	s.Blueprint = &scope.ClusterBlueprint{
@@ -228,7 +233,7 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 
 // Equal reports whether two blueprints generate the same objects for every Cluster.
 func (b *Blueprint) Equal(other *Blueprint) bool {
-	if b.undiscovered != other.undiscovered {
+	if b.hasUndiscoveredVariables != other.hasUndiscoveredVariables {
 		return false
 	}
 	return reflect.DeepEqual(b.class, other.class) && reflect.DeepEqual(b.templates, other.templates)
@@ -236,17 +241,17 @@ func (b *Blueprint) Equal(other *Blueprint) bool {
 
 // SameVariables reports whether two blueprints default and validate every Cluster alike.
 func (b *Blueprint) SameVariables(other *Blueprint) bool {
-	return b.undiscovered == other.undiscovered && reflect.DeepEqual(b.class.Status.Variables, other.class.Status.Variables)
+	return b.hasUndiscoveredVariables == other.hasUndiscoveredVariables && reflect.DeepEqual(b.class.Status.Variables, other.class.Status.Variables)
 }
 
-// ControlPlane names the template of the control plane as Missing does.
+// ControlPlane returns the kind and name of the control plane's template, in the format of Missing.
 func (b *Blueprint) ControlPlane() string {
 	ref := b.class.Spec.ControlPlane.TemplateRef
 	return ref.Kind + " " + ref.Name
 }
 
-// Unpatched is the class without its patches, for templates that were not found:
-// patches do not apply to empty ones.
+// Unpatched returns the class without its patches. It is used when templates are missing, because
+// patches fail on the empty templates that replace them.
 func (b *Blueprint) Unpatched() *Blueprint {
 	out := *b
 	out.class = b.class.DeepCopy()

@@ -9,28 +9,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// standIns is a client for code that only needs its objects to be there: it
-// finds a CRD for every kind and an empty template for every reference. Anything
-// else is a mistake here, and panics on the nil interface.
-type standIns struct{ client.Client }
+// stubClient is a client for code that only needs objects to exist. It returns a CRD for every kind and
+// an empty template for every reference. Other methods must not be called, and panic.
+type stubClient struct{ client.Client }
 
 // List finds nothing: there are no Machines.
-func (standIns) List(context.Context, client.ObjectList, ...client.ListOption) error { return nil }
+func (stubClient) List(context.Context, client.ObjectList, ...client.ListOption) error { return nil }
 
 var errUnexpected = errors.New("the engine has no such object")
 
-// contracts are the labels by which Cluster API finds the version of a provider's
+// contractLabels are the labels by which Cluster API finds the version of a provider's
 // kind.
-var contracts = map[string]string{
+var contractLabels = map[string]string{
 	"cluster.x-k8s.io/v1beta2": "v1beta2",
 	"cluster.x-k8s.io/v1beta1": "v1alpha1_v1alpha2_v1alpha3_v1alpha4_v1beta1",
 }
 
-func (standIns) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+func (stubClient) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
 	switch o := obj.(type) {
 	case *metav1.PartialObjectMetadata:
 		o.Name = key.Name
-		o.Labels = contracts
+		o.Labels = contractLabels
 	case *unstructured.Unstructured:
 		o.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{}}}
 	default:

@@ -12,26 +12,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Classes finds a class, nil when it is not known.
+// Classes looks up a ClusterClass with its templates. It returns nil for an unknown class.
 type Classes func(namespace, name string) *Blueprint
 
-// AdmitCluster lists why admission refuses a Cluster. Whether a new version may
-// come is left out: that depends on what is observed, and on whether it was. So is
-// what cannot be said without the class.
+// AdmitCluster lists why admission refuses a Cluster; old is nil on create. It skips the checks of
+// version updates, which depend on the cluster's status, and the checks that need an unknown class.
 func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) {
-	defer guard(&err)
-	before, after, err := both(old, object, readCluster)
+	defer recoverAsError(&err)
+	before, after, err := decodeBoth(old, object, decodeCluster)
 	if err != nil {
-		return refusals(err, old, object)
+		return parseAdmissionError(err, old, object)
 	}
 
-	inherit(before, after)
-	if class := classes(key(after)); class != nil {
+	prepareForAdmission(before, after)
+	if class := classes(classKey(after)); class != nil {
 		class.dropUndiscovered(after)
 	}
 
-	ctx, cancel := context.WithCancel(quiet())
-	cancel() // the webhook polls for a class that is not there, unless nobody waits
+	ctx, cancel := context.WithCancel(quietContext())
+	cancel() // otherwise the webhook polls for a missing class
 	hook := &admission.Cluster{Client: classClient{classes: classes}}
 	if before == nil {
 		_, err = hook.ValidateCreate(ctx, after)
@@ -39,7 +38,7 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 		_, err = hook.ValidateUpdate(ctx, before, after)
 	}
 
-	out, err := refusals(err, old, object)
+	out, err := parseAdmissionError(err, old, object)
 	kept := out[:0]
 	for _, r := range out {
 		aboutClass := strings.HasSuffix(r.Field, "topology.class")
@@ -50,21 +49,22 @@ func AdmitCluster(old, object Object, classes Classes) (_ []Refusal, err error) 
 	return kept, err
 }
 
-// classesKnown reports whether the class of a Cluster is at hand on each side that exists.
+// classesKnown reports whether the classes of both the old and the new Cluster are known.
 func classesKnown(classes Classes, before, after *clusterv1.Cluster) bool {
-	if classes(key(after)) == nil {
+	if classes(classKey(after)) == nil {
 		return false
 	}
-	return before == nil || classes(key(before)) != nil
+	return before == nil || classes(classKey(before)) != nil
 }
 
-func key(c *clusterv1.Cluster) (namespace, name string) {
+func classKey(c *clusterv1.Cluster) (namespace, name string) {
 	k := c.GetClassKey()
 	return k.Namespace, k.Name
 }
 
-// inherit takes over what stays when a manifest without it is applied.
-func inherit(before, after *clusterv1.Cluster) {
+// prepareForAdmission normalizes the versions, turns off the webhook's version checks, and copies the
+// references that survive applying a manifest without them.
+func prepareForAdmission(before, after *clusterv1.Cluster) {
 	after.Spec.Topology.Version = WithV(after.Spec.Topology.Version)
 	if after.Annotations == nil {
 		after.Annotations = map[string]string{}
@@ -83,7 +83,7 @@ func inherit(before, after *clusterv1.Cluster) {
 	}
 }
 
-// WithV is the form in which admission writes a version.
+// WithV adds the "v" prefix to a version, as admission does.
 func WithV(version string) string {
 	if version == "" {
 		return ""
@@ -91,53 +91,52 @@ func WithV(version string) string {
 	return "v" + strings.TrimPrefix(version, "v")
 }
 
-// AdmitClass lists why admission refuses a ClusterClass that the Clusters use. Patches
-// of extensions are taken out unless those are known to be switched off.
+// AdmitClass lists why admission refuses a ClusterClass that the Clusters use. If extensions is true,
+// runtime extensions may be enabled, so external patches are removed instead of refused.
 func AdmitClass(old, object Object, clusters []Object, extensions bool) (_ []Refusal, err error) {
-	defer guard(&err)
-	before, after, err := both(old, object, readClass)
+	defer recoverAsError(&err)
+	before, after, err := decodeBoth(old, object, decodeClass)
 	if err != nil {
-		return refusals(err, old, object)
+		return parseAdmissionError(err, old, object)
 	}
 	if extensions {
-		withoutExtensions(after)
+		removeExternalPatches(after)
 	}
 
-	hook := &admission.ClusterClass{Client: classClient{users: readable(clusters)}}
+	hook := &admission.ClusterClass{Client: classClient{users: decodeValidClusters(clusters)}}
 	if before == nil {
-		_, err = hook.ValidateCreate(quiet(), after)
+		_, err = hook.ValidateCreate(quietContext(), after)
 	} else {
-		_, err = hook.ValidateUpdate(quiet(), before, after)
+		_, err = hook.ValidateUpdate(quietContext(), before, after)
 	}
-	return refusals(err, slices.Concat(clusters, []Object{old, object})...)
+	return parseAdmissionError(err, slices.Concat(clusters, []Object{old, object})...)
 }
 
 // AdmitClassRemoval says why admission refuses to delete a class, nil when it does not.
 func AdmitClassRemoval(class Object, clusters []Object) (err error) {
-	defer guard(&err)
-	read, err := readClass(class)
+	defer recoverAsError(&err)
+	decoded, err := decodeClass(class)
 	if err != nil {
-		return nil // what cannot be read was never there
+		return nil // a class that cannot be decoded was never stored
 	}
-	hook := &admission.ClusterClass{Client: classClient{users: readable(clusters)}}
-	_, err = hook.ValidateDelete(quiet(), read)
+	hook := &admission.ClusterClass{Client: classClient{users: decodeValidClusters(clusters)}}
+	_, err = hook.ValidateDelete(quietContext(), decoded)
 	return err
 }
 
-// readable are the Clusters that are not refused themselves.
-func readable(clusters []Object) *clusterv1.ClusterList {
+func decodeValidClusters(clusters []Object) *clusterv1.ClusterList {
 	out := &clusterv1.ClusterList{Items: make([]clusterv1.Cluster, 0, len(clusters))}
 	for _, c := range clusters {
-		if read, err := readCluster(c); err == nil {
-			out.Items = append(out.Items, *read)
+		if decoded, err := decodeCluster(c); err == nil {
+			out.Items = append(out.Items, *decoded)
 		}
 	}
 	return out
 }
 
-// classClient finds classes and their users for the webhooks.
+// classClient serves ClusterClasses, and the Clusters that use them, to the webhooks.
 type classClient struct {
-	standIns
+	stubClient
 	classes Classes
 	users   *clusterv1.ClusterList
 }
@@ -145,7 +144,7 @@ type classClient struct {
 func (c classClient) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	class, ok := obj.(*clusterv1.ClusterClass)
 	if !ok {
-		return c.standIns.Get(ctx, key, obj, opts...)
+		return c.stubClient.Get(ctx, key, obj, opts...)
 	}
 
 	b := c.classes(key.Namespace, key.Name)

@@ -11,32 +11,31 @@ import (
 	"sigs.k8s.io/cluster-api/core/webhooks/conversion"
 )
 
-// decode reads an object, written in the old or the hub version, as the hub type.
+// decode converts an object in v1beta1 or v1beta2 to the hub (v1beta2) type.
 func decode[Hub, Old any](object map[string]any, convert func(context.Context, *Old, *Hub) error) (*Hub, error) {
 	hub := new(Hub)
-	from := runtime.DefaultUnstructuredConverter
-	if err := served(object); err != nil {
+	converter := runtime.DefaultUnstructuredConverter
+	if err := checkServedVersion(object); err != nil {
 		return nil, err
 	}
-	if !isOld(object) {
-		if err := from.FromUnstructured(object, hub); err != nil {
+	if !isV1Beta1(object) {
+		if err := converter.FromUnstructured(object, hub); err != nil {
 			return nil, fmt.Errorf("read: %w", decodeError(err, object, hub))
 		}
 		return hub, nil
 	}
 
 	old := new(Old)
-	if err := from.FromUnstructured(object, old); err != nil {
+	if err := converter.FromUnstructured(object, old); err != nil {
 		return nil, fmt.Errorf("read: %w", decodeError(err, object, old))
 	}
-	if err := convert(quiet(), old, hub); err != nil {
-		return nil, fmt.Errorf("convert: %w", unquoted(err, object))
+	if err := convert(quietContext(), old, hub); err != nil {
+		return nil, fmt.Errorf("convert: %w", redactError(err, object))
 	}
 	return hub, nil
 }
 
-// served refuses versions of the API that its server does not know.
-func served(object map[string]any) error {
+func checkServedVersion(object map[string]any) error {
 	apiVersion, _ := object["apiVersion"].(string)
 	if _, version, _ := strings.Cut(apiVersion, "/"); version != "v1beta1" && version != "v1beta2" {
 		return fmt.Errorf("%v has the version %q, which Cluster API %s does not serve", object["kind"], apiVersion, Version)
@@ -44,27 +43,26 @@ func served(object map[string]any) error {
 	return nil
 }
 
-// isOld reports whether the object is written in v1beta1.
-func isOld(object map[string]any) bool {
+func isV1Beta1(object map[string]any) bool {
 	apiVersion, _ := object["apiVersion"].(string)
 	return strings.HasSuffix(apiVersion, "/v1beta1")
 }
 
-// reader reads objects of a kind in either API version.
-func reader[Old, Hub any](convert func(context.Context, *Old, *Hub) error) func(Object) (*Hub, error) {
+// newDecoder returns a function that decodes a kind from either API version.
+func newDecoder[Old, Hub any](convert func(context.Context, *Old, *Hub) error) func(Object) (*Hub, error) {
 	return func(object Object) (*Hub, error) { return decode(object, convert) }
 }
 
 var (
-	readCluster           = reader(conversion.ConvertClusterV1Beta1ToHub)
-	readClass             = reader(conversion.ConvertClusterClassV1Beta1ToHub)
-	readMachineDeployment = reader(conversion.ConvertMachineDeploymentV1Beta1ToHub)
-	readMachinePool       = reader(conversion.ConvertMachinePoolV1Beta1ToHub)
-	readMachineSet        = reader(conversion.ConvertMachineSetV1Beta1ToHub)
-	readMachine           = reader(conversion.ConvertMachineV1Beta1ToHub)
-	readHealthCheck       = reader(conversion.ConvertMachineHealthCheckV1Beta1ToHub)
-	readControlPlane      = reader(controlplaneconversion.ConvertKubeadmControlPlaneV1Beta1ToHub)
-	readPlaneTemplate     = reader(controlplaneconversion.ConvertKubeadmControlPlaneTemplateV1Beta1ToHub)
-	readKubeadmConfig     = reader(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub)
-	readConfigTemplate    = reader(bootstrapconversion.ConvertKubeadmConfigTemplateV1Beta1ToHub)
+	decodeCluster              = newDecoder(conversion.ConvertClusterV1Beta1ToHub)
+	decodeClass                = newDecoder(conversion.ConvertClusterClassV1Beta1ToHub)
+	decodeMachineDeployment    = newDecoder(conversion.ConvertMachineDeploymentV1Beta1ToHub)
+	decodeMachinePool          = newDecoder(conversion.ConvertMachinePoolV1Beta1ToHub)
+	decodeMachineSet           = newDecoder(conversion.ConvertMachineSetV1Beta1ToHub)
+	decodeMachine              = newDecoder(conversion.ConvertMachineV1Beta1ToHub)
+	decodeHealthCheck          = newDecoder(conversion.ConvertMachineHealthCheckV1Beta1ToHub)
+	decodeControlPlane         = newDecoder(controlplaneconversion.ConvertKubeadmControlPlaneV1Beta1ToHub)
+	decodeControlPlaneTemplate = newDecoder(controlplaneconversion.ConvertKubeadmControlPlaneTemplateV1Beta1ToHub)
+	decodeKubeadmConfig        = newDecoder(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub)
+	decodeConfigTemplate       = newDecoder(bootstrapconversion.ConvertKubeadmConfigTemplateV1Beta1ToHub)
 )

@@ -7,13 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ByContract judges a kind by two lists of fields below spec.
+// ByContract evaluates changes to a kind from two lists of fields below spec.
 //
 // Deprecated: rollout.Evaluate also knows what each provider does.
 type ByContract struct {
 	// Rolls are the fields that replace machines, InPlace those that never do.
 	Rolls, InPlace []string
-	// Validate is nil where no webhook can be asked.
+	// Validate is nil if the kind has no webhook.
 	Validate Hook
 }
 
@@ -36,7 +36,7 @@ func MachinePools() ByContract {
 
 // Admit implements Judge.
 func (c ByContract) Admit(old, object Object) (_ []Refusal, err error) {
-	defer guard(&err)
+	defer recoverAsError(&err)
 	if c.Validate == nil {
 		return nil, nil
 	}

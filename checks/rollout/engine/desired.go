@@ -21,16 +21,15 @@ import (
 
 // The references from pools and control planes to their templates.
 const (
-	bootstrapRef           = "spec.template.spec.bootstrap.configRef"
-	infrastructureRef      = "spec.template.spec.infrastructureRef"
-	planeInfrastructureRef = "spec.machineTemplate.spec.infrastructureRef"
+	bootstrapRef                  = "spec.template.spec.bootstrap.configRef"
+	infrastructureRef             = "spec.template.spec.infrastructureRef"
+	controlPlaneInfrastructureRef = "spec.machineTemplate.spec.infrastructureRef"
 )
 
-// Made is an object that a topology asks for, with the templates made for it.
+// Made is a control plane or worker pool that a topology generates, with its generated templates.
 type Made struct {
 	Object Object
-	// Templates are those whose name the object refers to, by the path of the
-	// reference.
+	// Templates are the objects that Object refers to, by the path of the reference.
 	Templates map[string]Object
 	// Cluster is what a MachinePool inherits settings from: the managed control plane, or
 	// else the Cluster's infrastructure. For a control plane it is always the latter.
@@ -42,7 +41,7 @@ type Made struct {
 // Condition is a state of a Node or a Machine.
 type Condition struct{ Type, Status string }
 
-func unhealthy(check *clusterv1.MachineHealthCheck) []Condition {
+func unhealthyConditions(check *clusterv1.MachineHealthCheck) []Condition {
 	if check == nil {
 		return nil
 	}
@@ -58,8 +57,7 @@ func unhealthy(check *clusterv1.MachineHealthCheck) []Condition {
 	return out
 }
 
-// From reports whether the object, or one of its templates, is made from the
-// template of that kind and name.
+// From reports whether the object, or one of its templates, is cloned from the given template.
 func (m Made) From(kind schema.GroupKind, name string) bool {
 	for _, o := range append(slices.Collect(maps.Values(m.Templates)), m.Object) {
 		annotations := (&unstructured.Unstructured{Object: o}).GetAnnotations()
@@ -70,21 +68,20 @@ func (m Made) From(kind schema.GroupKind, name string) bool {
 	return false
 }
 
-// Desired is what the topology controller wants to be there.
+// Desired holds the objects that the topology controller generates for a Cluster.
 type Desired struct {
 	ControlPlane       Made
 	MachineDeployments map[string]Made
 	MachinePools       map[string]Made
 }
 
-// noWorkloads stands for the clients of workload clusters, of which none is ever
-// asked for: no pool has Machines here.
-type noWorkloads struct{ clustercache.ClusterCache }
+// stubClusterCache satisfies the generator. It is never called, because no pool has Machines here.
+type stubClusterCache struct{ clustercache.ClusterCache }
 
-// Desired computes what a Cluster makes of the class, as for one that is created
-// now, so that nothing depends on how far a rollout is. Versions holds the
-// pools that do not follow the topology's version ("MachineDeployment/md-0"), and
-// theirs. "ControlPlane" is the version of a control plane in the middle of a chained upgrade.
+// Desired generates the objects of a Cluster as if it were created now, so that the result does not
+// depend on the progress of a rollout. versions overrides the topology's version for pools, with keys
+// such as "MachineDeployment/md-0". The key "ControlPlane" sets the version of a control plane in the
+// middle of a chained upgrade.
 func (b *Blueprint) Desired(cluster Object, versions map[string]string) (*Desired, []Refusal, error) {
 	defaulted, refused, err := b.Default(cluster)
 	if defaulted == nil {
@@ -94,83 +91,84 @@ func (b *Blueprint) Desired(cluster Object, versions map[string]string) (*Desire
 	return out, nil, err
 }
 
-// Defaulted is a Cluster whose variables are defaulted and valid. It serves every
-// Blueprint that has the same variables.
+// Defaulted is a Cluster whose variables are defaulted and valid. It can be used with every Blueprint
+// that has the same variables.
 type Defaulted struct {
-	written Object
-	read    *clusterv1.Cluster
+	manifest Object
+	decoded  *clusterv1.Cluster
 }
 
 // Default is the first step of Desired. The result is nil if the Cluster is refused or unreadable.
 func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err error) {
-	defer guard(&err)
-	read, err := readCluster(cluster)
+	defer recoverAsError(&err)
+	decoded, err := decodeCluster(cluster)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	read.Spec.Topology.Version = WithV(read.Spec.Topology.Version)
-	b.dropUndiscovered(read)
-	if errs := (&admission.Cluster{}).DefaultAndValidateVariables(quiet(), read, nil, b.class); len(errs) > 0 {
+	decoded.Spec.Topology.Version = WithV(decoded.Spec.Topology.Version)
+	b.dropUndiscovered(decoded)
+	if errs := (&admission.Cluster{}).DefaultAndValidateVariables(quietContext(), decoded, nil, b.class); len(errs) > 0 {
 		var out []Refusal
-		for _, e := range errs {
-			out = append(out, Refusal{Field: e.Field, Message: shown(e.Field, e.ErrorBody(), cluster)})
+		for _, entry := range errs {
+			out = append(out, Refusal{Field: entry.Field, Message: redactMessage(entry.Field, entry.ErrorBody(), cluster)})
 		}
 		return nil, out, nil
 	}
-	return &Defaulted{written: cluster, read: read}, nil, nil
+	return &Defaulted{manifest: cluster, decoded: decoded}, nil, nil
 }
 
 // Generate is the second step of Desired.
 func (b *Blueprint) Generate(cluster *Defaulted, versions map[string]string) (_ *Desired, err error) {
-	defer guard(&err)
-	state, err := b.generate(cluster.read, versions)
+	defer recoverAsError(&err)
+	state, err := b.generate(cluster.decoded, versions)
 	if err != nil {
-		return nil, fmt.Errorf("generate: %w", unquoted(err, cluster.written))
+		return nil, fmt.Errorf("generate: %w", redactError(err, cluster.manifest))
 	}
-	return collect(state)
+	return toDesired(state)
 }
 
-// generate hands on copies of the Cluster, because the generator writes into it.
+// generate tries the fast path for patches (patchSpecs) first, and falls back to Cluster API's patch
+// engine. Each attempt gets a copy of the Cluster, because the generator modifies it.
 func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]string) (*scope.ClusterState, error) {
 	if b.unpatched == nil {
-		return generate(b.scope(cluster.DeepCopy()), versions)
+		return runTopologyGenerator(b.newScope(cluster.DeepCopy()), versions)
 	}
 	if b.patches != nil && shortcut.Allowed() {
 		if state, err := b.generatePatched(cluster.DeepCopy(), versions, b.patchSpecs); err == nil {
 			return state, nil
 		}
 	}
-	return b.generatePatched(cluster.DeepCopy(), versions, b.patchFully)
+	return b.generatePatched(cluster.DeepCopy(), versions, b.runPatchEngine)
 }
 
 // patcher applies the patches of a class to a state that was generated without them.
 type patcher func(*scope.ClusterBlueprint, *scope.ClusterState) error
 
-// generatePatched applies patches in a step of their own, once the names that they can read are fixed.
+// generatePatched generates without patches, makes the names of templates deterministic, and then
+// applies the patches, which can read those names.
 func (b *Blueprint) generatePatched(cluster *clusterv1.Cluster, versions map[string]string, patch patcher) (_ *scope.ClusterState, err error) {
-	defer guard(&err)
-	s := b.unpatched.scope(cluster)
-	state, err := generate(s, versions)
+	defer recoverAsError(&err)
+	s := b.unpatched.newScope(cluster)
+	state, err := runTopologyGenerator(s, versions)
 	if err != nil {
 		return nil, err
 	}
-	fixTemplateNames(state)
+	stabilizeTemplateNames(state)
 	return state, patch(s.Blueprint, state)
 }
 
-// patchFully runs Cluster API's patch engine.
-func (b *Blueprint) patchFully(blueprint *scope.ClusterBlueprint, state *scope.ClusterState) error {
+func (b *Blueprint) runPatchEngine(blueprint *scope.ClusterBlueprint, state *scope.ClusterState) error {
 	blueprint.ClusterClass = b.class
 	copyTemplates(blueprint)
-	if err := patches.NewEngine(standIns{}, nil).Apply(quiet(), blueprint, state); err != nil {
+	if err := patches.NewEngine(stubClient{}, nil).Apply(quietContext(), blueprint, state); err != nil {
 		return fmt.Errorf("failed to apply patches: %w", err)
 	}
 	return nil
 }
 
-// copyTemplates is for the patch engine, which writes into the templates that all Clusters
-// of the class share. The generator only reads them.
+// copyTemplates protects the templates that all Clusters of a class share from the patch engine, which
+// modifies them.
 func copyTemplates(b *scope.ClusterBlueprint) {
 	b.InfrastructureClusterTemplate = b.InfrastructureClusterTemplate.DeepCopy()
 	b.ControlPlane.Template = b.ControlPlane.Template.DeepCopy()
@@ -186,72 +184,72 @@ func copyTemplates(b *scope.ClusterBlueprint) {
 	}
 }
 
-// fixTemplateNames replaces the random suffix of generated templates. The controller keeps
+// stabilizeTemplateNames replaces the random suffix of generated templates. The controller keeps
 // the name of a template until its content changes, so a patch that reads
 // builtin.machineDeployment.infrastructureRef.name must see the same one on both sides.
-func fixTemplateNames(state *scope.ClusterState) {
-	fix := func(template *unstructured.Unstructured, suffix string) {
+func stabilizeTemplateNames(state *scope.ClusterState) {
+	setSuffix := func(template *unstructured.Unstructured, suffix string) {
 		if template != nil {
 			name := template.GetName()
 			template.SetName(name[:len(name)-len(suffix)] + suffix)
 		}
 	}
 	const bootstrap, infrastructure = "boots", "infra" // as long as the random suffix
-	fix(state.ControlPlane.InfrastructureMachineTemplate, infrastructure)
+	setSuffix(state.ControlPlane.InfrastructureMachineTemplate, infrastructure)
 	for _, md := range state.MachineDeployments {
-		fix(md.BootstrapTemplate, bootstrap)
-		fix(md.InfrastructureMachineTemplate, infrastructure)
+		setSuffix(md.BootstrapTemplate, bootstrap)
+		setSuffix(md.InfrastructureMachineTemplate, infrastructure)
 	}
 
 	for _, mp := range state.MachinePools {
-		fix(mp.BootstrapObject, bootstrap)
-		fix(mp.InfrastructureMachinePoolObject, infrastructure)
+		setSuffix(mp.BootstrapObject, bootstrap)
+		setSuffix(mp.InfrastructureMachinePoolObject, infrastructure)
 	}
 }
 
-func generate(s *scope.Scope, versions map[string]string) (*scope.ClusterState, error) {
-	hold(s, versions)
-	generator, err := desiredstate.NewGenerator(standIns{}, noWorkloads{}, nil, nil, nil)
+func runTopologyGenerator(s *scope.Scope, versions map[string]string) (*scope.ClusterState, error) {
+	holdPoolVersions(s, versions)
+	generator, err := desiredstate.NewGenerator(stubClient{}, stubClusterCache{}, nil, nil, nil)
 	if err != nil {
 		return nil, err
 	}
 
-	state, err := generator.Generate(quiet(), s)
-	if version, underWay := versions["ControlPlane"]; underWay && err == nil {
+	state, err := generator.Generate(quietContext(), s)
+	if version, overridden := versions["ControlPlane"]; overridden && err == nil {
 		err = unstructured.SetNestedField(state.ControlPlane.Object.Object, version, "spec", "version")
 	}
 	return state, err
 }
 
-// hold keeps pools at their version, as the annotation does for deferred ones.
-func hold(s *scope.Scope, versions map[string]string) {
+// holdPoolVersions keeps pools at the given versions by presenting them as existing pools with a
+// deferred upgrade.
+func holdPoolVersions(s *scope.Scope, versions map[string]string) {
 	workers := &s.Blueprint.Topology.Workers
 	for i := range workers.MachineDeployments {
-		e := &workers.MachineDeployments[i]
-		if version, held := versions["MachineDeployment/"+e.Name]; held {
+		entry := &workers.MachineDeployments[i]
+		if version, held := versions["MachineDeployment/"+entry.Name]; held {
 			md := &clusterv1.MachineDeployment{}
-			md.Name = nameOf(s, e.Name)
+			md.Name = defaultPoolName(s, entry.Name)
 			md.Spec.Template.Spec.Version = version
-			s.Current.MachineDeployments[e.Name] = &scope.MachineDeploymentState{Object: md}
-			deferUpgrade(&e.Metadata)
+			s.Current.MachineDeployments[entry.Name] = &scope.MachineDeploymentState{Object: md}
+			deferUpgrade(&entry.Metadata)
 		}
 	}
 
 	for i := range workers.MachinePools {
-		e := &workers.MachinePools[i]
-		if version, held := versions["MachinePool/"+e.Name]; held {
+		entry := &workers.MachinePools[i]
+		if version, held := versions["MachinePool/"+entry.Name]; held {
 			mp := &clusterv1.MachinePool{}
-			mp.Name = nameOf(s, e.Name)
+			mp.Name = defaultPoolName(s, entry.Name)
 			mp.Spec.Template.Spec.Version = version
-			s.Current.MachinePools[e.Name] = &scope.MachinePoolState{Object: mp}
-			deferUpgrade(&e.Metadata)
+			s.Current.MachinePools[entry.Name] = &scope.MachinePoolState{Object: mp}
+			deferUpgrade(&entry.Metadata)
 		}
 	}
 }
 
-// nameOf is the name that a pool gets unless its class has another one in mind. The pool
-// alone names it where that is too long.
-func nameOf(s *scope.Scope, pool string) string {
+// defaultPoolName returns CLUSTER-POOL, or only POOL if that would exceed the 63 characters of a label.
+func defaultPoolName(s *scope.Scope, pool string) string {
 	if name := s.Current.Cluster.Name + "-" + pool; len(name) < 64 {
 		return name
 	}
@@ -266,14 +264,14 @@ func deferUpgrade(entry *clusterv1.ObjectMeta) {
 	entry.Annotations[clusterv1.ClusterTopologyDeferUpgradeAnnotation] = ""
 }
 
-func collect(state *scope.ClusterState) (*Desired, error) {
+func toDesired(state *scope.ClusterState) (*Desired, error) {
 	out := &Desired{MachineDeployments: map[string]Made{}, MachinePools: map[string]Made{}}
-	out.ControlPlane = Made{Object: state.ControlPlane.Object.Object, Templates: map[string]Object{}, Unhealthy: unhealthy(state.ControlPlane.MachineHealthCheck)}
+	out.ControlPlane = Made{Object: state.ControlPlane.Object.Object, Templates: map[string]Object{}, Unhealthy: unhealthyConditions(state.ControlPlane.MachineHealthCheck)}
 	if state.InfrastructureCluster != nil {
 		out.ControlPlane.Cluster = state.InfrastructureCluster.Object
 	}
 	if t := state.ControlPlane.InfrastructureMachineTemplate; t != nil {
-		path := planeInfrastructureRef
+		path := controlPlaneInfrastructureRef
 		if _, found, _ := unstructured.NestedMap(state.ControlPlane.Object.Object, "spec", "machineTemplate", "infrastructureRef"); found {
 			path = "spec.machineTemplate.infrastructureRef"
 		}
@@ -281,29 +279,29 @@ func collect(state *scope.ClusterState) (*Desired, error) {
 	}
 
 	for name, md := range state.MachineDeployments {
-		made, err := made(md.Object, "MachineDeployment", md.BootstrapTemplate, md.InfrastructureMachineTemplate)
+		pool, err := newMade(md.Object, "MachineDeployment", md.BootstrapTemplate, md.InfrastructureMachineTemplate)
 		if err != nil {
 			return nil, err
 		}
-		made.Unhealthy = unhealthy(md.MachineHealthCheck)
-		out.MachineDeployments[name] = made
+		pool.Unhealthy = unhealthyConditions(md.MachineHealthCheck)
+		out.MachineDeployments[name] = pool
 	}
 
 	for name, mp := range state.MachinePools {
-		made, err := made(mp.Object, "MachinePool", mp.BootstrapObject, mp.InfrastructureMachinePoolObject)
+		pool, err := newMade(mp.Object, "MachinePool", mp.BootstrapObject, mp.InfrastructureMachinePoolObject)
 		if err != nil {
 			return nil, err
 		}
-		made.Cluster = out.ControlPlane.Cluster
-		if plane := state.ControlPlane.Object; provider.IsManaged(plane.GetKind()) {
-			made.Cluster = plane.Object
+		pool.Cluster = out.ControlPlane.Cluster
+		if controlPlane := state.ControlPlane.Object; provider.IsManaged(controlPlane.GetKind()) {
+			pool.Cluster = controlPlane.Object
 		}
-		out.MachinePools[name] = made
+		out.MachinePools[name] = pool
 	}
 	return out, nil
 }
 
-func made(object any, kind string, bootstrap, infrastructure *unstructured.Unstructured) (Made, error) {
+func newMade(object any, kind string, bootstrap, infrastructure *unstructured.Unstructured) (Made, error) {
 	data, err := runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	if err != nil {
 		return Made{}, err

@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// Difference is one field of machines that is wanted otherwise now.
+// Difference is a field whose desired value differs from what machines have.
 type Difference struct {
-	// Path of the field in the object that wants it, in the hub version.
+	// Path is the field's path in the control plane or pool, in v1beta2.
 	Path string
 	// From and To are "" where the field is not set, and Hidden where the content
 	// could be a secret.
@@ -54,7 +54,7 @@ func Differences(path string, from, to any) []Difference {
 		}
 		return out
 	}
-	return []Difference{{Path: path, From: text(path, from), To: text(path, to)}}
+	return []Difference{{Path: path, From: displayValue(path, from), To: displayValue(path, to)}}
 }
 
 // Equal is reflect.DeepEqual, but much faster on the maps and lists of an Object.
@@ -84,13 +84,12 @@ func union(a, b Object) Object {
 }
 
 var (
-	// bootstrap is where content goes to nodes; of it only the configuration of the
-	// cluster is shown, without arguments.
-	bootstrap = regexp.MustCompile(`(^|\.)kubeadmConfigSpec\.`)
-	harmless  = regexp.MustCompile(`(^|\.)kubeadmConfigSpec\.clusterConfiguration\.`)
+	bootstrapField            = regexp.MustCompile(`(^|\.)kubeadmConfigSpec\.`)
+	clusterConfigurationField = regexp.MustCompile(`(^|\.)kubeadmConfigSpec\.clusterConfiguration\.`)
 )
 
-func text(path string, v any) string {
+// displayValue returns a scalar as text, or Hidden for maps, lists and values that may be secret.
+func displayValue(path string, v any) string {
 	switch v := v.(type) {
 	case nil:
 		return ""
@@ -104,20 +103,20 @@ func text(path string, v any) string {
 	return fmt.Sprint(v)
 }
 
-// isBootstrapContent reports whether a field of a bootstrap configuration may hold a secret.
+// isBootstrapContent reports whether a path is in a kubeadm configuration and may hold a secret. Only
+// the fields of clusterConfiguration that are not free-form are safe.
 func isBootstrapContent(path string) bool {
-	if !bootstrap.MatchString(path) {
+	if !bootstrapField.MatchString(path) {
 		return false
 	}
-	return !harmless.MatchString(path) || mask.FreeForm(path)
+	return !clusterConfigurationField.MatchString(path) || mask.FreeForm(path)
 }
 
-// Harmless reports whether the text of a field can be shown: it is one word, and no
-// name on the path hints at a script or a secret.
+// Harmless reports whether the text of a field can be shown: it is one word, and no name on the path
+// hints at a script or a secret.
 func Harmless(path, text string) bool { return mask.Printable(path, text) }
 
-// plain is a typed object, or a part of one, as data.
-func plain(typed any) (Object, error) {
+func toUnstructured(typed any) (Object, error) {
 	out, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
 	if err != nil {
 		return nil, fmt.Errorf("write: %w", err)
@@ -125,12 +124,12 @@ func plain(typed any) (Object, error) {
 	return out, nil
 }
 
-// differences are those of two typed parts of objects.
-func differences(path string, before, after any) ([]Difference, error) {
-	from, err := plain(before)
+// typedDifferences is Differences for Go structs.
+func typedDifferences(path string, before, after any) ([]Difference, error) {
+	from, err := toUnstructured(before)
 	if err != nil {
 		return nil, err
 	}
-	to, err := plain(after)
+	to, err := toUnstructured(after)
 	return Differences(path, from, to), err
 }

@@ -6,31 +6,32 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// An extension can define variables of a ClusterClass. Only the status of the class in a cluster
-// lists them, so without that status a variable that the class lacks is no fault.
+// An extension can define variables of a ClusterClass. Only the status of a live class lists
+// them. Without that status, a Cluster variable that the class lacks is not an error.
 
-// lacksDiscoveredVariables reports whether a patch discovers variables, and the status has none of it.
+// lacksDiscoveredVariables reports whether a patch has a DiscoverVariables extension, but the status
+// lists none of its variables.
 func lacksDiscoveredVariables(class *clusterv1.ClusterClass) bool {
-	shown := map[string]bool{}
+	sourcesInStatus := map[string]bool{}
 	for _, variable := range class.Status.Variables {
 		for _, definition := range variable.Definitions {
-			shown[definition.From] = true
+			sourcesInStatus[definition.From] = true
 		}
 	}
 
 	for _, patch := range class.Spec.Patches {
 		discovers := patch.External != nil && patch.External.DiscoverVariablesExtension != ""
-		if discovers && !shown[patch.Name] {
+		if discovers && !sourcesInStatus[patch.Name] {
 			return true
 		}
 	}
 	return false
 }
 
-// dropUndiscovered takes the variables out of a Cluster that only an extension may define. That
-// changes nothing that is generated: an inline patch gets only the variables of the class itself.
+// dropUndiscovered removes the Cluster's variables that only an extension may define. The generated
+// objects are unaffected, because inline patches see only the variables of the class itself.
 func (b *Blueprint) dropUndiscovered(cluster *clusterv1.Cluster) {
-	if !b.undiscovered {
+	if !b.hasUndiscoveredVariables {
 		return
 	}
 

@@ -8,23 +8,23 @@ import (
 	"sigs.k8s.io/cluster-api/feature"
 )
 
-// permissive are the features that only allow more: nothing is refused for the lack
-// of one that a cluster may have.
-var permissive = map[featuregate.Feature]bool{
+// enabledByDefault are gates that only allow more. They are assumed to be on, so that nothing is
+// refused for a feature that the cluster may have.
+var enabledByDefault = map[featuregate.Feature]bool{
 	feature.ClusterTopology: true, feature.MachineTaintPropagation: true, feature.KubeadmBootstrapFormatIgnition: true,
 }
 
-var turn sync.Mutex
+var gatesMutex sync.Mutex
 
-// With asks under the feature gates of the controllers, as far as their state is known
-// by name. Cluster API keeps gates for the whole process, so one asks at a time.
-func With(known map[string]bool, ask func()) error {
-	turn.Lock()
-	defer turn.Unlock()
+// With calls run under the controllers' feature gates. known holds the gates whose state is known.
+// Cluster API's gates are global to the process, so calls are serialized.
+func With(known map[string]bool, run func()) error {
+	gatesMutex.Lock()
+	defer gatesMutex.Unlock()
 	gates := map[string]bool{}
 	for name, spec := range feature.MutableGates.GetAll() {
 		if spec.PreRelease == featuregate.Alpha || spec.PreRelease == featuregate.Beta {
-			gates[string(name)] = state(known, name, spec)
+			gates[string(name)] = isGateEnabled(known, name, spec)
 		}
 	}
 
@@ -33,17 +33,21 @@ func With(known map[string]bool, ask func()) error {
 		return fmt.Errorf("feature gates: %w", err)
 	}
 
-	ask()
+	run()
 	return nil
 }
 
-func state(known map[string]bool, name featuregate.Feature, spec featuregate.FeatureSpec) bool {
-	if on, said := known[string(name)]; said {
+// isGateEnabled looks at the gate's own setting, then at AllAlpha or AllBeta, then at the default.
+func isGateEnabled(known map[string]bool, name featuregate.Feature, spec featuregate.FeatureSpec) bool {
+	if on, isSet := known[string(name)]; isSet {
 		return on
 	}
-	stage := map[bool]string{true: "AllAlpha", false: "AllBeta"}[spec.PreRelease == featuregate.Alpha]
-	if on, said := known[stage]; said {
+	stage := "AllBeta"
+	if spec.PreRelease == featuregate.Alpha {
+		stage = "AllAlpha"
+	}
+	if on, isSet := known[stage]; isSet {
 		return on
 	}
-	return permissive[name] || spec.Default
+	return enabledByDefault[name] || spec.Default
 }

@@ -14,33 +14,32 @@ import (
 // Hook lists why admission refuses an object; old is nil on create.
 type Hook func(old, object Object) ([]Refusal, error)
 
-// Hooks are the webhooks of what has no verdict of its own, by kind: templates,
-// and what controllers or people make beside the pools.
+// Hooks returns, by kind, the webhooks for objects that are not pools, such as templates and Machines.
 func Hooks() map[string]Hook {
 	return map[string]Hook{
-		"Machine":                     hook(readMachine, &admission.Machine{}),
-		"MachineSet":                  hook(readMachineSet, &admission.MachineSet{}),
-		"MachineHealthCheck":          hook(readHealthCheck, &admission.MachineHealthCheck{}),
-		"KubeadmConfig":               hook(readKubeadmConfig, &bootstrapadmission.KubeadmConfig{}),
-		"KubeadmConfigTemplate":       hook(readConfigTemplate, &bootstrapadmission.KubeadmConfigTemplate{}),
-		"KubeadmControlPlaneTemplate": hook(readPlaneTemplate, &controlplaneadmission.KubeadmControlPlaneTemplate{}),
+		"Machine":                     newHook(decodeMachine, &admission.Machine{}),
+		"MachineSet":                  newHook(decodeMachineSet, &admission.MachineSet{}),
+		"MachineHealthCheck":          newHook(decodeHealthCheck, &admission.MachineHealthCheck{}),
+		"KubeadmConfig":               newHook(decodeKubeadmConfig, &bootstrapadmission.KubeadmConfig{}),
+		"KubeadmConfigTemplate":       newHook(decodeConfigTemplate, &bootstrapadmission.KubeadmConfigTemplate{}),
+		"KubeadmControlPlaneTemplate": newHook(decodeControlPlaneTemplate, &controlplaneadmission.KubeadmControlPlaneTemplate{}),
 	}
 }
 
 // AdmitMachinePool lists why admission refuses a MachinePool; old is nil on create.
 func AdmitMachinePool(old, object Object) ([]Refusal, error) {
-	return hook(readMachinePool, &admission.MachinePool{})(old, object)
+	return newHook(decodeMachinePool, &admission.MachinePool{})(old, object)
 }
 
-type object[T any] interface {
+type objectPointer[T any] interface {
 	*T
 	runtime.Object
 }
 
-// asStored is a converted object as a webhook gets it. Conversion leaves empty lists and
-// maps, which JSON omits; a webhook would take them for a difference.
-func asStored[T any](converted *T, written Object) (*T, error) {
-	if !isOld(written) {
+// asStored round-trips a converted object through JSON, as the API server does. Conversion leaves empty
+// lists and maps, which a webhook would see as a change.
+func asStored[T any](converted *T, manifest Object) (*T, error) {
+	if !isV1Beta1(manifest) {
 		return converted, nil
 	}
 	data, err := json.Marshal(converted)
@@ -51,13 +50,14 @@ func asStored[T any](converted *T, written Object) (*T, error) {
 	return stored, json.Unmarshal(data, stored)
 }
 
-// hook asks a webhook. Settled takes over what stays when a manifest without it is applied.
-func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.Validator[P], settled ...func(before, after P) error) Hook {
+// newHook returns a Hook that runs a webhook's defaulting and validation. On update, prepareUpdate
+// first copies the fields that survive applying a manifest without them.
+func newHook[T any, P objectPointer[T]](decodeObject func(Object) (*T, error), validator webhook.Validator[P], prepareUpdate ...func(before, after P) error) Hook {
 	return func(old, object Object) (_ []Refusal, err error) {
-		defer guard(&err)
-		before, after, err := both(old, object, read)
+		defer recoverAsError(&err)
+		before, after, err := decodeBoth(old, object, decodeObject)
 		if err != nil {
-			return refusals(err, old, object)
+			return parseAdmissionError(err, old, object)
 		}
 		if before != nil {
 			if before, err = asStored(before, old); err != nil {
@@ -67,9 +67,9 @@ func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.V
 				return nil, err
 			}
 
-			for _, settle := range settled {
-				if err := settle(before, after); err != nil {
-					return refusals(err, old, object)
+			for _, prepare := range prepareUpdate {
+				if err := prepare(before, after); err != nil {
+					return parseAdmissionError(err, old, object)
 				}
 			}
 		}
@@ -77,16 +77,16 @@ func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.V
 		if defaulter, ok := validator.(interface {
 			Default(ctx context.Context, object P) error
 		}); ok {
-			if err := defaulter.Default(creation(), after); err != nil {
-				return refusals(err, old, object)
+			if err := defaulter.Default(createRequestContext(), after); err != nil {
+				return parseAdmissionError(err, old, object)
 			}
 		}
 
 		if before == nil {
-			_, err = validator.ValidateCreate(quiet(), after)
+			_, err = validator.ValidateCreate(quietContext(), after)
 		} else {
-			_, err = validator.ValidateUpdate(quiet(), before, after)
+			_, err = validator.ValidateUpdate(quietContext(), before, after)
 		}
-		return refusals(err, old, object)
+		return parseAdmissionError(err, old, object)
 	}
 }

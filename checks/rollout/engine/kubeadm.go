@@ -16,72 +16,73 @@ import (
 	"sigs.k8s.io/cluster-api/controlplane/kubeadm/webhooks/admission"
 )
 
-// KubeadmControlPlanes judges with the controller's test of each Machine.
+// KubeadmControlPlanes is the [Judge] that uses the controller's up-to-date check of each Machine.
 type KubeadmControlPlanes struct{}
 
-var admitPlane = hook(readControlPlane, &admission.KubeadmControlPlane{}, func(before, after *controlplanev1.KubeadmControlPlane) error {
-	// For the server both have one API version, and no manifest changes the status.
+var admitControlPlane = newHook(decodeControlPlane, &admission.KubeadmControlPlane{}, func(before, after *controlplanev1.KubeadmControlPlane) error {
+	// The API server sees both objects in one API version, and a manifest cannot change the status.
 	after.TypeMeta = before.TypeMeta
 	after.Status = before.Status
 	after.Spec.Replicas = cmp.Or(after.Spec.Replicas, before.Spec.Replicas)
-	return (&admission.KubeadmControlPlane{}).Default(quiet(), before)
+	return (&admission.KubeadmControlPlane{}).Default(quietContext(), before)
 })
 
 // Admit implements Judge.
 func (KubeadmControlPlanes) Admit(old, object Object) ([]Refusal, error) {
-	return admitPlane(old, object)
+	return admitControlPlane(old, object)
 }
 
-// Replaces implements Judge. Machines that were not observed are presumed to be
-// as the old object asks.
-func (KubeadmControlPlanes) Replaces(old, object Object, seen Observed, now time.Time) (_ Reasons, err error) {
-	defer guard(&err)
-	before, after, err := both(old, object, readControlPlane)
+// Replaces implements Judge. Machines that were not observed are assumed to match the old object.
+func (KubeadmControlPlanes) Replaces(old, object Object, observed Observed, now time.Time) (_ Reasons, err error) {
+	defer recoverAsError(&err)
+	before, after, err := decodeBoth(old, object, decodeControlPlane)
 	if err != nil || before == nil {
 		return Reasons{}, err
 	}
 
-	for _, k := range []*controlplanev1.KubeadmControlPlane{before, after} {
-		if err := (&admission.KubeadmControlPlane{}).Default(quiet(), k); err != nil {
+	for _, controlPlane := range []*controlplanev1.KubeadmControlPlane{before, after} {
+		if err := (&admission.KubeadmControlPlane{}).Default(quietContext(), controlPlane); err != nil {
 			return Reasons{}, fmt.Errorf("default: %w", err)
 		}
 	}
 
-	out, err := replacedNow(before, after, seen, now)
-	out.Due = due(before.Spec.Rollout.After, after.Spec.Rollout.After, now)
+	out, err := replacedNow(before, after, observed, now)
+	out.Due = scheduledRolloutTime(before.Spec.Rollout.After, after.Spec.Rollout.After, now)
 	return out, err
 }
 
-func replacedNow(before, after *controlplanev1.KubeadmControlPlane, seen Observed, now time.Time) (Reasons, error) {
-	members, err := observedMembers(before, seen)
+// replacedNow checks the observed Machines. Without any, it checks a simulated Machine that joined, and
+// then the simulated first Machine.
+func replacedNow(before, after *controlplanev1.KubeadmControlPlane, observed Observed, now time.Time) (Reasons, error) {
+	members, err := observedMembers(before, observed)
 	if err != nil {
 		return Reasons{}, err
 	}
 	if len(members) > 0 {
-		return replaced(after, members, now)
+		return outdatedReasons(after, members, now)
 	}
 
-	joined, err := presumedMember(before, true, now)
+	joined, err := simulateMember(before, kubeadmJoin, now)
 	if err != nil {
 		return Reasons{}, err
 	}
 
-	out, err := replaced(after, []member{joined}, now)
+	out, err := outdatedReasons(after, []member{joined}, now)
 	if err != nil || out.Replace != "" {
 		return out, err
 	}
 
-	first, err := presumedMember(before, false, now)
+	first, err := simulateMember(before, kubeadmInit, now)
 	if err != nil {
 		return Reasons{}, err
 	}
-	return unsure(before, after, first, now)
+	return uncertainReasons(before, after, first, now)
 }
 
-// unsure tells where only Machines could decide: whether the one that was made by
-// kubeadm init is still there, and when certificates expire.
-func unsure(before, after *controlplanev1.KubeadmControlPlane, first member, now time.Time) (Reasons, error) {
-	initial, err := replaced(after, []member{first}, now)
+// uncertainReasons names what only real Machines could tell: whether the Machine that ran kubeadm init
+// still exists, and when certificates expire.
+func uncertainReasons(before, after *controlplanev1.KubeadmControlPlane, first member, now time.Time) (Reasons, error) {
+	initial, err := outdatedReasons(after, []member{first}, now)
 	switch {
 	case err != nil:
 		return Reasons{}, err
@@ -93,78 +94,83 @@ func unsure(before, after *controlplanev1.KubeadmControlPlane, first member, now
 	return Reasons{}, nil
 }
 
-// member is a Machine of a control plane with what it was made from.
+// member is a Machine of a control plane with its KubeadmConfig and infrastructure machine.
 type member struct {
 	machine *clusterv1.Machine
 	config  *bootstrapv1.KubeadmConfig
 	infra   *unstructured.Unstructured
 }
 
-// replaced asks the controller about each member.
-func replaced(k *controlplanev1.KubeadmControlPlane, members []member, now time.Time) (Reasons, error) {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace}}
+// outdatedReasons runs the controller's up-to-date check on each member.
+func outdatedReasons(controlPlane *controlplanev1.KubeadmControlPlane, members []member, now time.Time) (Reasons, error) {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace}}
 	at := metav1.NewTime(now)
 	var reasons []string
-	stale := 0
+	outdated := 0
 	for _, m := range members {
 		name := m.machine.Name
-		fresh, why, err := pkg.UpToDate(quiet(), standIns{}, cluster, m.machine, k, &at,
+		upToDate, result, err := pkg.UpToDate(quietContext(), stubClient{}, cluster, m.machine, controlPlane, &at,
 			map[string]*unstructured.Unstructured{name: m.infra}, map[string]*bootstrapv1.KubeadmConfig{name: m.config})
 		if err != nil {
 			return Reasons{}, err
 		}
-		if !fresh {
-			reasons = append(reasons, why.LogMessages...)
-			stale++
+		if !upToDate {
+			reasons = append(reasons, result.LogMessages...)
+			outdated++
 		}
 	}
 
-	if stale == len(members) {
-		stale = 0
+	if outdated == len(members) {
+		outdated = 0 // in Reasons.Machines, 0 means all
 	}
-	return Reasons{Replace: strings.Join(reasons, "\n"), Machines: stale}, nil
+	return Reasons{Replace: strings.Join(reasons, "\n"), Machines: outdated}, nil
 }
 
-// presumedMember is what the controller makes for a control plane: the first
-// Machine by init, all others by join.
-func presumedMember(k *controlplanev1.KubeadmControlPlane, join bool, now time.Time) (member, error) {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace}}
-	machine, err := desiredstate.ComputeDesiredMachine(k, cluster, "", nil)
+// The values of simulateMember's join parameter.
+const (
+	kubeadmInit = false
+	kubeadmJoin = true
+)
+
+// simulateMember returns a Machine as the controller creates it for a control plane.
+func simulateMember(controlPlane *controlplanev1.KubeadmControlPlane, join bool, now time.Time) (member, error) {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace}}
+	machine, err := desiredstate.ComputeDesiredMachine(controlPlane, cluster, "", nil)
 	if err != nil {
 		return member{}, err
 	}
 
-	machine.CreationTimestamp = k.CreationTimestamp
-	if after := k.Spec.Rollout.After; after.Time.Before(now) && after.Time.After(machine.CreationTimestamp.Time) {
+	machine.CreationTimestamp = controlPlane.CreationTimestamp
+	if after := controlPlane.Spec.Rollout.After; after.Time.Before(now) && after.Time.After(machine.CreationTimestamp.Time) {
 		machine.CreationTimestamp = after
 	}
 
-	config, err := desiredstate.ComputeDesiredKubeadmConfig(k, cluster, join, machine.Name, nil)
+	config, err := desiredstate.ComputeDesiredKubeadmConfig(controlPlane, cluster, join, machine.Name, nil)
 	if err != nil {
 		return member{}, err
 	}
 
 	machine.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: bootstrapv1.GroupVersion.Group, Kind: "KubeadmConfig", Name: machine.Name}
-	infra, err := desiredstate.ComputeDesiredInfraMachine(quiet(), standIns{}, k, cluster, machine.Name, nil)
+	infra, err := desiredstate.ComputeDesiredInfraMachine(quietContext(), stubClient{}, controlPlane, cluster, machine.Name, nil)
 	if err != nil {
 		return member{}, err
 	}
 	return member{machine, config, infra}, nil
 }
 
-// observedMembers joins the observed Machines with what they were made from;
-// where that was not observed, it is what the old object asks for.
-func observedMembers(before *controlplanev1.KubeadmControlPlane, seen Observed) ([]member, error) {
+// observedMembers pairs each observed Machine with its KubeadmConfig and infrastructure machine.
+// Missing ones are simulated from the old control plane.
+func observedMembers(before *controlplanev1.KubeadmControlPlane, observed Observed) ([]member, error) {
 	var out []member
-	for _, o := range seen.Machines {
-		machine, err := readMachine(o)
+	for _, o := range observed.Machines {
+		machine, err := decodeMachine(o)
 		if err != nil {
 			return nil, err
 		}
 
 		m := member{machine: machine}
-		for _, c := range seen.KubeadmConfigs {
-			config, err := readKubeadmConfig(c)
+		for _, c := range observed.KubeadmConfigs {
+			config, err := decodeKubeadmConfig(c)
 			if err != nil {
 				return nil, err
 			}
@@ -173,14 +179,14 @@ func observedMembers(before *controlplanev1.KubeadmControlPlane, seen Observed) 
 			}
 		}
 
-		for _, i := range seen.InfraMachines {
+		for _, i := range observed.InfraMachines {
 			infra := &unstructured.Unstructured{Object: i}
 			if infra.GetName() == machine.Spec.InfrastructureRef.Name && infra.GetKind() == machine.Spec.InfrastructureRef.Kind {
 				m.infra = infra
 			}
 		}
 
-		if err := m.complete(before); err != nil {
+		if err := m.fillMissing(before); err != nil {
 			return nil, err
 		}
 		out = append(out, m)
@@ -188,21 +194,21 @@ func observedMembers(before *controlplanev1.KubeadmControlPlane, seen Observed) 
 	return out, nil
 }
 
-func (m *member) complete(before *controlplanev1.KubeadmControlPlane) error {
+func (m *member) fillMissing(before *controlplanev1.KubeadmControlPlane) error {
 	if m.config != nil && m.infra != nil {
 		return nil
 	}
 
-	like, err := presumedMember(before, true, before.CreationTimestamp.Time)
+	simulated, err := simulateMember(before, kubeadmJoin, before.CreationTimestamp.Time)
 	if err != nil {
 		return err
 	}
 	if m.config == nil {
-		m.config = like.config
-		m.machine.Spec.Bootstrap.ConfigRef = like.machine.Spec.Bootstrap.ConfigRef
+		m.config = simulated.config
+		m.machine.Spec.Bootstrap.ConfigRef = simulated.machine.Spec.Bootstrap.ConfigRef
 	}
 	if m.infra == nil {
-		m.infra = like.infra
+		m.infra = simulated.infra
 	}
 	return nil
 }

@@ -10,39 +10,41 @@ import (
 	"strings"
 )
 
-// mistyped are the fields of an object that have another type than their API: the
-// schema of its server refuses them before any webhook is asked.
-type mistyped []Refusal
+// typeErrors lists the fields of an object whose values have the wrong type. The API server's schema
+// refuses them before any webhook runs.
+type typeErrors []Refusal
 
-func (m mistyped) Error() string { return fmt.Sprintf("%s: %s", m[0].Field, m[0].Message) }
+func (errs typeErrors) Error() string { return fmt.Sprintf("%s: %s", errs[0].Field, errs[0].Message) }
 
-// mistypedIn lists such fields of an object, none for kinds that are not known.
-func mistypedIn(o Object) mistyped {
-	if like := written(o); like != nil && served(o) == nil {
-		return Mistyped(o, reflect.Zero(like).Interface())
+// typeErrorsIn lists the fields of an object with values of the wrong type. It returns nil for kinds
+// that are not Cluster API's own.
+func typeErrorsIn(o Object) typeErrors {
+	if goType := goTypeOf(o); goType != nil && checkServedVersion(o) == nil {
+		return Mistyped(o, reflect.Zero(goType).Interface())
 	}
 	return nil
 }
 
-// Mistyped lists the fields of an object that a server refuses whose API has the type
-// of like.
-func Mistyped(o Object, like any) []Refusal {
-	var out mistyped
-	out.walk(map[string]any{"metadata": o["metadata"], "spec": o["spec"]}, reflect.TypeOf(like), "")
+// Mistyped lists the fields of an object whose values do not fit the Go type of prototype.
+func Mistyped(o Object, prototype any) []Refusal {
+	var out typeErrors
+	out.collect(map[string]any{"metadata": o["metadata"], "spec": o["spec"]}, reflect.TypeOf(prototype), "")
 	return out
 }
 
-// decodeError names the field that a decoder stumbled over, which its own error does not.
-// The result is no refusal: the object may belong to the base.
+// decodeError adds the offending field to a decoder's error. It returns a plain error instead of a
+// refusal, because the object may be the old one.
 func decodeError(err error, o Object, into any) error {
-	var fields mistyped
-	if fields.walk(o, reflect.TypeOf(into), ""); len(fields) > 0 {
+	var fields typeErrors
+	fields.collect(o, reflect.TypeOf(into), "")
+	if len(fields) > 0 {
 		return errors.New(fields.Error())
 	}
-	return unquoted(err, o)
+	return redactError(err, o)
 }
 
-func (m *mistyped) walk(value any, want reflect.Type, path string) {
+// collect appends an error for each value at or below path that does not fit the wanted type.
+func (errs *typeErrors) collect(value any, want reflect.Type, path string) {
 	for want.Kind() == reflect.Pointer {
 		want = want.Elem()
 	}
@@ -51,29 +53,29 @@ func (m *mistyped) walk(value any, want reflect.Type, path string) {
 		return
 	}
 
-	_, decodes := reflect.New(want).Interface().(json.Unmarshaler)
+	_, hasUnmarshaler := reflect.New(want).Interface().(json.Unmarshaler)
 	fields, isMap := value.(map[string]any)
 	items, isList := value.([]any)
 	switch {
-	case decodes:
+	case hasUnmarshaler: // the type decodes itself, so its value is checked as a whole below
 	case isMap && want.Kind() == reflect.Struct:
 		for i := range want.NumField() {
 			name, _, _ := strings.Cut(want.Field(i).Tag.Get("json"), ",")
 			if name != "" {
-				m.walk(fields[name], want.Field(i).Type, strings.TrimPrefix(path+"."+name, "."))
+				errs.collect(fields[name], want.Field(i).Type, strings.TrimPrefix(path+"."+name, "."))
 			} else if want.Field(i).Anonymous {
-				m.walk(value, want.Field(i).Type, path)
+				errs.collect(value, want.Field(i).Type, path)
 			}
 		}
 		return
 	case isMap && want.Kind() == reflect.Map:
 		for _, key := range slices.Sorted(maps.Keys(fields)) {
-			m.walk(fields[key], want.Elem(), path+"."+key)
+			errs.collect(fields[key], want.Elem(), path+"."+key)
 		}
 		return
 	case isList && want.Kind() == reflect.Slice:
 		for i, v := range items {
-			m.walk(v, want.Elem(), fmt.Sprintf("%s[%d]", path, i))
+			errs.collect(v, want.Elem(), fmt.Sprintf("%s[%d]", path, i))
 		}
 		return
 	}
@@ -85,14 +87,14 @@ func (m *mistyped) walk(value any, want reflect.Type, path string) {
 		if want.Kind() == reflect.String && isScalar {
 			message += " unless it is quoted"
 		}
-		if decodes && want.Name() != "Time" { // a text with a form of its own, such as a bootstrap token
+		if hasUnmarshaler && want.Name() != "Time" { // a text with a form of its own, such as a bootstrap token
 			message = "has the wrong type"
 		}
-		*m = append(*m, Refusal{Field: path, Message: message})
+		*errs = append(*errs, Refusal{Field: path, Message: message})
 	}
 }
 
-// typeName is what people call a type of JSON.
+// typeName describes a Go type for a message about JSON.
 func typeName(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.String:

@@ -15,10 +15,9 @@ import (
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment/mdutil"
 )
 
-// Sets says which MachineSets of a MachineDeployment have what it asks for.
+// Sets says which MachineSets of a MachineDeployment are up to date.
 type Sets struct {
-	// Current is the name of the one that takes all machines, "" when the next pass
-	// makes it.
+	// Current names the up-to-date MachineSet. It is empty if the next reconcile creates it.
 	Current string
 	// Old has the differences of the others, by name.
 	Old map[string][]Difference
@@ -26,13 +25,13 @@ type Sets struct {
 
 // MatchSets compares a MachineDeployment with the MachineSets that it owns.
 func MatchSets(deployment Object, sets []Object, now time.Time) (out Sets, err error) {
-	defer guard(&err)
-	md, err := readMachineDeployment(deployment)
+	defer recoverAsError(&err)
+	md, err := decodeMachineDeployment(deployment)
 	if err != nil {
 		return out, err
 	}
 
-	list, err := readSets(sets)
+	list, err := decodeMachineSets(sets)
 	if err != nil {
 		return out, err
 	}
@@ -52,13 +51,13 @@ func MatchSets(deployment Object, sets []Object, now time.Time) (out Sets, err e
 
 func templateDifferences(set *clusterv1.MachineSet, md *clusterv1.MachineDeployment, now time.Time) ([]Difference, error) {
 	out, err := specDifferences(set.Spec.Template.Spec, md.Spec.Template.Spec)
-	return append(out, late(set.CreationTimestamp, md.Spec.Rollout.After, now)...), err
+	return append(out, rolloutAfterDifference(set.CreationTimestamp, md.Spec.Rollout.After, now)...), err
 }
 
-// SetDifferences lists what two MachineSets of a MachineDeployment were made for.
+// SetDifferences lists the differences between two MachineSets' templates that replace machines.
 func SetDifferences(before, after Object) (_ []Difference, err error) {
-	defer guard(&err)
-	sets, err := readSets([]Object{before, after})
+	defer recoverAsError(&err)
+	sets, err := decodeMachineSets([]Object{before, after})
 	if err != nil {
 		return nil, err
 	}
@@ -66,45 +65,43 @@ func SetDifferences(before, after Object) (_ []Difference, err error) {
 }
 
 func specDifferences(before, after clusterv1.MachineSpec) ([]Difference, error) {
-	return differences("spec.template.spec", replacing(before), replacing(after))
+	return typedDifferences("spec.template.spec", rolloutFields(before), rolloutFields(after))
 }
 
-// replacing are the fields that the controller compares; it updates the others in
-// place.
-func replacing(s clusterv1.MachineSpec) *clusterv1.MachineSpec {
+// rolloutFields keeps the fields that replace machines. The controller updates the others in place.
+func rolloutFields(s clusterv1.MachineSpec) *clusterv1.MachineSpec {
 	return &clusterv1.MachineSpec{Version: s.Version, FailureDomain: s.FailureDomain, Bootstrap: s.Bootstrap, InfrastructureRef: s.InfrastructureRef}
 }
 
-// late is the difference of what was made before a time from which all machines
-// have to be new.
-func late(made, after metav1.Time, now time.Time) []Difference {
-	due := !after.IsZero() && !after.Time.After(now)
-	if !due || !made.Before(&after) {
+// rolloutAfterDifference returns a difference if rolloutAfter has passed and the object is older.
+func rolloutAfterDifference(createdAt, rolloutAfter metav1.Time, now time.Time) []Difference {
+	due := !rolloutAfter.IsZero() && !rolloutAfter.Time.After(now)
+	if !due || !createdAt.Before(&rolloutAfter) {
 		return nil
 	}
-	return []Difference{{Path: "spec.rollout.after", To: after.UTC().Format(time.RFC3339)}}
+	return []Difference{{Path: "spec.rollout.after", To: rolloutAfter.UTC().Format(time.RFC3339)}}
 }
 
-// Member is a Machine of a control plane with what it was made from.
+// Member is a Machine of a control plane with its KubeadmConfig and infrastructure machine.
 type Member struct {
 	Machine Object
 	// Config and Infra are nil when they were not observed.
 	Config, Infra Object
 }
 
-// MatchMember lists how a Machine differs from what its KubeadmControlPlane asks
-// for; none when it is up to date, as far as what it was made from is known.
-func MatchMember(plane Object, m Member, now time.Time) (_ []Difference, err error) {
-	defer guard(&err)
-	k, err := readControlPlane(plane)
+// MatchMember lists how a Machine differs from its KubeadmControlPlane. A Config or Infra that was not
+// observed is not compared.
+func MatchMember(controlPlane Object, m Member, now time.Time) (_ []Difference, err error) {
+	defer recoverAsError(&err)
+	kcp, err := decodeControlPlane(controlPlane)
 	if err != nil {
 		return nil, err
 	}
-	if err := (&admission.KubeadmControlPlane{}).Default(quiet(), k); err != nil {
+	if err := (&admission.KubeadmControlPlane{}).Default(quietContext(), kcp); err != nil {
 		return nil, fmt.Errorf("default: %w", err)
 	}
 
-	machine, err := readMachine(m.Machine)
+	machine, err := decodeMachine(m.Machine)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +109,7 @@ func MatchMember(plane Object, m Member, now time.Time) (_ []Difference, err err
 	configs := map[string]*bootstrapv1.KubeadmConfig{}
 	infras := map[string]*unstructured.Unstructured{}
 	if m.Config != nil {
-		if configs[machine.Name], err = readKubeadmConfig(m.Config); err != nil {
+		if configs[machine.Name], err = decodeKubeadmConfig(m.Config); err != nil {
 			return nil, err
 		}
 	}
@@ -122,49 +119,49 @@ func MatchMember(plane Object, m Member, now time.Time) (_ []Difference, err err
 	}
 
 	at := metav1.NewTime(now)
-	fresh, why, err := pkg.UpToDate(quiet(), standIns{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace}}, machine, k, &at, infras, configs)
-	if err != nil || fresh {
+	upToDate, result, err := pkg.UpToDate(quietContext(), stubClient{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: kcp.Namespace}}, machine, kcp, &at, infras, configs)
+	if err != nil || upToDate {
 		return nil, err
 	}
-	return memberDifferences(k, machine, why, now)
+	return memberDifferences(kcp, machine, result, now)
 }
 
-func memberDifferences(k *controlplanev1.KubeadmControlPlane, machine *clusterv1.Machine, why *pkg.UpToDateResult, now time.Time) ([]Difference, error) {
-	out := Differences("spec.version", machine.Spec.Version, k.Spec.Version)
-	if infra := why.CurrentInfraMachine; infra != nil {
+func memberDifferences(kcp *controlplanev1.KubeadmControlPlane, machine *clusterv1.Machine, result *pkg.UpToDateResult, now time.Time) ([]Difference, error) {
+	out := Differences("spec.version", machine.Spec.Version, kcp.Spec.Version)
+	if infra := result.CurrentInfraMachine; infra != nil {
 		const path = "spec.machineTemplate.spec.infrastructureRef"
-		wanted := k.Spec.MachineTemplate.Spec.InfrastructureRef
+		wanted := kcp.Spec.MachineTemplate.Spec.InfrastructureRef
 		annotations := infra.GetAnnotations()
 		kind := annotations[clusterv1.TemplateClonedFromGroupKindAnnotation]
 		out = append(out, Differences(path+".name", annotations[clusterv1.TemplateClonedFromNameAnnotation], wanted.Name)...)
 		out = append(out, Differences(path+".kind", kind, wanted.GroupKind().String())...)
 	}
 
-	if why.CurrentKubeadmConfig != nil {
-		config, err := configDifferences(k, why.CurrentKubeadmConfig)
+	if result.CurrentKubeadmConfig != nil {
+		config, err := configDifferences(kcp, result.CurrentKubeadmConfig)
 		if err != nil {
 			return nil, err
 		}
 		out = append(out, config...)
 	}
 
-	out = append(out, late(machine.CreationTimestamp, k.Spec.Rollout.After, now)...)
+	out = append(out, rolloutAfterDifference(machine.CreationTimestamp, kcp.Spec.Rollout.After, now)...)
 	if len(out) == 0 { // the certificates are the only other reason
-		days := fmt.Sprint(k.Spec.Rollout.Before.CertificatesExpiryDays)
+		days := fmt.Sprint(kcp.Spec.Rollout.Before.CertificatesExpiryDays)
 		out = []Difference{{Path: "spec.rollout.before.certificatesExpiryDays", To: days}}
 	}
 	return out, nil
 }
 
-// configDifferences compares as the controller does: the first Machine of a
-// cluster with what kubeadm init would get, the others with kubeadm join.
-func configDifferences(k *controlplanev1.KubeadmControlPlane, current *bootstrapv1.KubeadmConfig) ([]Difference, error) {
-	made := current.Spec.JoinConfiguration
-	joined := made.ControlPlane != nil || len(made.NodeRegistration.KubeletExtraArgs) > 0
-	wanted, err := desiredstate.ComputeDesiredKubeadmConfig(k, &clusterv1.Cluster{}, joined, current.Name, current)
+// configDifferences compares a Machine's KubeadmConfig as the controller does: with the configuration
+// for kubeadm init if it is the first Machine, and else with that for kubeadm join.
+func configDifferences(kcp *controlplanev1.KubeadmControlPlane, current *bootstrapv1.KubeadmConfig) ([]Difference, error) {
+	joinConfig := current.Spec.JoinConfiguration
+	joined := joinConfig.ControlPlane != nil || len(joinConfig.NodeRegistration.KubeletExtraArgs) > 0
+	wanted, err := desiredstate.ComputeDesiredKubeadmConfig(kcp, &clusterv1.Cluster{}, joined, current.Name, current)
 	if err != nil {
 		return nil, err
 	}
 	wanted, current = pkg.PrepareKubeadmConfigsForDiff(wanted, current, false)
-	return differences("spec.kubeadmConfigSpec", &current.Spec, &wanted.Spec)
+	return typedDifferences("spec.kubeadmConfigSpec", &current.Spec, &wanted.Spec)
 }

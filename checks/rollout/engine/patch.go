@@ -26,9 +26,9 @@ const templateSpecPath = "/spec/template/spec"
 var (
 	templateSpec = []string{"spec", "template", "spec"}
 	objectSpec   = []string{"spec"}
-	// planeSettings are fields of control planes that the topology controller is known to leave
+	// patchableControlPlaneFields are fields of control planes that the topology controller is known to leave
 	// to patches. It sets others itself, such as the version and the machine template.
-	planeSettings = []string{
+	patchableControlPlaneFields = []string{
 		"kubeadmConfigSpec", "machineNaming", "machineNamingStrategy", "remediation", "remediationStrategy",
 		"agentConfig", "serverConfig", "files", "preRKE2Commands", "postRKE2Commands", "privateRegistriesConfig",
 		"kthreesConfigSpec", "k0sConfigSpec", "controlPlaneConfig",
@@ -44,11 +44,11 @@ func (b *Blueprint) patchesOnlySpecs() bool {
 	}
 	for _, patch := range b.class.Spec.Patches {
 		for _, d := range patch.Definitions {
-			plane := d.Selector.Kind == b.class.Spec.ControlPlane.TemplateRef.Kind
+			selectsControlPlane := d.Selector.Kind == b.class.Spec.ControlPlane.TemplateRef.Kind
 			for _, op := range d.JSONPatches {
 				field, inSpec := strings.CutPrefix(op.Path, templateSpecPath+"/")
 				field, _, _ = strings.Cut(field, "/")
-				if !inSpec || (plane && !slices.Contains(planeSettings, field)) {
+				if !inSpec || (selectsControlPlane && !slices.Contains(patchableControlPlaneFields, field)) {
 					return false
 				}
 			}
@@ -57,13 +57,13 @@ func (b *Blueprint) patchesOnlySpecs() bool {
 	return len(b.class.Spec.Patches) > 0
 }
 
-// patchTarget is a generated object, with what selectors and templates see of it.
+// patchTarget is a generated object, with the request item that patch selectors and templates see.
 type patchTarget struct {
 	item hooksv1.GeneratePatchesRequestItem
 	// class is the worker class, if any.
-	class  string
-	object *unstructured.Unstructured
-	spec   []string
+	class    string
+	object   *unstructured.Unstructured
+	specPath []string
 }
 
 // patchRequest is everything that the patches of one Cluster work on.
@@ -102,46 +102,52 @@ func (b *Blueprint) operations(global []hooksv1.Variable, target *patchTarget) (
 	return out, nil
 }
 
-func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *patchRequest, failed error) {
-	defined := map[string]bool{}
+// newPatchRequest lists every generated object with its variables, as Cluster API's patch engine does.
+func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *patchRequest, variablesErr error) {
+	inlineVariables := map[string]bool{}
 	for _, v := range b.ClusterClass.Status.Variables {
 		if slices.ContainsFunc(v.Definitions, func(d clusterv1.ClusterClassStatusVariableDefinition) bool {
 			return d.From == clusterv1.VariableDefinitionFromInline
 		}) {
-			defined[v.Name] = true
+			inlineVariables[v.Name] = true
 		}
 	}
-	checked := func(list []hooksv1.Variable, err error) []hooksv1.Variable {
-		failed = errors.Join(failed, err)
+
+	collectErr := func(list []hooksv1.Variable, err error) []hooksv1.Variable {
+		variablesErr = errors.Join(variablesErr, err)
 		return list
 	}
-	r := &patchRequest{global: checked(variables.Global(b.Topology, state.Cluster, defined))}
+
+	r := &patchRequest{global: collectErr(variables.Global(b.Topology, state.Cluster, inlineVariables))}
 	r.add("Cluster", "", "spec.infrastructureRef", nil, b.InfrastructureClusterTemplate, state.InfrastructureCluster, objectSpec)
 
-	plane, machines := state.ControlPlane.Object, state.ControlPlane.InfrastructureMachineTemplate
-	vars := checked(variables.ControlPlane(&b.Topology.ControlPlane, plane, machines, defined))
-	r.add("Cluster", "", "spec.controlPlaneRef", vars, b.ControlPlane.Template, plane, objectSpec)
-	if machines != nil {
-		r.add(plane.GetKind(), "", planeInfrastructureRef, vars, machines, machines, templateSpec)
+	controlPlane, machineTemplate := state.ControlPlane.Object, state.ControlPlane.InfrastructureMachineTemplate
+	vars := collectErr(variables.ControlPlane(&b.Topology.ControlPlane, controlPlane, machineTemplate, inlineVariables))
+	r.add("Cluster", "", "spec.controlPlaneRef", vars, b.ControlPlane.Template, controlPlane, objectSpec)
+	if machineTemplate != nil {
+		r.add(controlPlane.GetKind(), "", controlPlaneInfrastructureRef, vars, machineTemplate, machineTemplate, templateSpec)
 	}
+
 	for _, entry := range b.Topology.Workers.MachineDeployments {
 		md := state.MachineDeployments[entry.Name]
-		vars := checked(variables.MachineDeployment(&entry, md.Object, md.BootstrapTemplate, md.InfrastructureMachineTemplate, defined))
+		vars := collectErr(variables.MachineDeployment(&entry, md.Object, md.BootstrapTemplate, md.InfrastructureMachineTemplate, inlineVariables))
 		r.add("MachineDeployment", entry.Class, bootstrapRef, vars, md.BootstrapTemplate, md.BootstrapTemplate, templateSpec)
 		r.add("MachineDeployment", entry.Class, infrastructureRef, vars, md.InfrastructureMachineTemplate, md.InfrastructureMachineTemplate, templateSpec)
 	}
+
 	for _, entry := range b.Topology.Workers.MachinePools {
 		mp, class := state.MachinePools[entry.Name], b.MachinePools[entry.Class]
-		vars := checked(variables.MachinePool(&entry, mp.Object, mp.BootstrapObject, mp.InfrastructureMachinePoolObject, defined))
+		vars := collectErr(variables.MachinePool(&entry, mp.Object, mp.BootstrapObject, mp.InfrastructureMachinePoolObject, inlineVariables))
 		r.add("MachinePool", entry.Class, bootstrapRef, vars, class.BootstrapTemplate, mp.BootstrapObject, objectSpec)
 		r.add("MachinePool", entry.Class, infrastructureRef, vars, class.InfrastructureMachinePoolTemplate, mp.InfrastructureMachinePoolObject, objectSpec)
 	}
-	return r, failed
+	return r, variablesErr
 }
 
-// add registers the object that a field of a holder refers to. Selectors match its template.
-func (r *patchRequest) add(holder, class, field string, vars []hooksv1.Variable, template, object *unstructured.Unstructured, spec []string) {
-	r.targets = append(r.targets, &patchTarget{class: class, object: object, spec: spec, item: hooksv1.GeneratePatchesRequestItem{
+// add registers a generated object. holder is the kind that refers to it, and field is the path of that
+// reference. Patch selectors are matched against template.
+func (r *patchRequest) add(holder, class, field string, vars []hooksv1.Variable, template, object *unstructured.Unstructured, specPath []string) {
+	r.targets = append(r.targets, &patchTarget{class: class, object: object, specPath: specPath, item: hooksv1.GeneratePatchesRequestItem{
 		HolderReference: hooksv1.HolderReference{Kind: holder, FieldPath: field}, Object: runtime.RawExtension{Object: template}, Variables: vars,
 	}})
 }
@@ -150,10 +156,11 @@ func (t *patchTarget) apply(operations jsonpatch.Patch) error {
 	if len(operations) == 0 {
 		return nil
 	}
-	spec, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.spec...)
+	spec, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.specPath...)
 	if _, isMap := spec.(Object); !isMap {
 		return errors.New("the generated object has no spec")
 	}
+
 	before, err := json.Marshal(spec)
 	if err != nil {
 		return err
@@ -162,12 +169,14 @@ func (t *patchTarget) apply(operations jsonpatch.Patch) error {
 	if err != nil || bytes.Equal(before, after) {
 		return err
 	}
+
 	var patched Object
 	if err := json.Unmarshal(after, &patched); err != nil {
 		return err
 	}
-	last := len(t.spec) - 1
-	parent, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.spec[:last]...)
-	parent.(Object)[t.spec[last]] = patched // it holds the spec that was read
+
+	last := len(t.specPath) - 1
+	parent, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.specPath[:last]...)
+	parent.(Object)[t.specPath[last]] = patched // parent is a map, since the spec was found in it
 	return nil
 }

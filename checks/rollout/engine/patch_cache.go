@@ -13,10 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
 )
 
-// cachedResults bounds the memory of one patch.
-const cachedResults = 1024
+const maxCachedResults = 1024
 
-// cachedPatch remembers the output of a patch. Most patches read a few variables, whose
+// cachedPatch is a ClusterClass patch that caches its output. Most patches read a few variables, whose
 // values many Clusters share.
 type cachedPatch struct {
 	patch *clusterv1.ClusterClassPatch
@@ -24,7 +23,7 @@ type cachedPatch struct {
 	reads []patchvars.Read
 	// results is nil if the patch may read builtin variables, which differ for every pool.
 	results *lru.Cache
-	// selections caches selected, by targetPlace.
+	// selections caches the result of matchingDefinitions, by targetKey.
 	selections *sync.Map
 	templates  valueTemplates
 }
@@ -42,31 +41,34 @@ func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
 			}
 		}
 	}
+
 	p := cachedPatch{patch: &patch, reads: reads, selections: new(sync.Map), templates: newValueTemplates(patch)}
 	if !p.mayRead(hooksv1.BuiltinsName) {
-		p.results = lru.New(cachedResults)
+		p.results = lru.New(maxCachedResults)
 	}
 	return p
 }
 
 // generate returns the operations for one target, with paths that start at its spec.
 func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpatch.Patch, error) {
-	definitions, err := p.selected(t)
+	definitions, err := p.matchingDefinitions(t)
 	if err != nil || len(definitions) == 0 {
 		return nil, err
 	}
 	if p.results == nil {
 		return p.evaluate(definitions, global, t.item)
 	}
-	global = p.read(global)
+
+	global = p.filterVariables(global)
 	parts := []string{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
-	for _, v := range slices.Concat(global, p.read(t.item.Variables)) {
+	for _, v := range slices.Concat(global, p.filterVariables(t.item.Variables)) {
 		parts = append(parts, v.Name, string(v.Value.Raw))
 	}
 	key := strings.Join(parts, "\x00")
 	if operations, ok := p.results.Get(key); ok {
 		return operations.(jsonpatch.Patch), nil
 	}
+
 	operations, err := p.evaluate(definitions, global, t.item)
 	if err == nil {
 		p.results.Add(key, operations)
@@ -74,15 +76,15 @@ func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpa
 	return operations, err
 }
 
-// targetPlace is all that a selector can tell apart among the targets of one class.
-type targetPlace struct{ holder, field, class string }
+// targetKey holds everything that a selector can match among the targets of one class.
+type targetKey struct{ holder, field, class string }
 
-// selected lists the definitions whose selector matches a target.
-func (p cachedPatch) selected(t *patchTarget) ([]clusterv1.PatchDefinition, error) {
-	place := targetPlace{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
-	if definitions, ok := p.selections.Load(place); ok {
+func (p cachedPatch) matchingDefinitions(t *patchTarget) ([]clusterv1.PatchDefinition, error) {
+	key := targetKey{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
+	if definitions, ok := p.selections.Load(key); ok {
 		return definitions.([]clusterv1.PatchDefinition), nil
 	}
+
 	var definitions []clusterv1.PatchDefinition
 	for _, d := range p.patch.Definitions {
 		// The generator answers with an item for each definition that matches, even an empty one.
@@ -94,12 +96,12 @@ func (p cachedPatch) selected(t *patchTarget) ([]clusterv1.PatchDefinition, erro
 			definitions = append(definitions, d)
 		}
 	}
-	p.selections.Store(place, definitions)
+	p.selections.Store(key, definitions)
 	return definitions, nil
 }
 
-// read keeps the variables that the patch may read.
-func (p cachedPatch) read(all []hooksv1.Variable) []hooksv1.Variable {
+// filterVariables keeps the variables that the patch may read.
+func (p cachedPatch) filterVariables(all []hooksv1.Variable) []hooksv1.Variable {
 	return slices.DeleteFunc(slices.Clone(all), func(v hooksv1.Variable) bool { return !p.mayRead(v.Name) })
 }
 

@@ -78,9 +78,9 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 		require.NoError(t, yaml.Unmarshal([]byte(text), &out))
 		return out
 	}
-	cluster, err := readCluster(parse(patchedCluster))
+	cluster, err := decodeCluster(parse(patchedCluster))
 	require.NoError(t, err)
-	other, err := readCluster(parse(strings.NewReplacer("shop", "bank", "value: 1", "value: 4").Replace(patchedCluster)))
+	other, err := decodeCluster(parse(strings.NewReplacer("shop", "bank", "value: 1", "value: 4").Replace(patchedCluster)))
 	require.NoError(t, err)
 	held := map[string]string{"MachineDeployment/two": "v1.33.0"}
 	random, compared := rand.New(rand.NewPCG(1, 2)), 0
@@ -103,7 +103,7 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 		}
 		_, _ = b.generatePatched(other.DeepCopy(), nil, b.patchSpecs) // fills the caches
 		kuberand.Seed(1)                                              // the names of templates
-		want, refused := b.generatePatched(cluster.DeepCopy(), held, b.patchFully)
+		want, refused := b.generatePatched(cluster.DeepCopy(), held, b.runPatchEngine)
 		kuberand.Seed(1)
 		got, err := b.generatePatched(cluster.DeepCopy(), held, b.patchSpecs)
 		require.Equal(t, unused.templates, b.templates, "Clusters share the templates, so nothing may write into them")

@@ -64,11 +64,12 @@ func (v valueTemplates) render(text string, variables []byte) (*apiextensionsv1.
 	if err := parsed.Execute(&output, data); err != nil {
 		return nil, err
 	}
-	read := recentOutputs.Get(output.String(), readOutput)
-	return read.value.DeepCopy(), read.err
+	result := recentOutputs.Get(output.String(), parseOutput)
+	return result.value.DeepCopy(), result.err
 }
 
-// templateOutput is the text of a template, read as YAML. Both sides of a change mostly have the same.
+// templateOutput is the parsed output of a template. It is cached, because the old and the new side of
+// a change mostly produce the same text.
 type templateOutput struct {
 	value apiextensionsv1.JSON
 	err   error
@@ -76,12 +77,13 @@ type templateOutput struct {
 
 var recentOutputs memo.Cache[templateOutput]
 
-func readOutput(text string) (out templateOutput) {
+func parseOutput(text string) (out templateOutput) {
 	out.err = yaml.Unmarshal([]byte(text), &out.value)
 	return out
 }
 
-// evaluate makes the operations of the definitions that select an item.
+// evaluate returns the JSON patch that the definitions produce for an item, or nil if enabledIf is
+// false.
 func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []hooksv1.Variable, item hooksv1.GeneratePatchesRequestItem) (jsonpatch.Patch, error) {
 	merged, err := topologymutation.MergeVariableMaps(topologymutation.ToMap(global), topologymutation.ToMap(item.Variables))
 	if err != nil {
@@ -91,18 +93,21 @@ func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []
 	if err != nil {
 		return nil, err
 	}
+
 	if p.patch.EnabledIf != "" {
 		enabled, err := p.templates.render(p.patch.EnabledIf, variables)
 		if err != nil || string(enabled.Raw) != "true" {
 			return nil, err
 		}
 	}
+
 	rendered := slices.Clone(definitions)
 	for i := range rendered {
 		if rendered[i].JSONPatches, err = p.templates.renderAll(rendered[i].JSONPatches, variables); err != nil {
 			return nil, err
 		}
 	}
+
 	items, err := runGenerator(rendered, global, item)
 	if err != nil {
 		return nil, err
@@ -118,7 +123,8 @@ func (p cachedPatch) evaluate(definitions []clusterv1.PatchDefinition, global []
 	return out, nil
 }
 
-// renderAll gives operations with values in place of templates, and paths that start at the spec.
+// renderAll replaces the templates in operations by their values, and makes the paths relative to the
+// spec.
 func (v valueTemplates) renderAll(operations []clusterv1.JSONPatch, variables []byte) ([]clusterv1.JSONPatch, error) {
 	out := slices.Clone(operations)
 	for i, op := range out {
@@ -130,14 +136,15 @@ func (v valueTemplates) renderAll(operations []clusterv1.JSONPatch, variables []
 		if err != nil {
 			return nil, err
 		}
-		out[i].Value, out[i].ValueFrom = value, nil
+		out[i].Value = value
+		out[i].ValueFrom = nil
 	}
 	return out, nil
 }
 
 func runGenerator(definitions []clusterv1.PatchDefinition, global []hooksv1.Variable, item hooksv1.GeneratePatchesRequestItem) ([]hooksv1.GeneratePatchesResponseItem, error) {
 	request := &hooksv1.GeneratePatchesRequest{Variables: global, Items: []hooksv1.GeneratePatchesRequestItem{item}}
-	response, err := inline.NewGenerator(&clusterv1.ClusterClassPatch{Definitions: definitions}).Generate(quiet(), nil, request)
+	response, err := inline.NewGenerator(&clusterv1.ClusterClassPatch{Definitions: definitions}).Generate(quietContext(), nil, request)
 	if err != nil {
 		return nil, err
 	}

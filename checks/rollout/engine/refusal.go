@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// Refusal is one reason of admission.
+// Refusal is one reason for which admission refuses an object.
 type Refusal struct {
 	// Field is the path in the hub version, "spec.replicas"; empty for the whole
 	// object.
@@ -20,52 +20,53 @@ type Refusal struct {
 	Message string
 }
 
-// refusals takes an answer of admission to objects apart. What is no refusal stays
-// an error.
-func refusals(err error, asked ...Object) ([]Refusal, error) {
-	if fields := mistyped(nil); errors.As(err, &fields) {
+// parseAdmissionError returns one Refusal for each field that a webhook rejected. Any other error is
+// returned with the objects' values removed, as they may be secret.
+func parseAdmissionError(err error, objects ...Object) ([]Refusal, error) {
+	if fields := typeErrors(nil); errors.As(err, &fields) {
 		return fields, nil
 	}
 
 	status := apierrors.APIStatus(nil)
 	if !errors.As(err, &status) || status.Status().Details == nil {
-		return nil, unquoted(err, asked...)
+		return nil, redactError(err, objects...)
 	}
 
 	var out []Refusal
 	for _, cause := range status.Status().Details.Causes {
-		out = append(out, Refusal{Field: strings.TrimPrefix(cause.Field, "<nil>"), Message: shown(cause.Field, cause.Message, asked...)})
+		out = append(out, Refusal{Field: strings.TrimPrefix(cause.Field, "<nil>"), Message: redactMessage(cause.Field, cause.Message, objects...)})
 	}
 
 	if len(out) == 0 {
-		return nil, unquoted(err, asked...)
+		return nil, redactError(err, objects...)
 	}
 	return out, nil
 }
 
-// shown drops the values that a message quotes, unless the field holds no secrets.
-func shown(field, message string, asked ...Object) string {
+// redactMessage removes the values that a webhook's message quotes, unless the field cannot hold
+// secrets.
+func redactMessage(field, message string, objects ...Object) string {
 	message = withoutValue(field, message)
 	namesField := field != "" && field != "<nil>"
 	if namesField && !mask.FreeForm(field) {
 		return message
 	}
 
-	held := mask.FreeFormTexts(asked...)
-	message = withoutTexts(message, held)
-	// The rules of variables can put any part of the value into their message.
-	kind, rule, _ := strings.Cut(message, ": ")
-	byVariableRule := strings.Contains(field, "variables") && kind != "Unsupported value"
-	if byVariableRule && repeats(rule, held) {
-		return kind + ": the rule's message is not shown, because it repeats a value"
+	secrets := mask.FreeFormTexts(objects...)
+	message = redactSecrets(message, secrets)
+	// The validation rules of variables can put any part of the value into their message.
+	errorType, rule, _ := strings.Cut(message, ": ")
+	byVariableRule := strings.Contains(field, "variables") && errorType != "Unsupported value"
+	if byVariableRule && containsPartOf(rule, secrets) {
+		return errorType + ": the rule's message is not shown, because it repeats a value"
 	}
 	return message
 }
 
-// withoutValue drops the value that comes first ("Invalid value: ...: must be..."),
-// unless it is a text of a field that holds no secrets.
+// withoutValue removes the value from a message such as "Invalid value: VALUE: must be...". A string is
+// kept if the field cannot hold secrets.
 func withoutValue(field, message string) string {
-	kind, rest, found := strings.Cut(message, ": ")
+	errorType, rest, found := strings.Cut(message, ": ")
 	if !found {
 		return message
 	}
@@ -73,13 +74,13 @@ func withoutValue(field, message string) string {
 		if !mask.FreeForm(field) {
 			return message
 		}
-		return kind + rest[len(quoted):]
+		return errorType + rest[len(quoted):]
 	}
 
 	value := json.NewDecoder(strings.NewReader(rest))
 	if err := value.Decode(new(any)); err == nil {
-		rest, _, _ = strings.Cut(rest[value.InputOffset():], " Diff: ") // quotes both sides
-		return kind + rest
+		rest, _, _ = strings.Cut(rest[value.InputOffset():], " Diff: ") // the diff quotes the old and new values
+		return errorType + rest
 	}
 	return message
 }

@@ -8,7 +8,9 @@ import (
 
 // Approver looks up recorded approvals.
 type Approver interface {
+	// Pool looks up the approval of a pool's rollout.
 	Pool(rollout.Rollout) Approval
+	// Unit looks up the approval of a change that could not be rendered.
 	Unit(Unit) Approval
 }
 
@@ -41,18 +43,18 @@ func (in *Input) Approval(r rollout.Rollout) Approval {
 	return in.approvals[key]
 }
 
-// NewNodesOnly is how an in-place NodePool takes a new machine template: no existing
+// NewNodesOnly is the Rollout.How of an in-place NodePool with a new machine template. No existing
 // machine is touched.
 const NewNodesOnly = "TemplateNewNodesOnly"
 
-// Approvable reports whether an approval resolves the findings of a rule.
+// Approvable reports whether a recorded approval silences the findings of a rule.
 func Approvable(rule string) bool { return rule == notAllowed.ID || rule == notKnown.ID }
 
 // Enforces reports whether a rule is one by which the gate refuses a change.
 func Enforces(rule string) bool { return Approvable(rule) || rule == tooMany.ID }
 
-// NeedsApproval reports whether the change replaces or deletes machines of a pool, or
-// may. A rollout that was under way is not the change's doing.
+// NeedsApproval reports whether the change replaces or deletes machines of a pool, or may. A rollout
+// that was already under way needs no approval.
 func NeedsApproval(r rollout.Rollout) bool {
 	if r.UnderWay || r.How == NewNodesOnly {
 		return false
@@ -66,23 +68,25 @@ func NeedsApproval(r rollout.Rollout) bool {
 		return !r.Empty()
 	}
 
+	// Machines is nil if the size is unknown. Most is the autoscaler's maximum.
 	mayHaveMachines := r.Machines == nil || *r.Machines != 0
 	return mayHaveMachines || r.Most != 0
 }
 
-// Permits reports whether an approval, or an annotation where those count, lets a pool roll.
+// Permits reports whether a pool may roll: by an approval, or by an annotation unless approvals are
+// required.
 func (in *Input) Permits(r rollout.Rollout) bool {
 	if in.Approval(r).Reason != "" {
 		return true
 	}
-	return !in.RequireApproval && in.reason(r) != ""
+	return !in.RequireApproval && in.annotatedReason(r) != ""
 }
 
-// repeatsReason reports whether the base has the annotation with the same reason.
-func (in *Input) repeatsReason(r rollout.Rollout) bool {
-	text := in.reason(r)
+// baseHasSameReason reports whether the old state already has the allow annotation with the same text.
+func (in *Input) baseHasSameReason(r rollout.Rollout) bool {
+	text := in.annotatedReason(r)
 	if text == "" || in.Base == nil {
 		return false
 	}
-	return (&Input{New: in.Base}).reason(r) == text
+	return (&Input{New: in.Base}).annotatedReason(r) == text
 }

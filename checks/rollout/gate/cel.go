@@ -2,9 +2,8 @@ package gate
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// CELVariables are what the CEL expression about rollouts reads: the fields of a
-// MachineDeployment or KubeadmControlPlane that a write changes and that its machines are
-// made from. What is copied to running machines is none of them.
+// CELVariables returns the variables for the CEL form of the rule rollout/not-allowed. They list the
+// changed fields that replace the machines of a MachineDeployment or KubeadmControlPlane.
 func CELVariables() []model.Variable {
 	return []model.Variable{
 		{Name: "config", CEL: celConfig("object")},
@@ -19,15 +18,15 @@ func CELVariables() []model.Variable {
 	}
 }
 
-// celConfig is the kubeadm configuration of a control plane without what rolls nothing:
-// parts that are updated in the running cluster, that only joining needs, or that are empty.
+// celConfig returns a CEL expression for a control plane's kubeadm configuration, without the parts
+// that replace no machine: those updated in place, those that only joining needs, and empty ones.
 func celConfig(object string) string {
-	some := func(v string) string { return v + " != {} && " + v + " != []" }
+	nonEmpty := func(v string) string { return v + " != {} && " + v + " != []" }
 	return object + ".?spec.?kubeadmConfigSpec.orValue({}).transformMap(k, v, " +
-		"k == 'clusterConfiguration' ? dyn(v.transformMap(f, w, !(f in ['dns', 'controlPlaneEndpoint']) && " + some("w") + ", w)) : " +
+		"k == 'clusterConfiguration' ? dyn(v.transformMap(f, w, !(f in ['dns', 'controlPlaneEndpoint']) && " + nonEmpty("w") + ", w)) : " +
 		"k in ['initConfiguration', 'joinConfiguration'] ? dyn(v.transformMap(f, w, f != 'discovery', " +
-		"f == 'timeouts' ? dyn(w.transformMap(t, x, t != 'controlPlaneComponentHealthCheckSeconds', x)) : w).transformMap(f, w, " + some("w") + ", w)) : v)" +
-		".transformMap(k, v, " + some("v") + ", v)"
+		"f == 'timeouts' ? dyn(w.transformMap(t, x, t != 'controlPlaneComponentHealthCheckSeconds', x)) : w).transformMap(f, w, " + nonEmpty("w") + ", w)) : v)" +
+		".transformMap(k, v, " + nonEmpty("v") + ", v)"
 }
 
 const celNotAllowed = "object.?metadata.?annotations[?'" + AllowAnnotation + "'].orValue('') != '' ? [] : [variables.rolls + variables.again].filter(r, size(r) > 0)" +

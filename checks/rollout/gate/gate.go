@@ -1,4 +1,5 @@
-// Package gate holds an organisation's own limits of what a change may roll.
+// Package gate enforces an organisation's limits on which machines a change may replace (roll). A unit
+// is a HelmRelease, Kustomization or the like, which renders to manifests.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package gate
@@ -16,7 +17,7 @@ const AllowAnnotation = "rollout-pin.dev/allow-rollout"
 
 // Limits are what is allowed. The zero value allows everything.
 type Limits struct {
-	// NoRollout refuses every rollout that nobody gave a reason for.
+	// NoRollout refuses every rollout that has neither an approval nor an [AllowAnnotation].
 	NoRollout bool
 	// MaxMachines is how many machines may be replaced, nil for any number.
 	MaxMachines *int
@@ -26,28 +27,26 @@ type Limits struct {
 
 // Active reports whether any limit is set.
 func (l Limits) Active() bool {
-	closed := l.NoRollout || l.RequireApproval
-	return closed || l.MaxMachines != nil
+	restricted := l.NoRollout || l.RequireApproval
+	return restricted || l.MaxMachines != nil
 }
 
-// closed reports whether every rollout needs a permission.
-func (l Limits) closed() bool { return l.NoRollout || l.RequireApproval }
+func (l Limits) requiresPermission() bool { return l.NoRollout || l.RequireApproval }
 
 // Input is what the rules look at.
 type Input struct {
 	Limits
 	Rollouts []rollout.Rollout
-	// New is the wanted state; Base, which may be nil, tells about Clusters that
-	// the input does not hold.
+	// New is the desired state. Base is the old state, and may be nil.
 	New, Base *model.Snapshot
 	// Removed are the deleted objects that Base no longer holds. They give findings a position.
 	Removed []*model.Object
 	// Unseen are changes that could not be read.
 	Unseen []model.Problem
-	// Units are the changed units that could not be rendered.
+	// Units are the changed HelmReleases, Kustomizations and the like that could not be rendered.
 	Units []Unit
-	// UnitDigest gives Unit.Digest for a unit that did render, by "Kind/namespace/name":
-	// an approval recorded where it did not render covers its pools. It may be nil.
+	// UnitDigest returns the Unit.Digest of a rendered unit, by "Kind/namespace/name". An approval that
+	// was recorded while the unit could not be rendered then covers its pools. It may be nil.
 	UnitDigest func(unit string) string
 	// Target names the management cluster, empty when it is not known.
 	Target string
@@ -63,7 +62,7 @@ type Rule = model.Rule[*Input]
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule { return []Rule{notAllowed, notKnown, tooMany, staleApproval} }
 
-// Evaluate holds the verdicts to the limits.
+// Evaluate checks the rollouts against the limits.
 func Evaluate(in *Input) model.Result {
 	if !in.Active() {
 		return model.Result{}
@@ -71,9 +70,8 @@ func Evaluate(in *Input) model.Result {
 	return model.Run(Rules(), in)
 }
 
-// caused yields the rollouts that a change answers for: not those that were under way
-// before it, nor pools without machines.
-func (in *Input) caused(yield func(rollout.Rollout) bool) {
+// causedRollouts yields the rollouts that the change causes or may cause.
+func (in *Input) causedRollouts(yield func(rollout.Rollout) bool) {
 	for _, r := range in.Rollouts {
 		if NeedsApproval(r) && !yield(r) {
 			return
@@ -81,35 +79,34 @@ func (in *Input) caused(yield func(rollout.Rollout) bool) {
 	}
 }
 
-// Allowed is the reason for which a rollout passes where none is allowed, empty where
-// nobody gave one. It says when the base has the same reason: that may have been meant
-// for an earlier change.
+// Allowed returns the reason given for a rollout that needs permission, or "" if there is none. It
+// marks a reason that the base has too, which may have been meant for an earlier change.
 func (in *Input) Allowed(r rollout.Rollout) string {
-	needsPermission := in.closed() && NeedsApproval(r)
+	needsPermission := in.requiresPermission() && NeedsApproval(r)
 	switch {
 	case !needsPermission || !in.Permits(r):
 		return ""
 	case in.Approval(r).Reason != "":
 		return in.Approval(r).Reason
-	case in.repeatsReason(r):
-		return in.reason(r) + ", as before"
+	case in.baseHasSameReason(r):
+		return in.annotatedReason(r) + ", as before"
 	}
-	return in.reason(r)
+	return in.annotatedReason(r)
 }
 
-// find is a finding about the machines of a verdict, where the cause is written:
-// about the object itself when the input holds it, else about its Cluster.
-func (in *Input) find(r rollout.Rollout, message string) model.Finding {
-	f := model.Finding{Message: message, About: storedCause(r), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
-	if o := in.object(r); o != nil {
+// newFinding returns a finding about a pool, or about its Cluster if the input lacks the pool's object.
+// It points at the edit that causes the rollout, if that is known.
+func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
+	f := model.Finding{Message: message, About: fingerprintCause(r), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
+	if o := in.poolObject(r); o != nil {
 		f.Object = o.Ref()
 		f.Position = o.At(o.Value)
-	} else if c := in.cluster(r); c != nil {
+	} else if c := in.clusterObject(r); c != nil {
 		f.Object = c.Ref()
 		f.Subject = r.Subject()
 		f.Position = c.At(c.Value)
 	} else if in.Base != nil {
-		if o := (&Input{New: in.Base}).object(r); o != nil {
+		if o := (&Input{New: in.Base}).poolObject(r); o != nil {
 			f.Position = o.At(o.Value)
 		}
 	}
@@ -128,24 +125,25 @@ func (in *Input) find(r rollout.Rollout, message string) model.Finding {
 	return f
 }
 
-// storedCause is the cause as the fingerprints of baselines hold it. They were made of
-// reasons that said "not known".
-func storedCause(r rollout.Rollout) string {
+// fingerprintCause returns the cause in the wording that stored baselines are fingerprinted with, which
+// is "not known" instead of "unknown".
+func fingerprintCause(r rollout.Rollout) string {
 	if len(r.Because) > 0 {
 		return r.Cause()
 	}
 	return strings.ReplaceAll(r.Cause(), " is unknown", " is not known")
 }
 
-// reason tells who allowed the rollout of a verdict, and why.
-func (in *Input) reason(r rollout.Rollout) string {
-	if o := in.object(r); o != nil {
+// annotatedReason returns the AllowAnnotation of the pool, its Cluster, its topology entry or its
+// ClusterClass, whichever comes first.
+func (in *Input) annotatedReason(r rollout.Rollout) string {
+	if o := in.poolObject(r); o != nil {
 		if text, _ := o.Annotation(AllowAnnotation); text != "" {
 			return text
 		}
 	}
 
-	c := in.cluster(r)
+	c := in.clusterObject(r)
 	if c == nil {
 		return ""
 	}
@@ -158,23 +156,23 @@ func (in *Input) reason(r rollout.Rollout) string {
 	return in.classReason(c, r)
 }
 
-// classReason is the reason that the class of the input gives for what it changes
-// itself, in whichever Clusters.
+// classReason returns the AllowAnnotation of the ClusterClass, unless an edit of the Cluster is among
+// the causes.
 func (in *Input) classReason(c *model.Object, r rollout.Rollout) string {
-	own := func(c rollout.Cause) bool {
+	isClusterEdit := func(c rollout.Cause) bool {
 		return strings.HasPrefix(c.Path, "spec.topology.") || strings.HasPrefix(c.Path, "metadata.")
 	}
 	class, ok := rollout.Class(c, in.New)
-	if !ok || slices.ContainsFunc(r.Because, own) {
+	if !ok || slices.ContainsFunc(r.Because, isClusterEdit) {
 		return ""
 	}
 	text, _ := class.Annotation(AllowAnnotation)
 	return text
 }
 
-// object is the one that the input holds: what a controller generated repeats the
-// annotations of changes long past.
-func (in *Input) object(r rollout.Rollout) *model.Object {
+// poolObject returns the pool's object from the input. Live objects are not used, because they may
+// still carry the annotations of earlier changes.
+func (in *Input) poolObject(r rollout.Rollout) *model.Object {
 	if r.Name == "" {
 		return nil
 	}
@@ -190,7 +188,7 @@ func (in *Input) object(r rollout.Rollout) *model.Object {
 	return nil
 }
 
-func (in *Input) cluster(r rollout.Rollout) *model.Object {
+func (in *Input) clusterObject(r rollout.Rollout) *model.Object {
 	kind := model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
 	for _, s := range []*model.Snapshot{in.New, in.Base} {
 		if s == nil {

@@ -2,15 +2,15 @@ package gate
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Weakened describes the finding about a change that loosens the gate which checks it.
-// The caller reports it, since it takes the settings and suppressions of both sides.
+// Weakened describes the rule against changes that loosen the gate which checks them. The caller
+// reports it, because that needs the settings and suppressions from before and after the change.
 func Weakened() model.Meta {
 	return model.Meta{
 		ID: "rollout/gate-weakened", Severity: model.Warning,
 		Title:  "The change weakens the gate that checks it",
 		Why:    "A pull request can pass --no-rollout by adding a suppression, a baseline entry or an ignored path, or by relaxing the settings. Under --require-approval, or if the settings of the base have noRollout, such an edit takes effect only after it is merged.",
 		Fix:    "Make the edit in a pull request of its own. To let one rollout pass, use `kubectl rollout-pin approve`.",
-		Source: source,
+		Source: ruleSource,
 		Fails:  example("--no-rollout", "v1.32.4", "rollout-pin.dev/ignore.rollout.not-allowed: urgent"),
 		Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
 	}

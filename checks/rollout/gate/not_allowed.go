@@ -7,27 +7,27 @@ var notAllowed = Rule{Meta: model.Meta{
 	Title:  "Machines would roll where no rollout is allowed",
 	Why:    "With --no-rollout or --require-approval, a change must not replace or delete machines without permission. Most edits are not meant to, and a rollout is easier to refuse than to stop.",
 	Fix:    "Revert the change, or record an approval with `kubectl rollout-pin approve`. --no-rollout also accepts the annotation " + AllowAnnotation + " with a reason, on the object, its Cluster, its ClusterClass or the pool's entry. --require-approval, which the job from `init` uses, does not.",
-	Source: source,
+	Source: ruleSource,
 	CEL:    celNotAllowed,
 	Fails:  example("--no-rollout", "v1.32.4", ""),
 	Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
 }, Check: func(in *Input, out *model.Sink) {
-	for r := range in.caused {
-		needsPermission := in.closed() && r.Replaces()
+	for r := range in.causedRollouts {
+		needsPermission := in.requiresPermission() && r.Replaces()
 		if !needsPermission || in.Permits(r) {
 			continue
 		}
 
-		why := outcome(r) + ", and no rollout is allowed"
+		detail := outcomeSuffix(r) + ", and no rollout is allowed"
 		if in.RequireApproval {
-			why = outcome(r) + " without a valid approval"
+			detail = outcomeSuffix(r) + " without a valid approval"
 		}
 		if cause := r.Summary(); cause != "" {
-			why += ": " + cause
+			detail += ": " + cause
 		}
 
-		f := in.refuse(r, poolName(r)+why, "revert the change")
-		f.Cause = why
+		f := in.refusalFinding(r, poolName(r)+detail, "revert the change")
+		f.Cause = detail
 		out.Report(f)
 	}
 }}

@@ -14,36 +14,36 @@ var notKnown = Rule{Meta: model.Meta{
 	Title:  "It is unknown whether machines would roll",
 	Why:    "A gate must not pass a change that it could not evaluate. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
 	Fix:    "Supply what the report lists as not evaluated, or review the change and record an approval with `kubectl rollout-pin approve`.",
-	Source: source,
-	Fails:  without(example("--no-rollout", "v1.32.4", "")),
-	Passes: without(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
+	Source: ruleSource,
+	Fails:  withoutBaseObject(example("--no-rollout", "v1.32.4", "")),
+	Passes: withoutBaseObject(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
 }, Check: func(in *Input, out *model.Sink) {
-	most, open := in.machines(true)
+	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
 	mayExceed := false
 	if in.MaxMachines != nil {
-		mayExceed = open || most > *in.MaxMachines
+		mayExceed = hasUnknownSize || maxCount > *in.MaxMachines
 	}
 
-	unknownFails := in.closed() || mayExceed
+	unknownFails := in.requiresPermission() || mayExceed
 
-	for r := range in.caused {
+	for r := range in.causedRollouts {
 		rollsUncounted := r.Replaces() && r.Machines == nil
 		switch {
 		case in.Permits(r):
 		case r.Rolls == rollout.Unknown && unknownFails:
-			remedy := supplyEvidence
+			remedy := supplyInputAdvice
 			if r.How == rollout.Deleted {
 				remedy = "restore the manifest, or keep the pool with two commits: first switch pruning off for it, then move or remove it"
 			}
-			out.Report(in.refuse(r, "it is unknown whether "+poolName(r)+outcome(r), remedy))
+			out.Report(in.refusalFinding(r, "it is unknown whether "+poolName(r)+outcomeSuffix(r), remedy))
 		case rollsUncounted && mayExceed:
-			out.Report(in.refuse(r, fmt.Sprintf("%s rolls an unknown number of machines, and %d are allowed", poolName(r), *in.MaxMachines), "compare with the cluster (--base live)"))
+			out.Report(in.refusalFinding(r, fmt.Sprintf("%s rolls an unknown number of machines, and %d are allowed", poolName(r), *in.MaxMachines), "compare with the cluster (--base live)"))
 		}
 	}
 
 	for _, u := range in.Units {
 		if approval := in.UnitApproval(u); approval.Reason == "" {
-			out.Report(approval.explain(u.finding()))
+			out.Report(approval.withProblem(u.finding()))
 		}
 	}
 
@@ -55,10 +55,10 @@ var notKnown = Rule{Meta: model.Meta{
 	}
 }}
 
-const supplyEvidence = "supply the missing input"
+const supplyInputAdvice = "supply the missing input"
 
-// without takes the object out of the base: there is nothing left to compare with.
-func without(e model.Example) model.Example {
+// withoutBaseObject renames the example's old object, so that the new one has nothing to compare with.
+func withoutBaseObject(e model.Example) model.Example {
 	desired, base, _ := strings.Cut(e.Files, "-- base.yaml --\n")
 	e.Files = desired + "-- base.yaml --\n" + strings.ReplaceAll(base, "prod", "other")
 	return e

@@ -9,13 +9,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-const source = "rollout-pin: a limit that you set"
+const ruleSource = "rollout-pin: a limit that you set"
 
-// machines counts what rolls, with all that may roll when maybe is true; open tells
-// that the size of a pool among them is not known.
-func (in *Input) machines(maybe bool) (n int, open bool) {
-	for r := range in.caused {
-		mayRoll := maybe && r.Rolls == rollout.Unknown
+// The values of countMachines' parameter.
+const (
+	onlyCertain    = false
+	includeUnknown = true
+)
+
+// countMachines counts the machines that roll. With includeUnknown, it adds those that may
+// roll, and counts a pool of unknown size as its autoscaler's maximum.
+func (in *Input) countMachines(withUnknown bool) (n int, hasUnknownSize bool) {
+	for r := range in.causedRollouts {
+		mayRoll := withUnknown && r.Rolls == rollout.Unknown
 		if !r.Replaces() && !mayRoll {
 			continue
 		}
@@ -23,16 +29,16 @@ func (in *Input) machines(maybe bool) (n int, open bool) {
 		switch {
 		case r.Machines != nil:
 			n += *r.Machines
-		case maybe && r.Most > 0:
+		case withUnknown && r.Most > 0:
 			n += r.Most
 		default:
-			open = true
+			hasUnknownSize = true
 		}
 	}
-	return n, open
+	return n, hasUnknownSize
 }
 
-func counted(r rollout.Rollout) string {
+func machineCountSuffix(r rollout.Rollout) string {
 	switch {
 	case r.Machines == nil:
 		return ""
@@ -42,8 +48,7 @@ func counted(r rollout.Rollout) string {
 	return fmt.Sprintf(" %d machines", *r.Machines)
 }
 
-// timed says when machines are replaced that stay until then.
-func timed(r rollout.Rollout) string {
+func dueTimeSuffix(r rollout.Rollout) string {
 	if r.Rolls != rollout.No {
 		return ""
 	}
@@ -58,29 +63,29 @@ func poolName(r rollout.Rollout) string {
 	return wording.Pool(r.Owner(), r.Label())
 }
 
-// outcome follows the name of the pool: " rolls 3 machines".
-func outcome(r rollout.Rollout) string {
+// outcomeSuffix is the text that follows the pool's name, such as " rolls 3 machines".
+func outcomeSuffix(r rollout.Rollout) string {
 	switch {
 	case r.How != rollout.Deleted:
-		return " rolls" + counted(r) + timed(r)
+		return " rolls" + machineCountSuffix(r) + dueTimeSuffix(r)
 	case r.Machines == nil || *r.Machines == 0:
 		return " is deleted"
 	}
-	return " is deleted with" + counted(r)
+	return " is deleted with" + machineCountSuffix(r)
 }
 
-// refuse is the finding about a pool; remedy is the alternative to permitting it.
-func (in *Input) refuse(r rollout.Rollout, message, remedy string) model.Finding {
-	f := in.find(r, message)
+// refusalFinding returns a finding that advises either remedy or an approval.
+func (in *Input) refusalFinding(r rollout.Rollout, message, remedy string) model.Finding {
+	f := in.newFinding(r, message)
 	f.Fix = &model.Fix{Description: remedy + ", or " + wording.RecordApproval}
-	if in.RequireApproval && in.reason(r) != "" {
+	if in.RequireApproval && in.annotatedReason(r) != "" {
 		f.Fix.Description += "; --require-approval ignores the " + AllowAnnotation + " annotation"
 	}
-	return in.Approval(r).explain(f)
+	return in.Approval(r).withProblem(f)
 }
 
-// explain adds to a finding why a recorded approval did not count.
-func (a Approval) explain(f model.Finding) model.Finding {
+// withProblem adds to a finding why a recorded approval did not count.
+func (a Approval) withProblem(f model.Finding) model.Finding {
 	if a.Problem != "" {
 		f.Message += " (" + a.Problem + ")"
 	}
@@ -90,7 +95,7 @@ func (a Approval) explain(f model.Finding) model.Finding {
 	return f
 }
 
-// example raises a MachineDeployment of four machines to a version.
+// example returns a rule example that upgrades a MachineDeployment of four machines to a version.
 func example(flag, to, annotation string) model.Example {
 	return annotatedExample(flag, to, annotation, "")
 }

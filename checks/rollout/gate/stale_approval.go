@@ -12,7 +12,7 @@ var staleApproval = Rule{Meta: model.Meta{
 	Title:  "An annotation from an earlier change allows this rollout",
 	Why:    "The " + AllowAnnotation + " annotation stays in the manifest and allows every later rollout. The base has the same reason, so it was probably written for another change.",
 	Fix:    "Remove the annotation and record an approval with `kubectl rollout-pin approve`, or write a new reason.",
-	Source: source,
+	Source: ruleSource,
 	Fails:  annotatedExample("--no-rollout", "v1.32.4", AllowAnnotation+": agreed last March", AllowAnnotation+": agreed last March"),
 	Passes: annotatedExample("--no-rollout", "v1.32.4", AllowAnnotation+": security release", AllowAnnotation+": agreed last March"),
 }, Check: func(in *Input, out *model.Sink) {
@@ -21,13 +21,14 @@ var staleApproval = Rule{Meta: model.Meta{
 	}
 
 	base := &Input{New: in.Base}
-	for r := range in.caused {
-		if in.Approval(r).Reason != "" || !in.repeatsReason(r) {
+	for r := range in.causedRollouts {
+		if in.Approval(r).Reason != "" || !in.baseHasSameReason(r) {
 			continue
 		}
-		// A cluster may have the reason already because an earlier sync applied a part of the change.
-		if o := cmp.Or(base.object(r), base.cluster(r)); o != nil && o.Rendered() {
-			f := in.find(r, fmt.Sprintf("%s is allowed to roll by a reason that the base already had: %q", poolName(r), in.reason(r)))
+		// Only a rendered base counts: a live cluster may have the reason because an earlier sync
+		// applied part of the change.
+		if o := cmp.Or(base.poolObject(r), base.clusterObject(r)); o != nil && o.Rendered() {
+			f := in.newFinding(r, fmt.Sprintf("%s is allowed to roll by a reason that the base already had: %q", poolName(r), in.annotatedReason(r)))
 			f.Fix = &model.Fix{Description: "remove the " + AllowAnnotation + " annotation and run `kubectl rollout-pin approve`, or write a new reason"}
 			out.Report(f)
 		}

@@ -12,7 +12,7 @@ var tooMany = Rule{Meta: model.Meta{
 	Title:  "More machines would roll than is allowed",
 	Why:    "With --max-machines a change must not replace more machines than that, approved or not. Pools that may roll count too, and those of unknown size count as their maximum. A shared template or ClusterClass reaches further than a diff shows.",
 	Fix:    "Split the change, or raise the limit for it.",
-	Source: source,
+	Source: ruleSource,
 	Fails:  example("--max-machines 3", "v1.32.4", ""),
 	Passes: example("--max-machines 4", "v1.32.4", ""),
 }, Check: func(in *Input, out *model.Sink) {
@@ -20,77 +20,78 @@ var tooMany = Rule{Meta: model.Meta{
 		return
 	}
 
-	n, open := in.machines(false)
+	n, hasUnknownSize := in.countMachines(onlyCertain)
 	if n <= *in.MaxMachines {
 		in.reportPermittedExcess(out)
 		return
 	}
 
-	for r := range in.caused {
+	for r := range in.causedRollouts {
 		if !r.Replaces() {
 			continue
 		}
 
-		least := ""
-		if open {
-			least = "at least "
+		qualifier := ""
+		if hasUnknownSize {
+			qualifier = "at least "
 		}
 
-		f := in.find(r, fmt.Sprintf("the change rolls %s%d machines, and %d are allowed", least, n, *in.MaxMachines))
+		f := in.newFinding(r, fmt.Sprintf("the change rolls %s%d machines, and %d are allowed", qualifier, n, *in.MaxMachines))
 		f.Subject = ""
 		f.Fix = &model.Fix{Description: "split the change, or raise --max-machines for it"}
 		if in.editsClass() {
 			f.Fix.Description = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move some Clusters to it at a time (docs/waves.md); or raise --max-machines"
 		}
 		out.Report(f)
-		return // one limit, one finding: at what rolls first
+		return // one finding is enough, at the first pool that rolls
 	}
 }}
 
-// editsClass reports whether a pool rolls whose ClusterClass, or a template of it, was edited.
+// editsClass reports whether any pool rolls because its ClusterClass or one of its templates was
+// edited.
 func (in *Input) editsClass() bool {
 	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
-	for r := range in.caused {
+	for r := range in.causedRollouts {
 		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass)
-		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.edited) {
+		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.isSpecEdited) {
 			return true
 		}
 	}
 	return false
 }
 
-func (in *Input) edited(ref model.Reference) bool {
+func (in *Input) isSpecEdited(ref model.Reference) bool {
 	if in.Base == nil {
 		return false
 	}
 
 	old, had := in.Base.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	now, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	updated, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if !had || !has {
 		return false
 	}
 
 	keepAll := func(string, model.Value) bool { return false }
-	return old.Get("spec").Canonical(keepAll) != now.Get("spec").Canonical(keepAll)
+	return old.Get("spec").Canonical(keepAll) != updated.Get("spec").Canonical(keepAll)
 }
 
-// reportPermittedExcess holds to the limit the pools that may roll and have a permission. Without
-// one, they are reported as not known.
+// reportPermittedExcess reports a change that may exceed the limit through permitted pools whose
+// verdict or size is unknown. rollout/not-known reports such pools if they are not permitted.
 func (in *Input) reportPermittedExcess(out *model.Sink) {
-	most, open := in.machines(true)
-	if !open && most <= *in.MaxMachines {
+	maxCount, hasUnknownSize := in.countMachines(includeUnknown)
+	if !hasUnknownSize && maxCount <= *in.MaxMachines {
 		return
 	}
 
-	for r := range in.caused {
+	for r := range in.causedRollouts {
 		certain := r.Replaces() && r.Machines != nil
 		if certain || !in.Permits(r) {
 			continue
 		}
 
-		f := in.find(r, fmt.Sprintf("the change may roll %d machines, and %d are allowed", most, *in.MaxMachines))
+		f := in.newFinding(r, fmt.Sprintf("the change may roll %d machines, and %d are allowed", maxCount, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change, compare with the cluster (--base live), or raise --max-machines for it"}
-		if open {
+		if hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may roll an unknown number of machines, and %d are allowed", *in.MaxMachines)
 			f.Fix.Description = "compare with the cluster (--base live), or give each pool its size or its autoscaling maximum"
 		}

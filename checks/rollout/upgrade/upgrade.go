@@ -1,5 +1,5 @@
-// Package upgrade joins the plan of versions with the verdicts about templates, so
-// that one change has one answer.
+// Package upgrade merges the upgrade plan of a Cluster's topology with the verdicts about its
+// templates, so that each pool has one verdict.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package upgrade
@@ -14,30 +14,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 )
 
-// Judged is a change of one Cluster with the answer about it.
+// Judged is the change of one Cluster with the outcome of the topology rules.
 type Judged struct {
 	*topology.Change
 	topology.Outcome
-	// Folder is that of its verdicts.
+	// Folder matches Rollout.Folder, which distinguishes Clusters with the same name.
 	Folder string
 }
 
-// Join gives every part of a topology that owns machines one verdict, and sorts
-// them. What the versions do is for the plan to say: it knows pins, annotations and
-// the order. What a refused change asks for does not happen. A part without a verdict
-// about its template rolls when its version does, and else it is not known. The
-// verdicts are changed.
+// Join updates the verdicts from the upgrade plans, modifying the slice, and returns them sorted. The
+// plan decides which pools roll for a version, because it knows pins, annotations and the order. A pool
+// without a verdict gets one: it rolls if its version changes, and is otherwise unknown.
 func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 	slices.SortFunc(verdicts, compare)
-	all := len(verdicts)
+	sortedCount := len(verdicts)
 	for _, c := range changes {
-		from, _ := slices.BinarySearchFunc(verdicts[:all], c, func(r rollout.Rollout, c Judged) int {
+		from, _ := slices.BinarySearchFunc(verdicts[:sortedCount], c, func(r rollout.Rollout, c Judged) int {
 			return cmp.Or(cmp.Compare(r.Namespace, c.New.Namespace), cmp.Compare(r.Cluster, c.New.Name), cmp.Compare(r.Folder, c.Folder))
 		})
-		verdicts = c.join(verdicts, from, all)
+		verdicts = c.applyPlan(verdicts, from, sortedCount)
 	}
 
-	if len(verdicts) > all {
+	if len(verdicts) > sortedCount {
 		slices.SortFunc(verdicts, compare)
 	}
 	return verdicts
@@ -45,24 +43,24 @@ func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
 
 func compare(a, b rollout.Rollout) int { return a.Compare(&b) }
 
-// join decides about a Cluster, whose verdicts begin at an index. Those that are
-// missing come behind all.
-func (c Judged) join(verdicts []rollout.Rollout, from, all int) []rollout.Rollout {
+// applyPlan updates the Cluster's verdicts, which begin at index from. Missing verdicts are appended
+// after the first sortedCount.
+func (c Judged) applyPlan(verdicts []rollout.Rollout, from, sortedCount int) []rollout.Rollout {
 	to := from
-	for to < all && c.isSubjectOf(&verdicts[to]) {
+	for to < sortedCount && c.isSubjectOf(&verdicts[to]) {
 		to++
 	}
 
 	for _, owner := range c.Owners() {
 		i := from
-		for i < to && !same(owner, &verdicts[i]) {
+		for i < to && !isVerdictFor(owner, &verdicts[i]) {
 			i++
 		}
 		if i == to {
 			i = len(verdicts)
-			verdicts = append(verdicts, c.begin(owner))
+			verdicts = append(verdicts, c.newVerdict(owner))
 		}
-		decide(&verdicts[i], owner, c.Outcome)
+		applyOutcome(&verdicts[i], owner, c.Outcome)
 	}
 	return verdicts
 }
@@ -73,57 +71,56 @@ func (c Judged) isSubjectOf(r *rollout.Rollout) bool {
 	return sameName && r.Folder == c.Folder
 }
 
-// same reports whether a verdict about the Cluster is about the owner.
-func same(o topology.Owner, r *rollout.Rollout) bool {
+func isVerdictFor(o topology.Owner, r *rollout.Rollout) bool {
 	if o.Pool == "" {
 		return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")
 	}
 	return r.Pool == o.Pool && r.Kind == o.Kind
 }
 
-func (c Judged) begin(o topology.Owner) rollout.Rollout {
+func (c Judged) newVerdict(o topology.Owner) rollout.Rollout {
 	r := rollout.Rollout{
 		Kind: o.Kind, Namespace: c.New.Namespace, Name: o.Name, Cluster: c.New.Name, Folder: c.Folder, Pool: o.Pool,
 		Rolls: rollout.Unknown, Machines: o.Machines, Because: []rollout.Cause{},
 	}
-	if c.Kind == topology.Create || !c.Reported() { // of the others the class has no news
+	if c.Kind == topology.Create || !c.Reported() { // a new Cluster, or one that its class change does not affect
 		r.Rolls = rollout.No
 	}
 	return r
 }
 
-func decide(r *rollout.Rollout, owner topology.Owner, o topology.Outcome) {
-	template := slices.DeleteFunc(slices.Clone(r.Because), aboutVersion)
-	rollsUntilStuck := o.Stuck != "" && owner.Rolls
-	rollsByTemplate := r.Rolls == rollout.Yes && len(template) > 0
+// applyOutcome updates one pool's verdict from the plan.
+func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Outcome) {
+	templateCauses := slices.DeleteFunc(slices.Clone(r.Because), isVersionCause)
+	rollsUntilStuck := outcome.Stuck != "" && owner.Rolls
+	rollsByTemplate := r.Rolls == rollout.Yes && len(templateCauses) > 0
 
 	switch {
-	case r.Beside: // the outcome is that of a change which does not happen
-	case o.Refused && !rollsUntilStuck:
+	case r.Beside: // the verdict is for the class alone, since the Cluster's change is refused
+	case outcome.Refused && !rollsUntilStuck:
 		r.Rolls = rollout.Refused
 		r.How = ""
 		r.Due = time.Time{}
 		r.Stuck = false
-	case r.ByImage, r.Hosted: // no version changes the answer
+	case r.ByImage, r.Hosted: // the version does not decide
 	case owner.Rolls && r.Empty():
 		r.Rolls = rollout.No
 		r.How = ""
 		r.Because = []rollout.Cause{}
 	case owner.Rolls:
-		r.Because = append([]rollout.Cause{{Path: owner.Field, From: owner.From, To: owner.To, Position: owner.Position}}, template...)
+		r.Because = append([]rollout.Cause{{Path: owner.Field, From: owner.From, To: owner.To, Position: owner.Position}}, templateCauses...)
 		r.Rolls = rollout.Yes
 		r.How = cmp.Or(r.How, rollout.Replace)
 		if owner.Manual {
 			r.How = rollout.OnDelete
 		}
-	case o.Undecided != "" && !rollsByTemplate:
-
+	case outcome.Undecided != "" && !rollsByTemplate:
 		r.Rolls = rollout.Unknown
 		r.How = ""
 	}
 }
 
-// aboutVersion reports whether a cause is the version of the topology or a pin.
-func aboutVersion(c rollout.Cause) bool {
+// isVersionCause reports whether a cause is the version of the topology or a pin.
+func isVersionCause(c rollout.Cause) bool {
 	return strings.HasPrefix(c.Path, "spec.topology.") && strings.HasSuffix(c.Path, ".version")
 }

@@ -42,7 +42,7 @@ func TestDecide(t *testing.T) {
 				r.Machines = new(int)
 			}
 			for range 2 { // a report asks again after its last finding
-				decide(&r, v.owner, v.outcome)
+				applyOutcome(&r, v.owner, v.outcome)
 				assert.Equal(t, v.want, r.Rolls)
 				assert.Equal(t, v.how, r.How)
 				if v.because != nil {

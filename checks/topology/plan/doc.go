@@ -1,11 +1,9 @@
-// Package plan says what a change of a managed topology makes roll, and in
-// which order: the steps of the control plane, the stops of the workers between
-// them, and what only follows its own pin.
+// Package plan computes the order in which a change of a managed topology upgrades the control
+// plane and the worker pools. It restates Cluster API's planner as pure functions. The caller
+// fills in missing facts, and marks them as assumed.
 //
-// It restates the planner of Cluster API as
-// pure functions of an explicit input. Whoever fills the input decides what a
-// missing fact is replaced with and marks it; the plan then tells on which
-// missing evidence it rests.
+// A pin is a pool's own version. A pool without a pin follows the topology version, unless an
+// annotation defers its upgrade.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package plan
@@ -18,7 +16,7 @@ type Input struct {
 	// Create is true when the cluster does not exist yet; the fields about its
 	// present state are then not read.
 	Create bool
-	// From and To are the topology version persisted and wanted.
+	// From and To are the old and the new topology version.
 	From, To version.Version
 	// ControlPlane is the version that the control plane object asks for.
 	ControlPlane version.Version
@@ -33,22 +31,22 @@ type Input struct {
 	ClassVersions []version.Version
 	// Extension is true when an upgrade plan extension decides the steps.
 	Extension bool
-	// Concurrency is how many pools of a lane roll at a time; below 1 means 1.
+	// Concurrency is how many pools of one kind roll at a time; below 1 means 1.
 	Concurrency int
 	// Pools in list order: MachineDeployments, then MachinePools.
 	Pools []Pool
 }
 
-// Lane is one of the two lists of worker pools, which roll side by side.
+// Lane is the kind of a worker pool. The pools of the two kinds roll independently.
 type Lane int
 
-// The lanes.
+// The kinds of worker pools.
 const (
 	MachineDeployment Lane = iota
 	MachinePool
 )
 
-// String is the kind that findings name.
+// String returns the Kubernetes kind.
 func (l Lane) String() string {
 	if l == MachinePool {
 		return "MachinePool"
@@ -56,7 +54,7 @@ func (l Lane) String() string {
 	return "MachineDeployment"
 }
 
-// Presence tells on which side of the change a pool is.
+// Presence says whether a change keeps, adds or removes a pool.
 type Presence int
 
 // The presences.
@@ -71,41 +69,40 @@ type Pool struct {
 	Lane     Lane
 	Name     string
 	Presence Presence
-	// Running is the version of the generated object. Where it was not
-	// observed, it is the persisted pin or else From, and Assumed is true.
+	// Running is the version of the pool's object. If that is unknown, it is OldPin or else From, and
+	// Assumed is true.
 	Running version.Version
 	Assumed bool
-	// OldPin and Pin are the pin persisted and wanted.
+	// OldPin and Pin are the pool's own version before and after the change, or zero.
 	OldPin, Pin version.Version
-	// Back and WasBack tell whether an annotation keeps the entry at its version
-	// now and did so before; see KeepBack.
+	// Back and WasBack say whether an annotation defers the pool's upgrade after and before the change;
+	// see KeepBack.
 	Back, WasBack bool
-	// Manual is true when the pool's machines are replaced by people only, so that
-	// it counts as upgrading until they did.
+	// Manual is true if the pool's machines must be replaced by hand. It counts as upgrading until
+	// then.
 	Manual bool
 }
 
 // String names the pool as findings do, "MachineDeployment/md-0".
 func (p Pool) String() string { return p.Lane.String() + "/" + p.Name }
 
-// pinned pools take no part in rollouts of the topology version.
-func (p *Pool) pinned() bool { return !p.Pin.IsZero() }
+func (p *Pool) isPinned() bool { return !p.Pin.IsZero() }
 
-// follows reports whether the pool goes where the topology version goes.
-func (p *Pool) follows() bool { return p.Presence == Kept && !p.pinned() }
+// followsTopology reports whether the pool exists on both sides and has no pin.
+func (p *Pool) followsTopology() bool { return p.Presence == Kept && !p.isPinned() }
 
-// back reports whether an annotation holds the pool back; it has no effect on
-// pinned pools and on pools that do not exist yet.
-func (p *Pool) back() bool { return p.Back && p.follows() }
+// isDeferred reports whether an annotation keeps the pool at its version. It has no effect on pinned or
+// new pools.
+func (p *Pool) isDeferred() bool { return p.Back && p.followsTopology() }
 
-// Mark is what the annotations of an entry say.
+// Mark holds the upgrade annotations of an entry.
 type Mark struct {
 	// Defer is the annotation defer-upgrade, Hold is hold-upgrade-sequence.
 	Defer, Hold bool
 }
 
-// KeepBack tells for each entry of one list whether it keeps its version: Defer
-// concerns one entry, Hold that entry and all later ones.
+// KeepBack reports for each entry of one list whether it keeps its version. Defer applies to its own
+// entry, and Hold to its entry and all later ones.
 func KeepBack(list []Mark) []bool {
 	out := make([]bool, len(list))
 	held := false

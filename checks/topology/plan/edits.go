@@ -8,8 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Edit is one change of the manifest that admission accepts when everything
-// before it has settled.
+// Edit is one change of the manifest, which admission accepts once the previous edits have rolled out.
 type Edit struct {
 	// Wait is true when there is nothing to change yet.
 	Wait bool
@@ -17,15 +16,15 @@ type Edit struct {
 	Version Choice
 	// Pins lists the pins that change.
 	Pins []PinEdit
-	// Release names the pools whose defer and hold annotations go.
+	// Release names the pools whose defer and hold annotations are removed.
 	Release []string
 	// Create is true for a cluster that does not exist yet.
 	Create bool
-	// hold names the pools that get their defer and hold annotations, or get them back.
-	hold []string
+	// deferAgain names the pools that get their defer and hold annotations, or get them back.
+	deferAgain []string
 }
 
-// Choice is a version, or any patch of its minor when only that matters.
+// Choice is an exact version, or any patch of a minor.
 type Choice struct {
 	version.Version
 	AnyPatch bool
@@ -47,43 +46,41 @@ type PinEdit struct {
 	To    Choice
 }
 
-// NextEdits is the shortest sequence (a first pin that lies between the two
-// topology versions can take one edit more) of legal edits that leads from what is
-// persisted to what the input wants, one at a time and each after the one before
-// has settled; settled tells whether the cluster is so now. Where the wanted
-// state is itself illegal, it leads to the nearest legal one: a pin that would be
-// too far behind is raised as little as possible, and a pin above the topology
-// version takes that version along, after the other pools were pinned. It returns nil where there is no way, for
-// example for a version to go down, and where the edit is legal as it is is not
-// its business.
+// NextEdits returns the shortest sequence of accepted edits from the old state to the desired one. Each
+// edit must roll out before the next. settled says whether the cluster is stable now. A first pin
+// between the two topology versions can take one extra edit.
 //
-// It follows the rules of the proposal, which are also legal in the draft
-// implementation. Errors about syntax, gates and annotations must be cured
-// before.
+// If the desired state is itself refused, the edits lead to the nearest accepted one. A pin that would
+// be too far behind is raised as little as possible. A pin above the topology version raises that
+// version too, after the other pools are pinned. The result is nil if there is no such sequence, as for
+// a downgrade. NextEdits does not check whether the change is accepted as it is.
+//
+// It follows the pinning proposal's rules, which the draft implementation accepts too. Errors about
+// syntax, feature gates and annotations must be fixed first.
 func NextEdits(in Input, settled bool) []Edit {
 	if in.Create {
 		return createEdit(in)
 	}
-	w, ok := newWalk(in)
+	s, ok := newEditSearch(in)
 	if !ok {
 		return nil
 	}
 	var out []Edit
-	if deferred := w.deferred(); len(deferred) > 0 {
+	if deferred := s.poolsToRelease(); len(deferred) > 0 {
 		out = append(out, Edit{Release: deferred})
 	} else if !settled {
 		out = append(out, Edit{Wait: true})
 	}
-	edits, ok := w.edits()
+	edits, ok := s.shortestEdits()
 	if !ok {
 		return nil
 	}
-	return append(out, w.catchUp(edits)...)
+	return append(out, s.postponeDeferrals(edits)...)
 }
 
-// catchUp lets the pools that are to be held follow every new version but the last. Admission
-// refuses a version while a deferred pool is behind.
-func (w *walk) catchUp(edits []Edit) []Edit {
+// postponeDeferrals lets deferred pools follow every new version except the last, because admission
+// refuses a new version while a deferred pool is behind.
+func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 	var steps []*Edit
 	for i := range edits {
 		if !edits[i].Version.IsZero() {
@@ -93,39 +90,42 @@ func (w *walk) catchUp(edits []Edit) []Edit {
 	if len(steps) < 2 {
 		return edits
 	}
-	first, last, released := steps[0], steps[len(steps)-1], w.deferred()
-	for i := range w.in.Pools {
-		p := &w.in.Pools[i]
-		if !p.follows() {
+
+	first, last := steps[0], steps[len(steps)-1]
+	released := s.poolsToRelease()
+	for i := range s.in.Pools {
+		p := &s.in.Pools[i]
+		if !p.followsTopology() {
 			continue
 		}
 		if p.WasBack && !slices.Contains(released, p.String()) {
 			first.Release = append(first.Release, p.String())
 		}
 		if p.Back {
-			last.hold = append(last.hold, p.String())
+			last.deferAgain = append(last.deferAgain, p.String())
 		}
 	}
 	return edits
 }
 
-// createEdit lifts pins that are too low, and lowers pins that are too high.
+// createEdit returns the edit that creates a cluster, with each pin moved to the nearest accepted
+// version.
 func createEdit(in Input) []Edit {
 	edit := Edit{Create: true, Version: Choice{Version: in.To}}
-	at := map[string]int{}
+	indexByPin := map[string]int{}
 	for i := range in.Pools {
 		p := &in.Pools[i]
-		if !p.pinned() {
+		if !p.isPinned() {
 			continue
 		}
-		to := nearest(in, p.Pin)
+		to := nearestAllowedPin(in, p.Pin)
 		if version.SameString(to.Version, p.Pin) {
 			continue
 		}
-		k, seen := at[p.Pin.String()]
+		k, seen := indexByPin[p.Pin.String()]
 		if !seen {
 			k = len(edit.Pins)
-			at[p.Pin.String()] = k
+			indexByPin[p.Pin.String()] = k
 			edit.Pins = append(edit.Pins, PinEdit{From: p.Pin, To: to})
 		}
 		edit.Pins[k].Pools = append(edit.Pins[k].Pools, p.String())
@@ -133,20 +133,20 @@ func createEdit(in Input) []Edit {
 	return []Edit{edit}
 }
 
-// nearest is the legal version closest to a pin at the wanted topology version.
-func nearest(in Input, pin version.Version) Choice {
+// nearestAllowedPin returns the version closest to pin that the new topology version allows.
+func nearestAllowedPin(in Input, pin version.Version) Choice {
 	switch {
 	case !version.SameMajor(pin, in.To), version.Newer(pin, in.To, version.BuildTags):
 		return Choice{Version: in.To}
 	case Headroom(in.To, pin) >= 0:
 		return Choice{Version: pin}
 	}
-	return lift(in)
+	return oldestAllowedPin(in)
 }
 
-// lift is a version of the lowest minor that the wanted topology version leaves
-// legal: the newest listed one where the class lists versions.
-func lift(in Input) Choice {
+// oldestAllowedPin returns a version of the oldest minor that the new topology version allows. If the
+// class lists versions, it picks the newest patch.
+func oldestAllowedPin(in Input) Choice {
 	lowest := in.To.Minor() - version.MaxSkew
 	var best version.Version
 	for _, v := range in.ClassVersions {
@@ -163,7 +163,7 @@ func lift(in Input) Choice {
 	return Choice{Version: best}
 }
 
-// anyPatch is the first release of a minor, standing for all of them.
+// anyPatch returns the choice of any patch of a minor, in the major of like.
 func anyPatch(like version.Version, minor int) Choice {
 	v, err := version.ParseStrict(version.MinorOf(like.Major(), minor) + ".0")
 	if err != nil {
@@ -197,10 +197,10 @@ func (e Edit) String() string {
 		parts = append(parts, "set topology.version to "+e.Version.String())
 	}
 	if len(e.Release) > 0 {
-		parts = append(parts, "remove the annotations that defer "+enumerate(e.Release))
+		parts = append(parts, "remove the annotations that defer "+abbreviateNames(e.Release))
 	}
-	if len(e.hold) > 0 {
-		parts = append(parts, "defer "+enumerate(e.hold)+" only in this step")
+	if len(e.deferAgain) > 0 {
+		parts = append(parts, "defer "+abbreviateNames(e.deferAgain)+" only in this step")
 	}
 	for _, p := range e.Pins {
 		parts = append(parts, p.String())
@@ -210,7 +210,7 @@ func (e Edit) String() string {
 
 // String is the edit of pins as an instruction.
 func (p PinEdit) String() string {
-	pools := enumerate(p.Pools)
+	pools := abbreviateNames(p.Pools)
 	switch {
 	case p.To.IsZero():
 		return "remove the pin of " + pools

@@ -253,12 +253,12 @@ func TestNextEditsAreLegalAndShortest(t *testing.T) {
 
 // between reports whether a first pin lies between the two topology versions.
 func between(in Input) bool {
-	in = target(in)
+	in = raiseTargetToPins(in)
 	for _, p := range in.Pools {
 		if p.Pin.IsZero() || !p.OldPin.IsZero() {
 			continue
 		}
-		pin := nearest(in, p.Pin).Version
+		pin := nearestAllowedPin(in, p.Pin).Version
 		if version.Newer(pin, in.From, version.Plain) && version.Older(pin, in.To, version.Plain) {
 			return true
 		}
@@ -268,12 +268,12 @@ func between(in Input) bool {
 
 // wanted is the state to reach, with pins moved to where they are legal.
 func wanted(in Input) cluster {
-	in = target(in)
+	in = raiseTargetToPins(in)
 	out := cluster{version: in.To}
 	for _, p := range in.Pools {
 		pin := p.Pin
 		if !pin.IsZero() {
-			pin = nearest(in, pin).Version
+			pin = nearestAllowedPin(in, pin).Version
 		}
 		out.pins = append(out.pins, pin)
 	}

@@ -6,163 +6,175 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// node is a point of the search: the station of the topology version and the
-// one at which pins were last raised, -1 before that. Raising as far as the
-// station allows is never worse than raising less, so no other state matters.
-type node struct{ station, raised int }
+// This file searches for the shortest sequence of edits that reaches a topology version without leaving
+// a pinned pool more than three minors behind. Each edit either moves the topology to a later stop (an
+// index in editSearch.stops) or changes pins. A first pin is one on a pool that had none.
+//
+// A searchState is the current stop, and the stop at which pins were last raised, or -1. Raising pins
+// as far as a stop allows is never worse than raising them less, so no other state matters.
+type searchState struct{ stop, raisedAt int }
 
-// edits tries every station as the one where pools that shall follow the
-// topology again are let go. Of equally short ways the one that does it latest
-// wins, because such a pool rolls with every later step. First pins are set as
-// early as possible, or where their version is passed if that is shorter.
-func (w *walk) edits() ([]Edit, bool) {
+// shortestEdits tries every stop as the one where pins are removed. Of equally short sequences, the
+// latest removal wins, because an unpinned pool rolls with every later version. First pins are set as
+// early as possible, or at their own version if that is shorter.
+func (s *editSearch) shortestEdits() ([]Edit, bool) {
 	var best []Edit
-	for k := len(w.stations) - 1; k >= 0; k-- {
-		for _, pass := range []bool{false, true} {
-			edits, ok := w.clone().sequence(k, pass)
+	for unpinStop := len(s.stops) - 1; unpinStop >= 0; unpinStop-- {
+		for _, pinOnTheWay := range []bool{false, true} {
+			edits, ok := s.clone().buildSequence(unpinStop, pinOnTheWay)
 			if ok && (best == nil || len(edits) < len(best)) {
 				best = edits
 			}
 		}
-		if !slices.ContainsFunc(w.pools, func(x walker) bool { return x.leaves }) {
+		if !slices.ContainsFunc(s.groups, func(group pinGroup) bool { return group.unpinAtEnd }) {
 			break
 		}
 	}
 	return best, best != nil
 }
 
-func (w *walk) clone() *walk {
-	out := *w
-	out.pools = slices.Clone(w.pools)
+func (s *editSearch) clone() *editSearch {
+	out := *s
+	out.groups = slices.Clone(s.groups)
 	return &out
 }
 
-// sequence goes from waypoint to waypoint; k is the station where pools are let
-// go. Pins that change at one station are changed in one edit.
-func (w *walk) sequence(k int, pass bool) ([]Edit, bool) {
-	out, pins, leaving := []Edit{}, w.prepare(pass), []PinEdit(nil)
-	at := node{station: 0, raised: -1}
-	for _, stop := range w.waypoints(k, pass) {
+// buildSequence returns the edits from one required stop to the next, and removes pins at unpinStop. If
+// pinOnTheWay is true, a first pin is set when the topology reaches its version. Pins that change at
+// the same stop share one edit.
+func (s *editSearch) buildSequence(unpinStop int, pinOnTheWay bool) ([]Edit, bool) {
+	out := []Edit{}
+	pins := s.initialPinEdits(pinOnTheWay)
+	var unpins []PinEdit
+	current := searchState{stop: 0, raisedAt: -1}
+	for _, stop := range s.requiredStops(unpinStop, pinOnTheWay) {
 		if len(pins) > 0 {
-			at.raised = at.station // other pins can come along for nothing
+			current.raisedAt = current.stop // other pins can be raised in the same edit
 		}
-		way, ok := w.search(at, stop)
+		path, ok := s.shortestPath(current, stop)
 		if !ok {
 			return nil, false
 		}
-		if at.raised == at.station {
-			pins = append(pins, w.raise(way, 0)...)
+		if current.raisedAt == current.stop {
+			pins = append(pins, s.raisePins(path, 0)...)
 		}
-		out = w.follow(merge(merge(out, pins), leaving), way)
-		at = way[len(way)-1]
-		pins, leaving = w.join(stop), nil
-		if stop == k {
-			pins, leaving = append(pins, w.land(k)...), w.leave()
+		out = appendPinEdits(appendPinEdits(out, pins), unpins)
+		out = s.appendPathEdits(out, path)
+		current = path[len(path)-1]
+
+		pins = s.setFirstPins(stop)
+		unpins = nil
+		if stop == unpinStop {
+			pins = append(pins, s.raiseBeforeUnpin(unpinStop)...)
+			unpins = s.removePins()
 		}
 	}
-	return merge(merge(out, append(pins, w.finish()...)), leaving), true
+
+	pins = append(pins, s.setFinalPins()...)
+	return appendPinEdits(appendPinEdits(out, pins), unpins), true
 }
 
-// waypoints are the stations that must be visited, the end last.
-func (w *walk) waypoints(k int, pass bool) []int {
-	out := []int{k, len(w.stations) - 1}
-	for i := range w.pools {
-		if pass && w.pools[i].passes > 0 {
-			out = append(out, w.pools[i].passes)
+func (s *editSearch) requiredStops(unpinStop int, pinOnTheWay bool) []int {
+	out := []int{unpinStop, len(s.stops) - 1}
+	for i := range s.groups {
+		if pinOnTheWay && s.groups[i].firstPinStop > 0 {
+			out = append(out, s.groups[i].firstPinStop)
 		}
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-// follow makes the edits of a way.
-func (w *walk) follow(out []Edit, way []node) []Edit {
-	for i := 1; i < len(way); i++ {
-		if way[i].station != way[i-1].station {
-			out = append(out, Edit{Version: w.stations[way[i].station]})
+// appendPathEdits adds an edit for each move in path: a new topology version, or raised pins.
+func (s *editSearch) appendPathEdits(out []Edit, path []searchState) []Edit {
+	for i := 1; i < len(path); i++ {
+		if path[i].stop != path[i-1].stop {
+			out = append(out, Edit{Version: s.stops[path[i].stop]})
 		} else {
-			out = merge(out, w.raise(way, i))
+			out = appendPinEdits(out, s.raisePins(path, i))
 		}
 	}
 	return out
 }
 
-// merge adds pins to the last edit when that changes other pins only: they are
-// then at the same station.
-func merge(edits []Edit, pins []PinEdit) []Edit {
+// appendPinEdits merges pins into the last edit if that changes only other pins, and else adds an edit.
+func appendPinEdits(edits []Edit, pins []PinEdit) []Edit {
 	last := len(edits) - 1
 	switch {
 	case len(pins) == 0:
 		return edits
-	case last < 0, !edits[last].Version.IsZero(), edits[last].touches(pins):
+	case last < 0, !edits[last].Version.IsZero(), edits[last].editsSamePools(pins):
 		return append(edits, Edit{Pins: pins})
 	}
 	edits[last].Pins = append(edits[last].Pins, pins...)
 	return edits
 }
 
-func (e Edit) touches(pins []PinEdit) bool {
+func (e Edit) editsSamePools(pins []PinEdit) bool {
 	touched := make(map[string]bool, len(e.Pins))
 	for _, p := range e.Pins {
-		touched[p.Pools[0]] = true // pools of one edit stay together
+		touched[p.Pools[0]] = true // the first pool identifies its group
 	}
 	return slices.ContainsFunc(pins, func(p PinEdit) bool { return touched[p.Pools[0]] })
 }
 
-// change makes the edits that a function asks for, pool by pool.
-func (w *walk) change(to func(x *walker) (Choice, bool)) []PinEdit {
+// editPins calls choosePin for each group of pools, and applies the new pin if it returns true.
+func (s *editSearch) editPins(choosePin func(group *pinGroup) (Choice, bool)) []PinEdit {
 	var out []PinEdit
-	for i := range w.pools {
-		if choice, edit := to(&w.pools[i]); edit {
-			out = append(out, w.pools[i].set(choice))
+	for i := range s.groups {
+		if choice, edit := choosePin(&s.groups[i]); edit {
+			out = append(out, s.groups[i].setPin(choice))
 		}
 	}
 	return out
 }
 
-// prepare is what is best done at the present version: pins that equal it can
-// go, and first pins are set unless they wait for their version.
-func (w *walk) prepare(pass bool) []PinEdit {
-	from := w.stations[0]
-	return w.change(func(x *walker) (Choice, bool) {
-		if x.leaves {
-			return Choice{}, version.SameString(x.pin, from.Version)
+// initialPinEdits returns the edits at the current version. It removes pins that equal it, and sets the
+// first pins that do not wait for a later stop.
+func (s *editSearch) initialPinEdits(pinOnTheWay bool) []PinEdit {
+	from := s.stops[0]
+	return s.editPins(func(group *pinGroup) (Choice, bool) {
+		if group.unpinAtEnd {
+			return Choice{}, version.SameString(group.pin, from.Version)
 		}
-		return from, x.pin.IsZero() && !x.late && !(pass && x.passes > 0)
+		waitsForLaterStop := group.pinAtEnd || pinOnTheWay && group.firstPinStop > 0
+		return from, group.pin.IsZero() && !waitsForLaterStop
 	})
 }
 
-// join sets the first pins whose version is that of the station.
-func (w *walk) join(station int) []PinEdit {
-	return w.change(func(x *walker) (Choice, bool) { return x.final, x.pin.IsZero() && x.passes > 0 && x.passes == station })
-}
-
-// land brings the pools that are to be let go to the station.
-func (w *walk) land(k int) []PinEdit {
-	return w.change(func(x *walker) (Choice, bool) {
-		return w.stations[k], x.leaves && !x.pin.IsZero() && !version.SameString(x.pin, w.stations[k].Version)
+// setFirstPins sets the first pins whose version is that of the stop.
+func (s *editSearch) setFirstPins(stop int) []PinEdit {
+	return s.editPins(func(group *pinGroup) (Choice, bool) {
+		return group.final, group.pin.IsZero() && group.firstPinStop > 0 && group.firstPinStop == stop
 	})
 }
 
-// set moves the pin; the zero Choice removes it.
-func (x *walker) set(to Choice) PinEdit {
-	edit := PinEdit{Pools: x.names, From: x.pin, To: to}
-	x.pin = to.Version
+// raiseBeforeUnpin raises the pins that will be removed to the stop's version.
+func (s *editSearch) raiseBeforeUnpin(unpinStop int) []PinEdit {
+	return s.editPins(func(group *pinGroup) (Choice, bool) {
+		return s.stops[unpinStop], group.unpinAtEnd && !group.pin.IsZero() && !version.SameString(group.pin, s.stops[unpinStop].Version)
+	})
+}
+
+// setPin changes the group's pin. The zero Choice removes it.
+func (group *pinGroup) setPin(to Choice) PinEdit {
+	edit := PinEdit{Pools: group.names, From: group.pin, To: to}
+	group.pin = to.Version
 	return edit
 }
 
-// search finds the way with the fewest edits, breadth first.
-func (w *walk) search(start node, end int) ([]node, bool) {
-	limits := w.limits()
-	before := map[node]node{start: start}
-	for queue := []node{start}; len(queue) > 0; queue = queue[1:] {
-		n := queue[0]
-		if n.station == end {
-			return track(before, n), true
+// shortestPath finds the fewest edits to the stop end, by breadth-first search.
+func (s *editSearch) shortestPath(start searchState, end int) ([]searchState, bool) {
+	limits := s.minorLimits()
+	previous := map[searchState]searchState{start: start}
+	for queue := []searchState{start}; len(queue) > 0; queue = queue[1:] {
+		state := queue[0]
+		if state.stop == end {
+			return tracePath(previous, state), true
 		}
-		for _, to := range w.neighbours(n, end, limits) {
-			if _, seen := before[to]; !seen {
-				before[to] = n
+		for _, to := range s.neighbours(state, end, limits) {
+			if _, seen := previous[to]; !seen {
+				previous[to] = state
 				queue = append(queue, to)
 			}
 		}
@@ -170,35 +182,36 @@ func (w *walk) search(start node, end int) ([]node, bool) {
 	return nil, false
 }
 
-// neighbours are the farthest hops first, so that of equally short ways the one
-// with the earliest progress wins.
-func (w *walk) neighbours(n node, end int, limits []int) []node {
-	var out []node
-	for to := end; to > n.station; to-- {
-		if w.stations[to].Minor() <= limits[n.raised+1] && w.hop(n.station, to) {
-			out = append(out, node{to, n.raised})
+// neighbours returns the states that one edit can reach. The farthest come first, so that of equally
+// short paths the one with the earliest progress wins.
+func (s *editSearch) neighbours(state searchState, end int, limits []int) []searchState {
+	var out []searchState
+	for to := end; to > state.stop; to-- {
+		if s.stops[to].Minor() <= limits[state.raisedAt+1] && s.canUpgradeDirectly(state.stop, to) {
+			out = append(out, searchState{to, state.raisedAt})
 		}
 	}
-	if n.raised < n.station && limits[n.station+1] > limits[n.raised+1] {
-		out = append(out, node{n.station, n.station})
+	// Raising the pins here is a move only if it allows a higher minor.
+	if state.raisedAt < state.stop && limits[state.stop+1] > limits[state.raisedAt+1] {
+		out = append(out, searchState{state.stop, state.stop})
 	}
 	return out
 }
 
-// limits holds the highest minor that the pins allow: at 0 as they are, at i+1
-// when they were raised at station i.
-func (w *walk) limits() []int {
-	limits := make([]int, len(w.stations)+1)
+// minorLimits returns the highest topology minor that the pins allow: at index 0 for the current pins,
+// and at i+1 after raising them at stop i.
+func (s *editSearch) minorLimits() []int {
+	limits := make([]int, len(s.stops)+1)
 	for i := range limits {
-		limits[i] = w.in.To.Minor()
-		for j := range w.pools {
-			x := &w.pools[j]
-			if x.pin.IsZero() {
+		limits[i] = s.in.To.Minor()
+		for j := range s.groups {
+			group := &s.groups[j]
+			if group.pin.IsZero() {
 				continue
 			}
-			pin := x.pin
+			pin := group.pin
 			if i > 0 {
-				pin = x.at(w.stations[i-1]).Version
+				pin = group.pinRaisedTo(s.stops[i-1]).Version
 			}
 			limits[i] = min(limits[i], pin.Minor()+version.MaxSkew)
 		}
@@ -206,42 +219,42 @@ func (w *walk) limits() []int {
 	return limits
 }
 
-func track(before map[node]node, n node) []node {
-	way := []node{n}
-	for before[n] != n {
-		n = before[n]
-		way = append(way, n)
+func tracePath(previous map[searchState]searchState, state searchState) []searchState {
+	path := []searchState{state}
+	for previous[state] != state {
+		state = previous[state]
+		path = append(path, state)
 	}
-	slices.Reverse(way)
-	return way
+	slices.Reverse(path)
+	return path
 }
 
-// raise lifts the pools that would be too far behind at the stations up to the
-// next raise, and those that can go to their final pin; the others would only
-// roll more often than they must.
-func (w *walk) raise(way []node, i int) []PinEdit {
-	station, highest := w.stations[way[i].station], 0
-	for _, n := range way[i+1:] {
-		if n.raised != way[i].raised {
+// raisePins raises, at path[i], the pins that would fall too far behind before the next raise, and
+// those that can reach their final version. Raising others would cause needless rollouts.
+func (s *editSearch) raisePins(path []searchState, i int) []PinEdit {
+	stop := s.stops[path[i].stop]
+	highestMinor := 0
+	for _, state := range path[i+1:] {
+		if state.raisedAt != path[i].raisedAt {
 			break
 		}
-		highest = w.stations[n.station].Minor()
+		highestMinor = s.stops[state.stop].Minor()
 	}
-	return w.change(func(x *walker) (Choice, bool) {
-		to := x.at(station)
-		done := version.SameString(to.Version, x.final.Version)
-		return to, !x.pin.IsZero() && !version.SameString(to.Version, x.pin) && (done || highest-x.pin.Minor() > version.MaxSkew)
+	return s.editPins(func(group *pinGroup) (Choice, bool) {
+		to := group.pinRaisedTo(stop)
+		reachesFinal := version.SameString(to.Version, group.final.Version)
+		fallsTooFarBehind := highestMinor-group.pin.Minor() > version.MaxSkew
+		changesPin := !group.pin.IsZero() && !version.SameString(to.Version, group.pin)
+		return to, changesPin && (reachesFinal || fallsTooFarBehind)
 	})
 }
 
-// finish brings every pin to where it shall be.
-func (w *walk) finish() []PinEdit {
-	return w.change(func(x *walker) (Choice, bool) {
-		return x.final, !x.leaves && !version.SameString(x.pin, x.final.Version)
+func (s *editSearch) setFinalPins() []PinEdit {
+	return s.editPins(func(group *pinGroup) (Choice, bool) {
+		return group.final, !group.unpinAtEnd && !version.SameString(group.pin, group.final.Version)
 	})
 }
 
-// leave removes the pins that have come to the topology version.
-func (w *walk) leave() []PinEdit {
-	return w.change(func(x *walker) (Choice, bool) { return Choice{}, x.leaves && !x.pin.IsZero() })
+func (s *editSearch) removePins() []PinEdit {
+	return s.editPins(func(group *pinGroup) (Choice, bool) { return Choice{}, group.unpinAtEnd && !group.pin.IsZero() })
 }

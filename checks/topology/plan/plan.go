@@ -7,45 +7,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan is what a change makes happen.
+// Plan is the sequence of upgrades that a change causes.
 type Plan struct {
 	Steps []Step
 	// Held names the pools that a pin or an annotation keeps from a new
 	// topology version.
 	Held []string
-	// Stall tells why the steps end before the topology version is reached.
+	// Stall is set if the steps end before the topology version is reached.
 	Stall *Stall
 	// Headroom is how many more minors the control plane may go up before a pin
 	// is in the way, negative when one already is; nil without pins.
 	Headroom *int
 }
 
-// Compute plans a change. The error wraps ErrUnplannable and says why the
-// topology controller would fail after the change was accepted; Held and
-// Headroom are filled all the same.
+// Compute plans a change. An error wraps ErrUnplannable or ErrUndecided; Held and Headroom are filled
+// in even then.
 func Compute(in Input) (Plan, error) {
 	in.Concurrency = max(in.Concurrency, 1)
-	out := Plan{Held: held(in), Headroom: headroom(in)}
+	out := Plan{Held: heldPools(in), Headroom: leastHeadroom(in)}
 	if in.Create {
-		out.Steps = createSteps(in)
+		out.Steps = newClusterSteps(in)
 		return out, nil
 	}
-	chain, stall, err := rollout(in)
+	upgradeSteps, stall, err := topologyUpgradeSteps(in)
 	if err != nil {
 		return out, err
 	}
 	out.Stall = stall
-	out.Steps = assemble(in, chain, stall)
+	out.Steps = orderSteps(in, upgradeSteps, stall)
 	return out, nil
 }
 
 // Bumps reports whether the topology version changes.
 func (in Input) Bumps() bool { return !in.Create && !version.SamePrinted(in.From, in.To) }
 
-// released lists the pools that an annotation or a pin kept back and no longer does.
-func released(in Input) []Pool {
+// releasedPools lists the pools that an annotation or a pin (a pool's own version) no longer holds
+// back.
+func releasedPools(in Input) []Pool {
 	return lists.Filter(in.Pools, func(p Pool) bool {
-		if !p.follows() || p.Back {
+		if !p.followsTopology() || p.Back {
 			return false
 		}
 		wasPinnedBehind := !p.OldPin.IsZero() && !version.SamePrinted(p.OldPin, in.To)
@@ -53,84 +53,84 @@ func released(in Input) []Pool {
 	})
 }
 
-// rollout plans what follows the topology version. Without a new version only
-// pools that an annotation lets go move, or the chain that they were stalling.
-func rollout(in Input) ([]Step, *Stall, error) {
-	free := released(in)
+// topologyUpgradeSteps plans the control plane and the unpinned pools. Without a new version, only
+// released pools upgrade, or the chained upgrade that they were blocking continues.
+func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
+	released := releasedPools(in)
 	switch {
-	case in.Bumps(), len(free) > 0 && !version.SamePrinted(in.ControlPlane, in.To):
-		return climb(in)
-	case len(free) > 0:
-		step, stall := follow(in, free, in.To)
+	case in.Bumps(), len(released) > 0 && !version.SamePrinted(in.ControlPlane, in.To):
+		return chainedUpgradeSteps(in)
+	case len(released) > 0:
+		step, stall := workerUpgradeStep(in, released, in.To)
 		return appendStep(nil, step), stall, nil
 	}
 	return nil, nil, nil
 }
 
-// climb alternates between steps of the control plane and stops of the workers.
-// Like the topology controller it plans anew from each point that is reached,
-// because what annotations keep back decides which stops are left.
-func climb(in Input) ([]Step, *Stall, error) {
+// chainedUpgradeSteps alternates between upgrading the control plane and the workers. Like the topology
+// controller, it plans again after each step, because deferred pools affect the remaining steps.
+func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 	var out []Step
-	if unfinished(in) {
-		out = append(out, controlPlane(in.ControlPlane))
+	if isControlPlaneUpgrading(in) {
+		out = append(out, controlPlaneStep(in.ControlPlane))
 	}
-	lowest := lowestFollower(in)
+	lowest := lowestUnpinnedVersion(in)
 	for {
-		up, stop, err := next(in, lowest)
+		nextVersion, workersFirst, err := nextMove(in, lowest)
 		switch {
 		case err != nil:
 			return nil, nil, err
-		case stop:
-			step, stall := follow(in, in.Pools, in.ControlPlane)
-			if out = appendStep(out, step); stall != nil {
+		case workersFirst:
+			step, stall := workerUpgradeStep(in, in.Pools, in.ControlPlane)
+			out = appendStep(out, step)
+			if stall != nil {
 				return out, stall, nil
 			}
-			in.Pools = arrived(in.Pools, in.ControlPlane)
-			lowest = lowestFollower(in)
-			if stall := stalled(in); stall != nil {
+			in.Pools = withPoolsUpgraded(in.Pools, in.ControlPlane)
+			lowest = lowestUnpinnedVersion(in)
+			if stall := stallByDeferredPools(in); stall != nil {
 				return out, stall, nil
 			}
-		case up.IsZero():
+		case nextVersion.IsZero():
 			return out, nil, nil
 		default:
-			in.ControlPlane = up
-			out = append(out, controlPlane(up))
+			in.ControlPlane = nextVersion
+			out = append(out, controlPlaneStep(nextVersion))
 		}
 	}
 }
 
-// next is the version that the control plane goes to, zero when it has arrived;
-// stop is true when the workers have to come to its present version first.
-func next(in Input, lowest version.Version) (up version.Version, stop bool, err error) {
+// nextMove returns the control plane's next version, or zero if it is done. workersFirst is true if the
+// workers must first reach its current version.
+func nextMove(in Input, lowest version.Version) (nextVersion version.Version, workersFirst bool, err error) {
 	steps, err := controlPlaneSteps(in)
 	if err != nil {
-		return up, false, err
+		return nextVersion, false, err
 	}
-	rest, err := stops(in, steps, lowest)
+	remaining, err := workerSteps(in, steps, lowest)
 	if err != nil {
-		return up, false, err
+		return nextVersion, false, err
 	}
 	if len(steps) > 0 {
-		up = steps[0]
+		nextVersion = steps[0]
 	}
-	due := len(rest) > 0 && version.SamePrinted(rest[0], in.ControlPlane)
-	return up, due && waits(in), nil
+	workersDue := len(remaining) > 0 && version.SamePrinted(remaining[0], in.ControlPlane)
+	return nextVersion, workersDue && hasPoolsToWaitFor(in), nil
 }
 
-// waits reports whether the control plane has pools to wait for. At the end it
-// waits for none that is kept back: they are just not part of the upgrade.
-func waits(in Input) bool {
-	end := version.SamePrinted(in.ControlPlane, in.To)
+// hasPoolsToWaitFor reports whether an unpinned pool is behind the control plane. At the final version,
+// deferred pools do not count.
+func hasPoolsToWaitFor(in Input) bool {
+	atFinalVersion := version.SamePrinted(in.ControlPlane, in.To)
 	return slices.ContainsFunc(in.Pools, func(p Pool) bool {
-		return p.follows() && !version.SamePrinted(p.Running, in.ControlPlane) && !(end && p.back())
+		return p.followsTopology() && !version.SamePrinted(p.Running, in.ControlPlane) && !(atFinalVersion && p.isDeferred())
 	})
 }
 
-func controlPlane(to version.Version) Step { return Step{Target: ControlPlane, To: to.String()} }
+func controlPlaneStep(to version.Version) Step { return Step{Target: ControlPlane, To: to.String()} }
 
-// unfinished reports whether the control plane has members below its version.
-func unfinished(in Input) bool {
+// isControlPlaneUpgrading reports whether the control plane has members below its version.
+func isControlPlaneUpgrading(in Input) bool {
 	if in.Lowest.IsZero() {
 		return false
 	}
@@ -138,19 +138,22 @@ func unfinished(in Input) bool {
 	return order == version.Greater || order == version.Unordered
 }
 
-// follow is the step in which pools go to the version of the control plane, and
-// what keeps others from it.
-func follow(in Input, pools []Pool, to version.Version) (Step, *Stall) {
-	moving := lists.Filter(pools, func(p Pool) bool { return p.follows() && !p.back() && !version.SamePrinted(p.Running, to) })
-	moving, stall := byHand(in, moving)
-	return workers(Workers, to.String(), moving, in.Concurrency, func(*Pool) bool { return true }), stall
+// workerUpgradeStep returns the step that upgrades the unpinned pools to a version, and a Stall if
+// manually replaced pools block others.
+func workerUpgradeStep(in Input, pools []Pool, to version.Version) (Step, *Stall) {
+	upgrading := lists.Filter(pools, func(p Pool) bool {
+		return p.followsTopology() && !p.isDeferred() && !version.SamePrinted(p.Running, to)
+	})
+	upgrading, stall := stallByManualPools(in, upgrading)
+	return poolStep(Workers, to.String(), upgrading, in.Concurrency, func(*Pool) bool { return true }), stall
 }
 
-// arrived moves the followers that nothing keeps back.
-func arrived(pools []Pool, at version.Version) []Pool {
+// withPoolsUpgraded returns a copy of pools in which those that are neither pinned nor deferred run the
+// given version.
+func withPoolsUpgraded(pools []Pool, at version.Version) []Pool {
 	out := slices.Clone(pools)
 	for i := range out {
-		if out[i].follows() && !out[i].back() {
+		if out[i].followsTopology() && !out[i].isDeferred() {
 			out[i].Running = at
 		}
 	}

@@ -2,8 +2,9 @@ package plan
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
-// held names what a pin or an annotation keeps from a new topology version.
-func held(in Input) []string {
+// heldPools names the pools that a pin (their own version) or an annotation keeps from a new topology
+// version.
+func heldPools(in Input) []string {
 	out := []string{}
 	if !in.Bumps() {
 		return out
@@ -11,18 +12,18 @@ func held(in Input) []string {
 	for _, p := range in.Pools {
 		switch {
 		case p.Presence == Removed:
-		case p.pinned() && !version.SamePrinted(p.Pin, in.To), p.back() && !version.SamePrinted(p.Running, in.To):
+		case p.isPinned() && !version.SamePrinted(p.Pin, in.To), p.isDeferred() && !version.SamePrinted(p.Running, in.To):
 			out = append(out, p.String())
 		}
 	}
 	return out
 }
 
-// headroom is the least of all pinned pools.
-func headroom(in Input) *int {
+// leastHeadroom returns the lowest Headroom of all pinned pools, or nil.
+func leastHeadroom(in Input) *int {
 	var least *int
 	for _, p := range in.Pools {
-		if p.Presence == Removed || !p.pinned() || !version.SameMajor(p.Pin, in.To) {
+		if p.Presence == Removed || !p.isPinned() || !version.SameMajor(p.Pin, in.To) {
 			continue
 		}
 		if room := Headroom(in.To, p.Pin); least == nil || room < *least {
@@ -32,16 +33,14 @@ func headroom(in Input) *int {
 	return least
 }
 
-// Headroom is how many more minors a control plane may go up before a worker
-// that stays is too far behind; negative when it already is.
+// Headroom returns how many more minors a control plane may go up before a worker is too far behind. It
+// is negative if the worker already is.
 func Headroom(controlPlane, worker version.Version) int {
 	return version.MaxSkew - version.Skew(controlPlane, worker)
 }
 
-// FirstViolation finds the first step of the control plane at which a worker
-// that stays at its version is too far behind. The input is
-// planned as if nothing forbade it; ok is false when no step violates the skew,
-// or when there is no plan.
+// FirstViolation returns the first version in the control plane's upgrade at which a worker that stays
+// behind violates the skew policy. ok is false if there is none, or no plan.
 func FirstViolation(in Input, worker version.Version) (at version.Version, ok bool) {
 	steps, err := controlPlaneSteps(in)
 	if err != nil {

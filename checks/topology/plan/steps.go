@@ -14,7 +14,7 @@ const (
 	Delete       = "delete"
 )
 
-// Step is one thing that happens; steps are in order.
+// Step is one stage of a plan, which upgrades, creates or deletes the control plane or some pools.
 type Step struct {
 	// Target is ControlPlane, Workers or Delete.
 	Target string
@@ -22,15 +22,14 @@ type Step struct {
 	To string
 	// Create is true when the objects are made rather than rolled.
 	Create bool
-	// Parallel is true when the step runs side by side with the one before.
+	// Parallel is true if the step runs at the same time as the previous one.
 	Parallel bool
-	// MachineDeployments and MachinePools are lanes: batches of names, one after
-	// the other; a batch rolls in parallel.
+	// MachineDeployments and MachinePools are batches of pool names. The batches of one kind run in
+	// sequence, and the pools of a batch in parallel.
 	MachineDeployments, MachinePools [][]string
 }
 
-// MarshalJSON writes both lanes of a step about pools, and none of one about the
-// control plane.
+// MarshalJSON writes both lists of batches for a step about pools, and neither for the control plane.
 func (s Step) MarshalJSON() ([]byte, error) {
 	type step struct {
 		Target             string      `json:"target"`
@@ -42,13 +41,13 @@ func (s Step) MarshalJSON() ([]byte, error) {
 	}
 	out := step{Target: s.Target, To: s.To, Create: s.Create, Parallel: s.Parallel}
 	if s.Target != ControlPlane {
-		mds, mps := lane(s.MachineDeployments), lane(s.MachinePools)
+		mds, mps := emptyIfNil(s.MachineDeployments), emptyIfNil(s.MachinePools)
 		out.MachineDeployments, out.MachinePools = &mds, &mps
 	}
 	return json.Marshal(out)
 }
 
-func lane(batches [][]string) [][]string {
+func emptyIfNil(batches [][]string) [][]string {
 	if batches == nil {
 		return [][]string{}
 	}
@@ -76,50 +75,53 @@ func (s Step) String() string {
 	if s.To != "" {
 		out.WriteString(" to " + s.To)
 	}
-	if lanes := lanesText(s.MachineDeployments, s.MachinePools); lanes != "" {
-		out.WriteString(": " + lanes)
+	if batches := formatBatches(s.MachineDeployments, s.MachinePools); batches != "" {
+		out.WriteString(": " + batches)
 	}
 	return out.String()
 }
 
-func lanesText(lanes ...[][]string) string {
+func formatBatches(kinds ...[][]string) string {
 	var texts []string
-	for _, l := range lanes {
-		if len(l) > 0 {
-			texts = append(texts, strings.Join(lists.Map(l, func(batch []string) string { return strings.Join(batch, " + ") }), ", then "))
+	for _, batches := range kinds {
+		if len(batches) > 0 {
+			texts = append(texts, strings.Join(lists.Map(batches, func(batch []string) string { return strings.Join(batch, " + ") }), ", then "))
 		}
 	}
 	return strings.Join(texts, " | ")
 }
 
-// workers makes a step of the pools that are in it, at most size of a lane at a
-// time; size 0 means all at once.
-func workers(target, to string, pools []Pool, size int, in func(*Pool) bool) Step {
-	lanes := [...]queue{MachineDeployment: {size: size}, MachinePool: {size: size}}
+// allAtOnce is the concurrency without a limit.
+const allAtOnce = 0
+
+// poolStep returns a step for the included pools, in batches of at most concurrency pools of one kind.
+func poolStep(target, to string, pools []Pool, concurrency int, include func(*Pool) bool) Step {
+	queues := [...]batchQueue{MachineDeployment: {concurrency: concurrency}, MachinePool: {concurrency: concurrency}}
 	for i := range pools {
-		if p := &pools[i]; in(p) {
-			lanes[p.Lane].add(p)
+		if p := &pools[i]; include(p) {
+			queues[p.Lane].add(p)
 		}
 	}
-	return Step{Target: target, To: to, MachineDeployments: lanes[MachineDeployment].batches, MachinePools: lanes[MachinePool].batches}
+	return Step{Target: target, To: to, MachineDeployments: queues[MachineDeployment].batches, MachinePools: queues[MachinePool].batches}
 }
 
-// queue sorts the pools of a lane into batches.
-type queue struct {
+// batchQueue divides the pools of one kind into batches.
+type batchQueue struct {
 	batches [][]string
-	// size is how many pools roll at a time, room how many of the present batch; a
-	// pool that waits for people never makes room for another.
-	size, room, taken int
+	// batchSize is the limit of the current batch. Manually replaced pools never free their slot, so it
+	// is concurrency minus the earlier manualPools.
+	concurrency, batchSize, manualPools int
 }
 
-func (q *queue) add(p *Pool) {
+func (q *batchQueue) add(p *Pool) {
 	last := len(q.batches) - 1
-	if last < 0 || (q.size > 0 && len(q.batches[last]) >= q.room) {
-		q.batches, q.room = append(q.batches, nil), q.size-q.taken
+	if last < 0 || (q.concurrency > 0 && len(q.batches[last]) >= q.batchSize) {
+		q.batches = append(q.batches, nil)
+		q.batchSize = q.concurrency - q.manualPools
 		last++
 	}
 	q.batches[last] = append(q.batches[last], p.Name)
 	if p.Manual {
-		q.taken++
+		q.manualPools++
 	}
 }

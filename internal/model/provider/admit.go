@@ -12,7 +12,7 @@ type Admission struct {
 	Uncertain bool
 }
 
-// Admit validates a manifest; old is nil on create.
+// Admit returns what the provider's admission says about a manifest. old is nil on create.
 func (k *Kind) Admit(old, changed Object) Admission { return k.admit(old, changed, k.Refused) }
 
 // AdmitGenerated validates an object that a topology generates; old is nil on create.
@@ -20,40 +20,50 @@ func (k *Kind) AdmitGenerated(old, changed Object) Admission {
 	return k.admit(old, changed, slices.DeleteFunc(slices.Clone(k.Refused), func(c Check) bool { return c.ManifestOnly }))
 }
 
-func (k *Kind) admit(old, changed Object, refused []Check) Admission {
+// admit checks the immutable fields and then the given checks. self and oldSelf are the normalized
+// specs, named as in CEL.
+func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	var out Admission
 	self := k.normalize(State{Object: changed})
 	oldSelf := self
 	if old != nil {
 		oldSelf = k.normalize(State{Object: old})
-		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.converts(old, changed)
-		out = k.admitUpdate(oldSelf, self, convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed)))
+		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.canConvert(old, changed)
+		enforced := convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed))
+		out = k.admitUpdate(oldSelf, self, enforced)
 	}
-	if k.predates(changed) || k.Role == RoleCluster && old != nil && !k.converts(old, changed) {
+
+	// Nothing is refused for an API version that the provider's description (its YAML file) does not
+	// cover.
+	if k.predates(changed) || k.Role == RoleCluster && old != nil && !k.canConvert(old, changed) {
 		return Admission{Uncertain: out.Uncertain || len(out.Refusals) > 0}
 	}
-	name := text(changed, "metadata.name")
-	for _, c := range refused {
-		// If the base fails the same check, the installed release does not have it.
-		if c.fires(variables{self: self, oldSelf: oldSelf, cluster: old, name: name}) && (old == nil || !c.fires(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
+
+	name := stringAt(changed, "metadata.name")
+	for _, c := range checks {
+		// If the old object fails the same check, the installed release of the provider evidently lacks
+		// that check.
+		failsNow := c.applies(variables{self: self, oldSelf: oldSelf, cluster: old, name: name})
+		if failsNow && (old == nil || !c.applies(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
 			out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
 		}
 	}
 	return out
 }
 
-// admitUpdate finds edits of immutable fields. Unless enforced, they are only uncertain.
+// admitUpdate refuses edits of immutable fields. If enforced is false, such edits only make the result
+// uncertain.
 func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) {
 	for _, d := range k.diff(nil, oldSelf, self) {
 		maybeDefault := (d.from == nil || d.to == nil) && d.path.within(k.Immutable.Defaulted...)
 		switch {
 		case !k.Immutable.forbids(d):
-		case !enforced || d.zero || maybeDefault || d.path.within(k.Immutable.MutableFields...):
+		case !enforced || d.onlyEmptiness || maybeDefault || d.path.within(k.Immutable.MutableFields...):
 			out.Uncertain = true
 		case k.Role == RoleTemplate:
-			return Admission{Refusals: []Refusal{{d.path.below(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
+			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
 		default:
-			out.Refusals = append(out.Refusals, Refusal{d.path.below(k.root()), "field is immutable"})
+			out.Refusals = append(out.Refusals, Refusal{d.path.format(k.root()), "field is immutable"})
 		}
 	}
 	return out
@@ -66,5 +76,5 @@ func (i Immutable) forbids(d difference) bool {
 
 func (i Immutable) fields() []string { return slices.Concat(i.Always, i.OnceSet, i.WhileSet) }
 
-// Frozen reports whether the provider refuses every edit.
+// Frozen reports whether the provider refuses every edit of this kind.
 func (k *Kind) Frozen() bool { return slices.Contains(k.Immutable.Always, "*") }

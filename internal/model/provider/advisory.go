@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
-// Advisory is a change of a controller that upstream confirms to replace machines.
+// Advisory is a known change in a controller that replaces machines, as upstream has confirmed.
 //
-// It applies to an upgrade from a version in From to one in To, or else to a new value of
+// It applies to an upgrade from a version in From to a version in To, or else to a new value of
 // Setting. With neither, it applies to every new build.
 type Advisory struct {
 	ID string `json:"id"`
@@ -21,11 +21,12 @@ type Advisory struct {
 	To      []Range `json:"to"`
 	// Setting is a flag with its dashes, or an environment variable.
 	Setting string `json:"setting"`
-	// Kinds limit it to pools with one of these kinds, as in Controller.Manages.
+	// Kinds limit the advisory to pools with one of these kinds, as in Controller.Manages.
 	Kinds []string `json:"kinds"`
-	// When reads the variables of [Subject]. If it needs one that is not known, the effect is Unknown.
+	// When limits the advisory by the variables of [Subject]. If it needs an absent variable, the
+	// effect is Unknown.
 	When *Condition `json:"when"`
-	// Note says When in words.
+	// Note describes When in words.
 	Note string `json:"note"`
 	// Effect is Replace or Unknown.
 	Effect Effect `json:"effect"`
@@ -51,28 +52,28 @@ func (r *Range) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// Contains is false for a version that is not known.
+// Contains reports whether v is in the range. It is false for an unknown version.
 func (r Range) Contains(v version.Version) bool {
 	if v.IsZero() {
 		return false
 	}
-	core := recentVersions.Get(v.Core(), parseCore)
+	core := parsedVersions.Get(v.Core(), parseCore)
 	return core != nil && r.Check(core)
 }
 
-var recentVersions memo.Cache[*goversion.Version]
+var parsedVersions memo.Cache[*goversion.Version]
 
 func parseCore(text string) *goversion.Version {
-	core, _ := goversion.NewVersion(text) // nil if it is none
+	core, _ := goversion.NewVersion(text) // nil if text is not a version
 	return core
 }
 
-// Affects reports whether a version is one of those in To.
+// Affects reports whether a version is in one of the ranges of To.
 func (a *Advisory) Affects(v version.Version) bool {
 	return inAny(a.To, v)
 }
 
-// Remedy names the first good release after a version, or else the workaround.
+// Remedy returns advice that names the first fixed release after v, or else the workaround.
 func (a *Advisory) Remedy(v version.Version) string {
 	for _, fixed := range a.Fixed {
 		if version.Newer(version.Read(fixed), v, version.CoreOnly) {
@@ -82,10 +83,10 @@ func (a *Advisory) Remedy(v version.Version) string {
 	return a.Workaround
 }
 
-// Subject is the pool that the condition of an advisory is asked about. Each field is a
-// variable, and is absent if it is nil or empty.
+// Subject is the pool for which the condition of an advisory is evaluated. Each field except Kinds is a
+// CEL variable, which is absent if the field is nil or empty.
 type Subject struct {
-	// Kinds are those of the pool, its infrastructure and its bootstrap configuration. They are no variable.
+	// Kinds are the kinds of the pool, its infrastructure and its bootstrap configuration.
 	Kinds []string
 	// Self is the whole pool, and Infrastructure the object that its infrastructureRef names.
 	Self, Infrastructure Object
@@ -95,20 +96,24 @@ type Subject struct {
 	HAProxy string
 	// ProxyRoute is "changes" if HyperShift v0.1.76 reads the cluster's noProxy differently, and else "stays".
 	ProxyRoute string
-	// Outdated is true if the linked Cluster API would replace Machines that the running one keeps.
+	// Outdated is true if the Cluster API release that is compiled into this program would replace
+	// Machines that the running release keeps.
 	Outdated bool
-	// LeftoverBaseline is true if the rollout baseline of a NodePool may meet another hash formula.
+	// LeftoverBaseline is true if the rollout hash that is stored on a NodePool may be compared with a
+	// hash from a different formula.
 	LeftoverBaseline bool
-	// Unreviewed is true unless the new build is a release whose history was read. It is for a
-	// change of which the first release is unknown.
+	// Unreviewed is false only if the advisories were checked against the new release. Advisories whose
+	// first affected release is unknown use it.
 	Unreviewed bool
 	// IPv6 tells whether the HostedCluster of a NodePool has an IPv6 network.
 	IPv6 *bool
-	// Settings name the flags and variables of the new controller. They are never absent.
+	// Settings name the flags and environment variables of the new controller. This variable is never
+	// absent.
 	Settings []string
 }
 
-// Holds reports whether the advisory is about a pool. It fails if the input does not tell.
+// AppliesTo reports whether the advisory concerns a pool. It fails if the condition needs an absent
+// variable.
 func (a *Advisory) Holds(s Subject) (bool, error) {
 	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
 		return false, nil
@@ -132,5 +137,5 @@ func (a *Advisory) Holds(s Subject) (bool, error) {
 	if s.ProxyRoute != "" {
 		vars["proxyRoute"] = s.ProxyRoute
 	}
-	return a.When.eval(vars)
+	return a.When.evaluateWith(vars)
 }

@@ -15,28 +15,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// Layer is a field with patches of a document: YAML text, a list of such texts, or the
-// operations of a JSON patch. A text is a JSON patch if it holds a list, and is merged otherwise.
+// Layer is a field whose patches build a configuration file (a document) of a machine. It holds YAML
+// text, a list of such texts, or the operations of a JSON patch. A text that holds a list is a JSON
+// patch; any other text is merged.
 type Layer struct {
 	Field string `json:"field"`
-	// Files reads the field as a list of files, and takes those whose path matches one of these
-	// patterns, in the order of their paths. Directory is the field that has the patterns' folder.
+	// Files are path patterns. If set, Field is a list of files, and the matching files are applied in
+	// the order of their paths. Directory is the field that names the patterns' folder.
 	Files     []string `json:"files"`
 	Directory string   `json:"directory"`
-	// ByKind puts a YAML document with a kind below a field of that name.
+	// ByKind nests each YAML document below a field that is named after its kind.
 	ByKind bool `json:"byKind"`
 	// PlusAppends merges as k3s and RKE2 do: KEY replaces a list, and KEY+ appends to it.
 	PlusAppends bool `json:"plusAppends"`
 }
 
-// document is a configuration file as far as its layers give it. What the provider generates
-// is missing, so a patch creates the parents that it needs.
+// document is the part of a configuration file that its layers set. What the provider generates is
+// missing, so a patch creates the parent fields that it needs.
 type document struct {
 	content Object
-	// patches have what each patch alone makes of an empty document.
+	// patches hold the result of applying each patch alone to an empty document.
 	patches []appliedPatch
-	// replaced has the keys for which a drop-in discards what the provider wrote.
-	replaced map[string]bool
+	// replacedKeys are the keys for which a drop-in file discards what the provider wrote.
+	replacedKeys map[string]bool
 }
 
 type appliedPatch struct {
@@ -44,16 +45,17 @@ type appliedPatch struct {
 	content Object
 }
 
-// argumentsAt gives each argument the field of the last patch that sets it.
+// argumentsAt returns the arguments at a place (a field that holds arguments) of the document. Each
+// argument names the field of the last patch that sets it.
 func (d *document) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
-	found := place.decode(place.in(d.content), component)
+	found := place.decode(place.contentIn(d.content), component)
 	if len(found) == 0 {
 		return nil
 	}
 
 	origins := map[kubeflags.Argument]string{}
 	for _, patch := range d.patches {
-		for _, a := range place.decode(place.in(patch.content), component) {
+		for _, a := range place.decode(place.contentIn(patch.content), component) {
 			origins[a] = patch.field
 		}
 	}
@@ -63,20 +65,20 @@ func (d *document) argumentsAt(place Place, component kubeflags.Component) []kub
 	return found
 }
 
-// in finds the content of a place in a document.
-func (p Place) in(document Object) any {
+func (p Place) contentIn(document Object) any {
 	if p.Field == "" {
 		return document
 	}
-	return get(document, p.Field)
+	return valueAt(document, p.Field)
 }
 
+// document returns the named configuration file, which it builds on first use.
 func (r *argumentReader) document(name string) *document {
 	if d, built := r.documents[name]; built {
 		return d
 	}
 
-	d := &document{content: Object{}, replaced: map[string]bool{}}
+	d := &document{content: Object{}, replacedKeys: map[string]bool{}}
 	for _, layer := range r.Documents[name] {
 		if len(layer.Files) == 0 {
 			r.addPatches(d, layer)
@@ -112,47 +114,47 @@ func (r *argumentReader) addFiles(d *document, layer Layer) {
 	files, _ := r.value(layer.Field).([]any)
 	var matching []int
 	for i, file := range files {
-		if r.takesFile(layer, file) {
+		if r.isLayerFile(layer, file) {
 			matching = append(matching, i)
 		}
 	}
-	slices.SortStableFunc(matching, func(a, b int) int { return strings.Compare(text(files[a], "path"), text(files[b], "path")) })
+	slices.SortStableFunc(matching, func(a, b int) int { return strings.Compare(stringAt(files[a], "path"), stringAt(files[b], "path")) })
 
 	for _, i := range matching {
 		field := fmt.Sprintf("%s[%d]", joinFields(r.Root, layer.Field), i)
 		content, err := fileContent(files[i])
 		if err != nil {
-			r.unread = append(r.unread, field+" "+err.Error())
+			r.unreadable = append(r.unreadable, field+" "+err.Error())
 			continue
 		}
 		r.addText(d, layer, field+".content", content)
 	}
 }
 
-// takesFile reports whether a file of a bootstrap configuration belongs to a layer.
-func (r *argumentReader) takesFile(layer Layer, file any) bool {
+func (r *argumentReader) isLayerFile(layer Layer, file any) bool {
 	var directory string
 	if layer.Directory != "" {
-		directory = scalar(r.value(layer.Directory))
+		directory = scalarString(r.value(layer.Directory))
 		if directory == "" {
 			return false
 		}
 	}
 
 	return slices.ContainsFunc(layer.Files, func(pattern string) bool {
-		matches, _ := gopath.Match(gopath.Join(directory, pattern), gopath.Clean(text(file, "path")))
+		matches, _ := gopath.Match(gopath.Join(directory, pattern), gopath.Clean(stringAt(file, "path")))
 		return matches
 	})
 }
 
-// fileContent reads a file of a bootstrap configuration. An error is a predicate about it.
+// fileContent returns the decoded content of a file in a bootstrap configuration. The text of an error
+// continues a sentence about the file.
 func fileContent(file any) (string, error) {
-	if !isZero(get(file, "contentFrom")) {
+	if !isZero(valueAt(file, "contentFrom")) {
 		return "", errors.New("takes its content from another object")
 	}
 
-	content := text(file, "content")
-	switch text(file, "encoding") {
+	content := stringAt(file, "content")
+	switch stringAt(file, "encoding") {
 	case "":
 		return content, nil
 	case "base64":
@@ -167,7 +169,7 @@ func fileContent(file any) (string, error) {
 
 // addText applies the YAML documents of a text.
 func (r *argumentReader) addText(d *document, layer Layer, field, content string) {
-	patches, whole := layer.parse(content)
+	patches, parsedAll := layer.parse(content)
 	for _, patch := range patches {
 		if dropIn, isMap := patch.(Object); isMap && layer.PlusAppends {
 			d.addDropIn(field, dropIn)
@@ -175,13 +177,13 @@ func (r *argumentReader) addText(d *document, layer Layer, field, content string
 			d.add(field, patch)
 		}
 	}
-	if !whole {
-		r.unread = append(r.unread, field+" is not plain YAML")
+	if !parsedAll {
+		r.unreadable = append(r.unreadable, field+" is not plain YAML")
 	}
 }
 
-// parse returns the YAML documents of a text, up to the first that is no patch.
-func (l Layer) parse(content string) (patches []any, whole bool) {
+// parse returns the YAML documents of a text. It stops at the first that is invalid or plain text.
+func (l Layer) parse(content string) (patches []any, parsedAll bool) {
 	decoder := yaml.NewDecoder(strings.NewReader(content))
 	for {
 		var patch any
@@ -194,36 +196,37 @@ func (l Layer) parse(content string) (patches []any, whole bool) {
 			return patches, false
 		}
 
-		if kind := text(patch, "kind"); kind != "" && l.ByKind {
+		if kind := stringAt(patch, "kind"); kind != "" && l.ByKind {
 			patch = Object{kind: patch}
 		}
 		patches = append(patches, patch)
 	}
 }
 
-// addDropIn follows pkg/configfilearg of k3s. In one file, KEY is taken to come before KEY+.
+// addDropIn merges a drop-in file as pkg/configfilearg of k3s does. Within one file, KEY is assumed to
+// come before KEY+.
 func (d *document) addDropIn(field string, dropIn Object) {
-	alone := Object{}
+	patchAlone := Object{}
 	for _, written := range slices.Sorted(maps.Keys(dropIn)) {
 		key, appends := strings.CutSuffix(written, "+")
 		if !appends {
-			d.replaced[key] = true
+			d.replacedKeys[key] = true
 			delete(d.content, key)
 		}
 
 		items := itemsOf(dropIn[written])
 		earlier, _ := d.content[key].([]any)
-		own, _ := alone[key].([]any)
+		inPatch, _ := patchAlone[key].([]any)
 		d.content[key] = slices.Concat(earlier, items)
-		alone[key] = slices.Concat(own, items)
+		patchAlone[key] = slices.Concat(inPatch, items)
 	}
-	d.patches = append(d.patches, appliedPatch{field, alone})
+	d.patches = append(d.patches, appliedPatch{field, patchAlone})
 }
 
 func (d *document) add(field string, patch any) {
-	alone := Object{}
-	applyPatch(alone, patch)
-	d.patches = append(d.patches, appliedPatch{field, alone})
+	patchAlone := Object{}
+	applyPatch(patchAlone, patch)
+	d.patches = append(d.patches, appliedPatch{field, patchAlone})
 
 	applyPatch(d.content, patch)
 }
@@ -239,7 +242,8 @@ func applyPatch(target Object, patch any) {
 	}
 }
 
-// mergeInto replaces lists. That holds for the lists of arguments in every described document.
+// mergeInto applies a merge patch. Lists are replaced, as the argument lists of all supported documents
+// are.
 func mergeInto(target, patch Object) {
 	for key, value := range patch {
 		fields, isMap := value.(Object)
@@ -264,12 +268,12 @@ var pointerEscapes = strings.NewReplacer("~1", "/", "~0", "~")
 
 // applyOperation applies one operation of a JSON patch. It leaves the items of lists alone.
 func applyOperation(target Object, operation any) {
-	op := text(operation, "op")
+	op := stringAt(operation, "op")
 	if op != "add" && op != "replace" && op != "remove" {
 		return
 	}
 
-	steps := strings.Split(strings.TrimPrefix(text(operation, "path"), "/"), "/")
+	steps := strings.Split(strings.TrimPrefix(stringAt(operation, "path"), "/"), "/")
 	for _, step := range steps[:len(steps)-1] {
 		key := pointerEscapes.Replace(step)
 		if target[key] == nil {
@@ -287,5 +291,5 @@ func applyOperation(target Object, operation any) {
 		delete(target, key)
 		return
 	}
-	target[key] = clone(get(operation, "value"))
+	target[key] = clone(valueAt(operation, "value"))
 }

@@ -12,14 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A patch may hold secrets anywhere, so a stored copy of an object cannot have it. An excerpt has
-// only what ReadArguments takes from the patch: names of flags, the few values that are judged,
-// and the versions of images.
+// A patch may hold secrets anywhere, so a stored copy of an object must not contain it. This file
+// reduces a patch to an excerpt with only what ReadArguments needs: the names of flags, the few
+// values that are checked, and the versions of images.
 
-// PatchExcerpts returns the excerpt of each text that may set arguments, by its field from the
-// top of the object. An excerpt is a list of YAML documents. A text that does not parse has none.
+// PatchExcerpts returns, by field path, an excerpt of each patch that may set arguments. An excerpt is
+// a list of YAML documents. A patch that does not parse has no excerpt. read returns the object's value
+// at a path.
 func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any {
-	r := readerOfAnyKind(kind, read)
+	r := newReaderForKindOrTemplate(kind, read)
 	if r == nil {
 		return nil
 	}
@@ -27,7 +28,7 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	excerpts := map[string][]any{}
 	for name, layers := range r.Documents {
 		for _, layer := range layers {
-			for field, content := range r.textsOf(layer) {
+			for field, content := range r.plainTextPatches(layer) {
 				if documents, ok := r.placesIn(name).excerpt(content, layer); ok {
 					excerpts[joinFields(r.spec, field)] = documents
 				}
@@ -37,23 +38,23 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	return excerpts
 }
 
-// HidesArguments reports whether a text that would be judged, or that may hold arguments, is hidden.
-func HidesArguments(kind string, read func(path ...string) any, hidden func(text string) bool) bool {
-	r := readerOfAnyKind(kind, read)
+// HidesArguments reports whether a hidden value keeps the arguments of an object from being checked.
+func HidesArguments(kind string, read func(path ...string) any, isHidden func(text string) bool) bool {
+	r := newReaderForKindOrTemplate(kind, read)
 	if r == nil {
 		return false
 	}
 
 	for _, layers := range r.Documents {
 		for _, layer := range layers {
-			if anyText(r.patchesOf(layer, hidden), hidden) {
+			if anyString(r.layerContent(layer, isHidden), isHidden) {
 				return true
 			}
 		}
 	}
 	for _, c := range r.Components {
 		for _, place := range slices.Concat(c.From, c.Version) {
-			if place.Document == "" && place.hides(r.value(place.Field), hidden) {
+			if place.Document == "" && place.hasHiddenArgument(r.value(place.Field), isHidden) {
 				return true
 			}
 		}
@@ -61,11 +62,12 @@ func HidesArguments(kind string, read func(path ...string) any, hidden func(text
 	return false
 }
 
-// readerOfAnyKind also reads the template of a control plane, which is judged once it is generated.
-func readerOfAnyKind(kind string, read func(path ...string) any) *argumentReader {
-	config := builtin().configurations[kind]
+// newReaderForKindOrTemplate returns nil for a kind whose arguments are not described. It accepts the
+// template of a control plane too, because the control plane is generated from it.
+func newReaderForKindOrTemplate(kind string, read func(path ...string) any) *argumentReader {
+	config := builtinCatalog().configurations[kind]
 	if config == nil {
-		config = builtin().configurations[strings.TrimSuffix(kind, "Template")]
+		config = builtinCatalog().configurations[strings.TrimSuffix(kind, "Template")]
 	}
 	if config == nil {
 		return nil
@@ -73,8 +75,8 @@ func readerOfAnyKind(kind string, read func(path ...string) any) *argumentReader
 	return &argumentReader{Configuration: config, spec: SpecOf(kind), read: read}
 }
 
-// textsOf finds the patches of a layer that are plain text, by their fields.
-func (r *argumentReader) textsOf(layer Layer) map[string]string {
+// plainTextPatches returns the unencoded patches of a layer by field.
+func (r *argumentReader) plainTextPatches(layer Layer) map[string]string {
 	texts := map[string]string{}
 	field := joinFields(r.Root, layer.Field)
 	if content, isText := r.value(layer.Field).(string); isText {
@@ -87,28 +89,29 @@ func (r *argumentReader) textsOf(layer Layer) map[string]string {
 		if content, isText := item.(string); isText {
 			texts[itemField] = content
 		}
-		if r.takesFile(layer, item) && text(item, "encoding") == "" {
-			texts[itemField+".content"] = text(item, "content")
+		if r.isLayerFile(layer, item) && stringAt(item, "encoding") == "" {
+			texts[itemField+".content"] = stringAt(item, "content")
 		}
 	}
 	return texts
 }
 
-// patchesOf returns the content of a layer. A file with a hidden path may belong to it.
-func (r *argumentReader) patchesOf(layer Layer, hidden func(string) bool) any {
+// layerContent returns the patches or files of a layer. It includes files with a hidden path, which may
+// belong to the layer.
+func (r *argumentReader) layerContent(layer Layer, isHidden func(string) bool) any {
 	if len(layer.Files) == 0 {
 		return r.value(layer.Field)
 	}
-	if layer.Directory != "" && hidden(scalar(r.value(layer.Directory))) {
+	if layer.Directory != "" && isHidden(scalarString(r.value(layer.Directory))) {
 		return r.value(layer.Directory)
 	}
 
 	files, _ := r.value(layer.Field).([]any)
-	return lists.Filter(files, func(file any) bool { return r.takesFile(layer, file) || hidden(text(file, "path")) })
+	return lists.Filter(files, func(file any) bool { return r.isLayerFile(layer, file) || isHidden(stringAt(file, "path")) })
 }
 
-func (p Place) hides(content any, hidden func(string) bool) bool {
-	if !anyText(content, hidden) {
+func (p Place) hasHiddenArgument(content any, isHidden func(string) bool) bool {
+	if !anyString(content, isHidden) {
 		return false
 	}
 	if p.Option != "" || p.Flag != "" || p.KubeletConfiguration {
@@ -116,22 +119,22 @@ func (p Place) hides(content any, hidden func(string) bool) bool {
 	}
 
 	return slices.ContainsFunc(flagsIn(content), func(a kubeflags.Argument) bool {
-		if a.Name == unquotable || hidden(a.Name) {
+		if a.Name == maskedWord || isHidden(a.Name) {
 			return true
 		}
-		return kubeflags.ReadsValue(a.Name) && hidden(a.Value)
+		return kubeflags.ReadsValue(a.Name) && isHidden(a.Value)
 	})
 }
 
-func anyText(v any, matches func(string) bool) bool {
+func anyString(v any, matches func(string) bool) bool {
 	switch v := v.(type) {
 	case string:
 		return matches(v)
 	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return anyText(item, matches) })
+		return slices.ContainsFunc(v, func(item any) bool { return anyString(item, matches) })
 	case Object:
 		for _, field := range v {
-			if anyText(field, matches) {
+			if anyString(field, matches) {
 				return true
 			}
 		}
@@ -139,7 +142,7 @@ func anyText(v any, matches func(string) bool) bool {
 	return false
 }
 
-// documentPlaces are the places of one document that are read.
+// documentPlaces are the places (fields that hold arguments or versions) of one configuration file.
 type documentPlaces struct{ arguments, versions []Place }
 
 func (r *argumentReader) placesIn(document string) documentPlaces {
@@ -147,15 +150,16 @@ func (r *argumentReader) placesIn(document string) documentPlaces {
 	var places documentPlaces
 	for _, c := range r.Components {
 		for _, p := range lists.Filter(c.From, inDocument) {
-			places.arguments = append(places.arguments, p.byField()...)
+			places.arguments = append(places.arguments, p.expandFields()...)
 		}
 		places.versions = append(places.versions, lists.Filter(c.Version, inDocument)...)
 	}
 	return places
 }
 
-// byField returns a place for each field that is read: both keys of a drop-in, or the fields of a KubeletConfiguration.
-func (p Place) byField() []Place {
+// expandFields returns one place for each field that is read: KEY and KEY+ of a k3s drop-in, or each
+// field of a KubeletConfiguration.
+func (p Place) expandFields() []Place {
 	if len(p.Replaces) > 0 {
 		appending := p
 		appending.Field += "+"
@@ -172,6 +176,8 @@ func (p Place) byField() []Place {
 	return places
 }
 
+// excerpt parses a patch and reduces each of its YAML documents. ok is false if the patch does not
+// parse.
 func (d documentPlaces) excerpt(content string, layer Layer) (documents []any, ok bool) {
 	patches, ok := layer.parse(content)
 	if !ok {
@@ -182,41 +188,41 @@ func (d documentPlaces) excerpt(content string, layer Layer) (documents []any, o
 	for _, patch := range patches {
 		switch patch := patch.(type) {
 		case Object:
-			documents = append(documents, d.keepFields(nil, patch))
+			documents = append(documents, d.reduceFields(nil, patch))
 		case []any:
-			documents = append(documents, d.keepOperations(patch))
+			documents = append(documents, d.reduceOperations(patch))
 		}
 	}
 	return documents, true
 }
 
-// keepOperations is keep for a JSON patch.
-func (d documentPlaces) keepOperations(operations []any) []any {
+// reduceOperations returns the relevant operations of a JSON patch, with reduced values.
+func (d documentPlaces) reduceOperations(operations []any) []any {
 	kept := []any{}
 	for _, operation := range operations {
-		op := text(operation, "op")
-		pointer := text(operation, "path")
+		op := stringAt(operation, "op")
+		pointer := stringAt(operation, "path")
 		keys := lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), pointerEscapes.Replace)
-		if slices.Contains([]string{"add", "replace", "remove"}, op) && d.reads(keys) {
-			kept = append(kept, Object{"op": op, "path": pointer, "value": d.keep(keys, get(operation, "value"))})
+		if slices.Contains([]string{"add", "replace", "remove"}, op) && d.isRelevant(keys) {
+			kept = append(kept, Object{"op": op, "path": pointer, "value": d.reduce(keys, valueAt(operation, "value"))})
 		}
 	}
 	return kept
 }
 
-// reads reports whether keys lead towards a place, to it, or to one of its flags.
-func (d documentPlaces) reads(keys []string) bool {
+// isRelevant reports whether the path keys is a place, a parent of a place, or a flag in a place.
+func (d documentPlaces) isRelevant(keys []string) bool {
 	return slices.ContainsFunc(slices.Concat(d.arguments, d.versions), func(p Place) bool {
-		field := split(p.Field)
+		field := splitField(p.Field)
 		shared := min(len(field), len(keys))
 		return len(keys) <= len(field)+1 && slices.Equal(field[:shared], keys[:shared])
 	})
 }
 
-// keep returns what is read of the value that keys lead to.
-func (d documentPlaces) keep(keys []string, v any) any {
+// reduce returns the part of v, the value at the path keys, that belongs in an excerpt.
+func (d documentPlaces) reduce(keys []string, v any) any {
 	if fields, isMap := v.(Object); isMap {
-		return d.keepFields(keys, fields)
+		return d.reduceFields(keys, fields)
 	}
 	if v == nil {
 		return nil
@@ -224,20 +230,20 @@ func (d documentPlaces) keep(keys []string, v any) any {
 
 	last := len(keys) - 1
 	for _, p := range d.arguments {
-		switch field := split(p.Field); {
+		switch field := splitField(p.Field); {
 		case slices.Equal(field, keys):
-			return p.keepList(v)
+			return p.reduceList(v)
 		case slices.Equal(field, keys[:last]):
-			return keepValue(cmp.Or(p.Flag, keys[last]), v)
+			return reduceValue(cmp.Or(p.Flag, keys[last]), v)
 		}
 	}
-	if slices.ContainsFunc(d.versions, func(p Place) bool { return slices.Equal(split(p.Field), keys) }) {
-		return keepVersion(scalar(v))
+	if slices.ContainsFunc(d.versions, func(p Place) bool { return slices.Equal(splitField(p.Field), keys) }) {
+		return reduceImage(scalarString(v))
 	}
 	return nil
 }
 
-func (d documentPlaces) keepFields(keys []string, fields Object) Object {
+func (d documentPlaces) reduceFields(keys []string, fields Object) Object {
 	kept := Object{}
 	for key, field := range fields {
 		below := append(slices.Clip(keys), key)
@@ -246,61 +252,63 @@ func (d documentPlaces) keepFields(keys []string, fields Object) Object {
 			if field == "delete" || field == "replace" {
 				kept[key] = field
 			}
-		case d.reads(below):
-			kept[keepName(key)] = d.keep(below, field)
+		case d.isRelevant(below):
+			kept[reduceName(key)] = d.reduce(below, field)
 		}
 	}
 	return kept
 }
 
-// keepList is for a place that is no map.
-func (p Place) keepList(v any) any {
+// reduceList reduces a place that holds a list or a scalar instead of a map.
+func (p Place) reduceList(v any) any {
 	if p.Flag != "" {
-		return keepValue(p.Flag, v)
+		return reduceValue(p.Flag, v)
 	}
 	return lists.Map(flagsIn(v), func(a kubeflags.Argument) any {
-		return Object{"name": keepName(a.Name), "value": keepValue(a.Name, a.Value)}
+		return Object{"name": reduceName(a.Name), "value": reduceValue(a.Name, a.Value)}
 	})
 }
 
-func keepValue(flag string, v any) any {
+// reduceValue keeps the value of a flag only if a check reads it.
+func reduceValue(flag string, v any) any {
 	if !kubeflags.ReadsValue(flag) {
 		return ""
 	}
 	if items, isList := v.([]any); isList {
-		return lists.Map(items, func(item any) any { return scalar(item) })
+		return lists.Map(items, func(item any) any { return scalarString(item) })
 	}
 	if on, isSwitch := v.(bool); isSwitch {
 		return on
 	}
-	return scalar(v)
+	return scalarString(v)
 }
 
 var (
-	// oneName is that of a flag, a gate or a field. A drop-in of k3s appends to a field that ends in a plus.
-	oneName = regexp.MustCompile(`^[\w./:-]*\+?$`)
-	// nameAndValue is a flag whose value follows after a space, which is a mistake that is reported.
+	// plainName matches the name of a flag, feature gate or field. In a k3s drop-in, it may end in a
+	// plus.
+	plainName = regexp.MustCompile(`^[\w./:-]*\+?$`)
+	// nameAndValue matches "flag value" written as a name, a mistake that a rule reports.
 	nameAndValue = regexp.MustCompile(`^([\w-]+) `)
 )
 
-// keepName drops a value that is written as a part of the name.
-func keepName(name string) string {
-	if oneName.MatchString(name) {
+// reduceName drops a value that is written as part of the name.
+func reduceName(name string) string {
+	if plainName.MatchString(name) {
 		return name
 	}
 	if match := nameAndValue.FindStringSubmatch(name); match != nil {
 		return match[1] + " value"
 	}
-	return unquotable
+	return maskedWord
 }
 
-// keepVersion reduces the reference of an image to its tag, if that is a version.
-func keepVersion(reference string) string {
+// reduceImage reduces the reference of an image to its tag, if that is a version.
+func reduceImage(reference string) string {
 	if reference == "" {
 		return ""
 	}
-	if own := imageVersion(reference); own.Major() == 1 {
-		return "image:" + own.String()
+	if tag := imageVersion(reference); tag.Major() == 1 {
+		return "image:" + tag.String()
 	}
 	return "image"
 }

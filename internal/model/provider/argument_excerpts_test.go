@@ -15,8 +15,8 @@ func readerOf(t *testing.T, kind, spec string) func(path ...string) any {
 	var content any
 	require.NoError(t, yaml.Unmarshal([]byte(spec), &content))
 	o := Object{}
-	set(o, SpecOf(kind), content)
-	return func(path ...string) any { return get(o, strings.Join(path, ".")) }
+	setField(o, SpecOf(kind), content)
+	return func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }
 }
 
 func TestAnExcerptIsJudgedLikeItsPatch(t *testing.T) {

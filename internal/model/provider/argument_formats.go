@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// decode reads the content of a place.
+// decode returns a component's arguments from the content of a Place, which is a field that holds
+// arguments. Providers write them as maps, lists or command lines.
 func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Argument {
 	if content == nil {
 		return nil
@@ -38,7 +39,7 @@ func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Ar
 	return out
 }
 
-// itemsOf takes a single value for a list of one, as the configuration of k3s and Talos does.
+// itemsOf returns a list as it is, and any other value as a list of one item, as k3s and Talos do.
 func itemsOf(v any) []any {
 	if items, isList := v.([]any); isList {
 		return items
@@ -46,7 +47,7 @@ func itemsOf(v any) []any {
 	return []any{v}
 }
 
-func scalar(v any) string {
+func scalarString(v any) string {
 	switch v.(type) {
 	case nil, Object, []any:
 		return ""
@@ -54,47 +55,47 @@ func scalar(v any) string {
 	return fmt.Sprint(v)
 }
 
-// flagsIn reads a map, a list of names and values, or a list of texts.
+// flagsIn parses flags from a map, a list of name and value objects, or a list of words.
 func flagsIn(content any) []kubeflags.Argument {
 	var out []kubeflags.Argument
 	if byName, isMap := content.(Object); isMap {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {
 			for _, value := range itemsOf(byName[name]) {
-				out = append(out, kubeflags.Argument{Name: name, Value: scalar(value)})
+				out = append(out, kubeflags.Argument{Name: name, Value: scalarString(value)})
 			}
 		}
 		return out
 	}
 
-	// pending is the last word, if that was a flag without a value.
-	pending := ""
+	// flagWithoutValue is the previous word, if the next word may be its value.
+	flagWithoutValue := ""
 	for _, item := range itemsOf(content) {
 		word, isText := item.(string)
 		switch {
 		case !isText:
-			out = append(out, kubeflags.Argument{Name: text(item, "name"), Value: scalar(get(item, "value"))})
-		case isValueOf(pending, word):
+			out = append(out, kubeflags.Argument{Name: stringAt(item, "name"), Value: scalarString(valueAt(item, "value"))})
+		case isValueOf(flagWithoutValue, word):
 			// It may be a secret, so it must not be taken for the name of a flag.
 			out[len(out)-1].Value = word
-			pending = ""
-		case isStray(word):
-			out = append(out, kubeflags.Argument{Name: unquotable})
+			flagWithoutValue = ""
+		case mayBeSecret(word):
+			out = append(out, kubeflags.Argument{Name: maskedWord})
 		default:
 			name, value, hasValue := strings.Cut(word, "=")
 			// k3s and RKE2 append or prepend the value if the name ends in a sign.
 			name = strings.TrimRight(strings.TrimLeft(name, "-"), "+-")
 			out = append(out, kubeflags.Argument{Name: name, Value: value})
-			pending = word
+			flagWithoutValue = word
 			if hasValue {
-				pending = ""
+				flagWithoutValue = ""
 			}
 		}
 	}
 	return out
 }
 
-// assignment is a flag of several words without dashes, with its value.
-var assignment = regexp.MustCompile(`^[a-z]+(-[a-z0-9]+)+[+-]?=`)
+// dashlessAssignment matches a flag with a value but no leading dashes, such as max-pods=10.
+var dashlessAssignment = regexp.MustCompile(`^[a-z]+(-[a-z0-9]+)+[+-]?=`)
 
 // isValueOf reports whether a word is the value of the flag before it.
 func isValueOf(flag, word string) bool {
@@ -102,28 +103,32 @@ func isValueOf(flag, word string) bool {
 		return false
 	}
 	// In a list without dashes, a switch may be followed by the next flag.
-	return strings.HasPrefix(flag, "-") || !assignment.MatchString(word)
+	return strings.HasPrefix(flag, "-") || !dashlessAssignment.MatchString(word)
 }
 
-// isStray reports whether a word looks like the rest of a value, which a finding must not quote.
-func isStray(word string) bool {
+// mayBeSecret reports whether a word looks like part of a value instead of a flag. A finding must not
+// quote such a word.
+func mayBeSecret(word string) bool {
 	word = strings.TrimRight(word, "=") // the padding of base64
 	if word == "" || strings.HasPrefix(word, "-") || strings.ContainsAny(word, "= ") {
 		return false
 	}
-	// k3s and RKE2 accept a switch without dashes. Only the tables tell one from a password.
+	// k3s and RKE2 accept a boolean flag without dashes. Only the list of known flags tells it from a
+	// password.
 	return !kubeflags.IsFlag(word)
 }
 
-// unquotable replaces a stray word. As a variable, it counts as not read.
-const unquotable = "${word}"
+// maskedWord replaces a word that may be secret. It has the form of a variable, so checks treat it as
+// unknown.
+const maskedWord = "${word}"
 
-// valuesIn reads the values of one flag: texts, the entries of a map, or k0s's feature gates.
+// valuesIn returns the values of one flag, which may be written as strings, as the entries of a map, or
+// as the feature gates of k0s.
 func valuesIn(content any, component kubeflags.Component) []string {
 	var out []string
 	if byName, isMap := content.(Object); isMap {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {
-			out = append(out, name+"="+scalar(byName[name]))
+			out = append(out, name+"="+scalarString(byName[name]))
 		}
 		return out
 	}
@@ -133,9 +138,9 @@ func valuesIn(content any, component kubeflags.Component) []string {
 		limitedTo, _ := gate["components"].([]any)
 		switch {
 		case !isGate:
-			out = append(out, scalar(item))
+			out = append(out, scalarString(item))
 		case len(limitedTo) == 0 || slices.Contains(limitedTo, any(string(component))):
-			out = append(out, fmt.Sprintf("%s=%t", scalar(gate["name"]), gate["enabled"] == true))
+			out = append(out, fmt.Sprintf("%s=%t", scalarString(gate["name"]), gate["enabled"] == true))
 		}
 	}
 	return slices.DeleteFunc(out, func(value string) bool { return value == "" })
@@ -147,27 +152,27 @@ func optionWords(commandLine any, option string) []any {
 	var words []any
 	items := itemsOf(commandLine)
 	for i, item := range items {
-		value, found := strings.CutPrefix(scalar(item), "--"+option)
+		value, found := strings.CutPrefix(scalarString(item), "--"+option)
 		switch {
 		case !found:
 			continue
 		case value == "" && i+1 < len(items):
-			value = scalar(items[i+1])
+			value = scalarString(items[i+1])
 		case strings.HasPrefix(value, "="), strings.HasPrefix(value, " "):
 			value = value[1:]
 		default:
 			continue // an option with a longer name
 		}
 
-		for word := range strings.FieldsSeq(unquoted(value)) {
+		for word := range strings.FieldsSeq(stripQuotes(value)) {
 			words = append(words, word)
 		}
 	}
 	return words
 }
 
-// unquoted leaves out what follows a quoted value: further options of the same item.
-func unquoted(value string) string {
+// stripQuotes returns the text inside the quotes of a quoted value, without the options that follow it.
+func stripQuotes(value string) string {
 	value = strings.TrimSpace(value)
 	for _, quote := range []string{`"`, `'`} {
 		if inside, quoted := strings.CutPrefix(value, quote); quoted {

@@ -11,16 +11,17 @@ import (
 
 // Configuration says where some kinds keep the arguments of Kubernetes' components.
 type Configuration struct {
-	// Kinds need no description of their own.
+	// Kinds are the kinds that this applies to. They need no [Kind] entry.
 	Kinds []string `json:"kinds"`
-	// Root is the field at which all others start. Without one they start at spec, or at
+	// Root is the field that all other fields are relative to. The default is spec, or
 	// spec.template.spec in a template.
 	Root string `json:"root"`
-	// Documents are configuration files of a machine, by a name of our choice. Each is built
-	// from its layers, in order.
-	Documents  map[string][]Layer `json:"documents"`
-	Components []Component        `json:"components"`
-	// YAML lists the patches and other texts without which, if they do not parse, no machine starts.
+	// Documents are configuration files of a machine, by a name of our choice. Each is built by
+	// applying its layers (fields with patches) in order.
+	Documents map[string][]Layer `json:"documents"`
+	// Components lists the programs that get arguments.
+	Components []Component `json:"components"`
+	// YAML lists the patches and other texts that must parse for a machine to start.
 	YAML []YAMLTexts `json:"yaml"`
 }
 
@@ -33,26 +34,28 @@ type Component struct {
 	Version []Place `json:"version"`
 	// FirstMachine is true if only `kubeadm init` reads these arguments. All later machines join.
 	FirstMachine bool `json:"firstMachine"`
-	// When says whether the component runs at all, and Note says that in words. It reads the root as self.
+	// When is the condition under which the component runs, with the Root field as self. Note says it
+	// in words.
 	When *Condition `json:"when"`
 	Note string     `json:"note"`
 }
 
 // Place is a field with arguments: a map, a list of names and values, or a list of NAME=VALUE texts.
 type Place struct {
-	// Document has the field. Without one, the object has it.
+	// Document names the configuration file that has Field. If it is empty, the object itself has
+	// Field.
 	Document string `json:"document"`
 	Field    string `json:"field"`
-	// Option reads the field as a command line, and takes the value of this option instead.
+	// Option, if set, makes the field a command line in which this option holds the arguments.
 	Option string `json:"option"`
-	// Flag takes what was found for the value of this flag, instead of for a list of flags.
+	// Flag, if set, makes the content the value of this flag instead of a list of flags.
 	Flag string `json:"flag"`
-	// KubeletConfiguration reads the field, or without one the document, as that file.
+	// KubeletConfiguration is true if the field, or else the whole document, is a KubeletConfiguration.
 	KubeletConfiguration bool `json:"kubeletConfiguration"`
 	// Ignores are flags, or values of Flag, that the provider does not pass on.
 	Ignores []string `json:"ignores"`
-	// Replaces are the fields of the object that the provider writes to the same key of a
-	// document. They do not count once a drop-in replaces that key.
+	// Replaces are the fields of the object that the provider writes to the same key of a document.
+	// They are ignored once a drop-in file replaces that key.
 	Replaces []string `json:"replaces"`
 }
 
@@ -61,9 +64,9 @@ type Process struct {
 	Component *Component
 	// Version is the pool's, unless the configuration chooses another one.
 	Version version.Version
-	// Arguments have fields that start below SpecOf.
+	// Arguments have field paths that are relative to [SpecOf].
 	Arguments []kubeflags.Argument
-	// Conflicts are what the component refuses among them. There are none if Version is not known.
+	// Conflicts are the arguments that the component refuses. It is empty if Version is unknown.
 	Conflicts []kubeflags.Conflict
 }
 
@@ -71,11 +74,11 @@ type Process struct {
 type Arguments struct {
 	// Processes leaves out components without arguments.
 	Processes []Process
-	// Unread says, as clauses, what may hold further ones.
-	Unread []string
+	// Unreadable describes each field that may hold more arguments but could not be read.
+	Unreadable []string
 }
 
-// SpecOf is the field of a kind that holds its settings.
+// SpecOf returns the path of the field that holds a kind's settings.
 func SpecOf(kind string) string {
 	if strings.HasSuffix(kind, "Template") {
 		return "spec.template.spec"
@@ -84,11 +87,12 @@ func SpecOf(kind string) string {
 }
 
 // DescribesArguments reports whether it is known where a kind keeps its arguments.
-func DescribesArguments(kind string) bool { return builtin().configurations[kind] != nil }
+func DescribesArguments(kind string) bool { return builtinCatalog().configurations[kind] != nil }
 
-// ReadArguments finds the arguments in an object of a pool at a version. read returns a part of the object.
-func ReadArguments(kind string, read func(path ...string) any, pool version.Version) Arguments {
-	config := builtin().configurations[kind]
+// ReadArguments returns the arguments that an object gives to the components of a machine. read returns
+// the object's value at a path.
+func ReadArguments(kind string, read func(path ...string) any, poolVersion version.Version) Arguments {
+	config := builtinCatalog().configurations[kind]
 	if config == nil {
 		return Arguments{}
 	}
@@ -103,37 +107,37 @@ func ReadArguments(kind string, read func(path ...string) any, pool version.Vers
 				p.Arguments = append(p.Arguments, r.argumentsAt(place, c.Name)...)
 			}
 		}
-		if len(p.Arguments) == 0 || !r.runs(c) {
+		if len(p.Arguments) == 0 || !r.isEnabled(c) {
 			continue
 		}
 
 		if i := slices.IndexFunc(p.Arguments, kubeflags.Argument.IsOpen); i >= 0 {
-			r.unread = append(r.unread, p.Arguments[i].Field+" has a value that is filled in later")
+			r.unreadable = append(r.unreadable, p.Arguments[i].Field+" has a value that is filled in later")
 		}
-		p.Version = r.versionOf(c, pool)
+		p.Version = r.versionOf(c, poolVersion)
 		if p.Version.Major() == 1 {
 			p.Conflicts = kubeflags.Conflicts(c.Name, p.Arguments, p.Version.Minor())
 		}
 		processes = append(processes, p)
 	}
-	return Arguments{Processes: processes, Unread: lists.Distinct(r.unread)}
+	return Arguments{Processes: processes, Unreadable: lists.Distinct(r.unreadable)}
 }
 
-// argumentReader reads one object.
+// argumentReader reads the arguments of one object.
 type argumentReader struct {
 	*Configuration
 	spec string
 	read func(path ...string) any
-	// documents caches those that were built.
-	documents map[string]*document
-	unread    []string
+	// documents caches the configuration files that were built.
+	documents  map[string]*document
+	unreadable []string
 }
 
 func joinFields(parent, child string) string { return strings.Trim(parent+"."+child, ".") }
 
 // value reads a field below the root.
 func (r *argumentReader) value(field string) any {
-	return r.read(split(joinFields(r.spec, joinFields(r.Root, field)))...)
+	return r.read(splitField(joinFields(r.spec, joinFields(r.Root, field)))...)
 }
 
 func (r *argumentReader) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
@@ -148,41 +152,42 @@ func (r *argumentReader) argumentsAt(place Place, component kubeflags.Component)
 	return found
 }
 
-// isReplaced reports whether a drop-in discards what a field of the object has.
+// isReplaced reports whether a drop-in file discards the arguments at a place of the object.
 func (r *argumentReader) isReplaced(place Place, c *Component) bool {
 	return slices.ContainsFunc(c.From, func(dropIn Place) bool {
-		return slices.Contains(dropIn.Replaces, place.Field) && r.document(dropIn.Document).replaced[dropIn.Field]
+		return slices.Contains(dropIn.Replaces, place.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
 	})
 }
 
-func (r *argumentReader) runs(c *Component) bool {
+func (r *argumentReader) isEnabled(c *Component) bool {
 	if c.When == nil {
 		return true
 	}
 	root, _ := r.value("").(Object)
-	holds, err := c.When.holds(variables{self: root})
+	holds, err := c.When.evaluate(variables{self: root})
 	return err == nil && holds
 }
 
-// versionOf is zero if the configuration names an image whose tag is no version.
-func (r *argumentReader) versionOf(c *Component, pool version.Version) version.Version {
+// versionOf returns the version of a component: the pool's, unless an image overrides it. It is zero if
+// that image's tag is not a version.
+func (r *argumentReader) versionOf(c *Component, poolVersion version.Version) version.Version {
 	for _, place := range slices.Backward(c.Version) {
 		var reference string
 		if place.Document == "" {
 			reference, _ = r.value(place.Field).(string)
 		} else {
-			reference = text(r.document(place.Document).content, place.Field)
+			reference = stringAt(r.document(place.Document).content, place.Field)
 		}
 		if reference == "" {
 			continue
 		}
 
-		own := imageVersion(reference)
-		if own.Major() != 1 {
-			r.unread = append(r.unread, place.Field+" does not show the version of "+string(c.Name))
+		imageTag := imageVersion(reference)
+		if imageTag.Major() != 1 {
+			r.unreadable = append(r.unreadable, place.Field+" does not show the version of "+string(c.Name))
 			return version.Version{}
 		}
-		return own
+		return imageTag
 	}
-	return pool
+	return poolVersion
 }

@@ -19,16 +19,16 @@ func refusedAt(t *testing.T, kind, spec string) []string {
 	var content any
 	require.NoError(t, yaml.Unmarshal([]byte(spec), &content))
 	o := Object{}
-	set(o, SpecOf(kind), content)
+	setField(o, SpecOf(kind), content)
 
-	found := ReadArguments(kind, func(path ...string) any { return get(o, strings.Join(path, ".")) }, version.Read("v1.34.1"))
+	found := ReadArguments(kind, func(path ...string) any { return valueAt(o, strings.Join(path, ".")) }, version.Read("v1.34.1"))
 	var out []string
 	for _, p := range found.Processes {
 		for _, c := range p.Conflicts {
 			out = append(out, c.Setting()+" @ "+c.Field)
 		}
 	}
-	return append(out, found.Unread...)
+	return append(out, found.Unreadable...)
 }
 
 func TestReadArguments(t *testing.T) {
@@ -158,7 +158,7 @@ func TestReadArguments(t *testing.T) {
 }
 
 func TestConfigurationsAreValid(t *testing.T) {
-	for kind, config := range builtin().configurations {
+	for kind, config := range builtinCatalog().configurations {
 		for _, c := range config.Components {
 			assert.Contains(t, kubeflags.Components(), c.Name, kind)
 			for _, place := range slices.Concat(c.From, c.Version) {

@@ -15,11 +15,12 @@ import (
 const groupSuffix = ".cluster.x-k8s.io"
 
 //go:embed contract.yaml incompatible.yaml obstacles.yaml supported.yaml data/*.yaml controllers/*.yaml
-var files embed.FS
+var dataFiles embed.FS
 
 type groupKind struct{ group, kind string }
 
-// catalog holds all descriptions.
+// catalog holds the embedded descriptions (YAML files) of all providers. A contract is the description
+// that applies to every kind of a role, because Cluster API requires it.
 type catalog struct {
 	contract       Provider
 	providers      []Provider
@@ -31,31 +32,34 @@ type catalog struct {
 	configurations map[string]*Configuration
 }
 
-var builtin = sync.OnceValue(func() *catalog {
-	c, err := load(files)
+var builtinCatalog = sync.OnceValue(func() *catalog {
+	c, err := loadCatalog(dataFiles)
 	if err != nil {
 		panic(err) // the files are embedded, and every test loads them
 	}
 	return c
 })
 
-func load(fsys fs.FS) (*catalog, error) {
-	c := &catalog{contracts: map[Role]*Kind{}, kinds: map[groupKind]*Kind{}, templateRefs: [][]string{split("spec." + templateRef)}}
+func loadCatalog(fsys fs.FS) (*catalog, error) {
+	c := &catalog{contracts: map[Role]*Kind{}, kinds: map[groupKind]*Kind{}, templateRefs: [][]string{splitField("spec." + templateRefField)}}
 	c.imageNames = map[string][]string{}
 	c.fixedImages = map[string][]string{}
 	c.configurations = map[string]*Configuration{}
+
 	names, err := fs.Glob(fsys, "data/*.yaml")
 	if err != nil {
 		return nil, err
 	}
-	if c.contract, err = read(fsys, "contract.yaml"); err != nil {
+	c.contract, err = readProviderFile(fsys, "contract.yaml")
+	if err != nil {
 		return nil, err
 	}
 	for _, k := range c.contract.Kinds {
 		c.contracts[k.Role] = k
 	}
+
 	for _, name := range names {
-		p, err := read(fsys, name)
+		p, err := readProviderFile(fsys, name)
 		if err != nil {
 			return nil, err
 		}
@@ -77,7 +81,7 @@ func load(fsys fs.FS) (*catalog, error) {
 	return c, nil
 }
 
-func read(fsys fs.FS, name string) (p Provider, err error) {
+func readProviderFile(fsys fs.FS, name string) (p Provider, err error) {
 	text, err := fs.ReadFile(fsys, name)
 	if err != nil {
 		return p, err
@@ -93,12 +97,13 @@ func (c *catalog) add(k *Kind) error {
 	if c.kinds[key] != nil {
 		return fmt.Errorf("described twice in group %s", key.group)
 	}
-	if k.contract = c.contracts[k.Role]; k.contract == nil {
+	k.contract = c.contracts[k.Role]
+	if k.contract == nil {
 		return fmt.Errorf("unknown role %q", k.Role)
 	}
 	c.kinds[key] = k
-	for _, name := range k.aliases(templateRef) {
-		path := split("spec." + name)
+	for _, name := range k.aliases(templateRefField) {
+		path := splitField("spec." + name)
 		if !slices.ContainsFunc(c.templateRefs, func(known []string) bool { return slices.Equal(known, path) }) {
 			c.templateRefs = append(c.templateRefs, path)
 		}
@@ -111,28 +116,29 @@ func Lookup(group, kind string) (*Kind, bool) {
 	if !strings.HasSuffix(group, groupSuffix) {
 		return nil, false
 	}
-	k, ok := builtin().kinds[groupKind{group, kind}]
+	k, ok := builtinCatalog().kinds[groupKind{group, kind}]
 	return k, ok
 }
 
-// ControlPlane describes a control plane, by the Cluster API contract if no file does.
+// ControlPlane returns the description of a control plane kind, or else the generic Cluster API
+// contract.
 func ControlPlane(group, kind string) *Kind {
 	if k, ok := Lookup(group, kind); ok && (k.Role == RoleControlPlane || k.Role == RoleHosted) {
 		return k
 	}
 	if IsManaged(kind) {
-		return builtin().contracts[RoleHosted]
+		return builtinCatalog().contracts[RoleHosted]
 	}
-	return builtin().contracts[RoleControlPlane]
+	return builtinCatalog().contracts[RoleControlPlane]
 }
 
-// MachinePool describes the infrastructure of a MachinePool, by the Cluster API
-// contract if no file does.
+// MachinePool returns the description of a MachinePool's infrastructure kind, or else the generic
+// Cluster API contract.
 func MachinePool(group, kind string) *Kind {
 	if k, ok := Lookup(group, kind); ok && k.Role == RoleMachinePool {
 		return k
 	}
-	return builtin().contracts[RoleMachinePool]
+	return builtinCatalog().contracts[RoleMachinePool]
 }
 
 // IsManaged reports whether a kind is the control plane of a cloud service. Such a control
@@ -147,7 +153,7 @@ func IsManaged(kind string) bool {
 
 // TemplateRefs lists every path at which a control plane names its machine template.
 // Callers must not modify it.
-func TemplateRefs() [][]string { return builtin().templateRefs }
+func TemplateRefs() [][]string { return builtinCatalog().templateRefs }
 
 // Described reports whether more than the Cluster API contract is known about the kind.
 func (k *Kind) Described() bool { return k.contract != nil }
@@ -155,7 +161,7 @@ func (k *Kind) Described() bool { return k.contract != nil }
 // HasMachines is false for hosted and managed control planes.
 func (k *Kind) HasMachines() bool { return k.Role != RoleHosted }
 
-// layers are the descriptions that apply to the kind, its own first.
+// layers returns the descriptions that apply to the kind: its own, then the contract.
 func (k *Kind) layers() []*Kind {
 	if k.contract == nil {
 		return []*Kind{k}

@@ -13,7 +13,7 @@ import (
 )
 
 func TestDescriptionsAreValid(t *testing.T) {
-	for _, p := range append([]Provider{builtin().contract}, builtin().providers...) {
+	for _, p := range append([]Provider{builtinCatalog().contract}, builtinCatalog().providers...) {
 		require.NotEmpty(t, p.Sources, p.Name)
 		for _, s := range p.Sources {
 			assert.Regexp(t, `^([0-9a-f]{7,}|v\d.*)$`, s.Revision, p.Name)
@@ -43,7 +43,7 @@ func validate(t *testing.T, k *Kind) {
 		compiles(c.When, c.Message)
 	}
 	for _, name := range k.Formats {
-		assert.Contains(t, formats, name)
+		assert.Contains(t, normalizers, name)
 	}
 }
 
@@ -53,7 +53,7 @@ func TestLoadRefusesMistakes(t *testing.T) {
 		"{kind: A, role: pool}":                          `unknown role "pool"`,
 		"{kind: A, role: other}, {kind: A, role: other}": "described twice",
 	} {
-		_, err := load(fstest.MapFS{"contract.yaml": {Data: []byte("kinds: [{role: other}]")}, "data/a.yaml": {Data: []byte("kinds: [" + kinds + "]")}})
+		_, err := loadCatalog(fstest.MapFS{"contract.yaml": {Data: []byte("kinds: [{role: other}]")}, "data/a.yaml": {Data: []byte("kinds: [" + kinds + "]")}})
 		assert.ErrorContains(t, err, message)
 		assert.ErrorContains(t, err, "data/a.yaml")
 	}

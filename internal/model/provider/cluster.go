@@ -6,22 +6,22 @@ import (
 	"strings"
 )
 
-// ClusterChange is an edit of an infrastructure cluster or a hosted control plane. It
-// leaves out the fields that replace no machine.
+// ClusterChange is an edit of an infrastructure cluster or a hosted control plane. It leaves out the
+// fields that replace no machine.
 type ClusterChange struct {
-	// ReachesPools are the changed fields that MachinePools inherit, or may under another
-	// name if the API version changes.
+	// ReachesPools are the changed fields that MachinePools inherit. If the API version changes, it
+	// includes fields that they may inherit under another name.
 	ReachesPools []string
-	// Unclassified are the changed fields that no description covers.
+	// Unclassified are the changed fields that the provider's description does not cover.
 	Unclassified []string
 }
 
 // IsClusterLevel reports whether a kind is an infrastructure cluster or a hosted control plane.
-func IsClusterLevel(group, kind string) bool { return clusterLevel(group, kind) != nil }
+func IsClusterLevel(group, kind string) bool { return clusterLevelKind(group, kind) != nil }
 
-// clusterLevel describes such a kind, by the Cluster API contract if no file does. It is
-// nil for other kinds.
-func clusterLevel(group, kind string) *Kind {
+// clusterLevelKind returns the description of an infrastructure cluster or a hosted control plane, or
+// else the generic Cluster API contract. It returns nil for other kinds.
+func clusterLevelKind(group, kind string) *Kind {
 	k, described := Lookup(group, kind)
 	switch {
 	case described && (k.Role == RoleCluster || k.Role == RoleHosted):
@@ -29,9 +29,9 @@ func clusterLevel(group, kind string) *Kind {
 	case described, !strings.HasSuffix(group, groupSuffix):
 		return nil
 	case IsManaged(kind):
-		return builtin().contracts[RoleHosted]
+		return builtinCatalog().contracts[RoleHosted]
 	case strings.HasSuffix(group, "infrastructure"+groupSuffix) && strings.HasSuffix(kind, "Cluster"):
-		return builtin().contracts[RoleCluster]
+		return builtinCatalog().contracts[RoleCluster]
 	}
 	return nil
 }
@@ -39,20 +39,20 @@ func clusterLevel(group, kind string) *Kind {
 // CompareCluster classifies the changed fields of a cluster-level object.
 func CompareCluster(old, changed Object) ClusterChange {
 	var out ClusterChange
-	k := clusterLevel(GroupKind(changed))
+	k := clusterLevelKind(GroupKind(changed))
 	if k == nil || old == nil || reflect.DeepEqual(old["spec"], changed["spec"]) {
 		return out
 	}
 	for _, d := range k.diff(nil, k.normalize(State{Object: old}), k.normalize(State{Object: changed})) {
 		switch {
-		case d.zero:
+		case d.onlyEmptiness:
 		case d.path.within(k.ReachesPools...):
-			out.ReachesPools = append(out.ReachesPools, d.path.below(k.root()))
+			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
 		case k.replacesNothing(d.path):
-		case !k.converts(old, changed): // it may only have been renamed
-			out.ReachesPools = append(out.ReachesPools, d.path.below(k.root()))
+		case !k.canConvert(old, changed): // it may only have been renamed
+			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
 		default:
-			out.Unclassified = append(out.Unclassified, d.path.below(k.root()))
+			out.Unclassified = append(out.Unclassified, d.path.format(k.root()))
 		}
 	}
 	return out
@@ -64,7 +64,9 @@ func (k *Kind) replacesNothing(p path) bool {
 	})
 }
 
-// unknownClusterChanges are the edits of a pool's cluster that its description cannot judge.
+// unknownClusterChanges returns the edits of a pool's cluster whose effect on the pool is unknown.
+// Inherited fields count too if the pool's kind has no description, or if the cluster's API version
+// changes.
 func (k *Kind) unknownClusterChanges(old, changed State) []Change {
 	c := CompareCluster(old.Cluster, changed.Cluster)
 	fields := c.Unclassified

@@ -30,7 +30,7 @@ func TestCompareCluster(t *testing.T) {
 
 // A field that reaches no pool's description would pass as harmless.
 func TestFieldsThatReachPoolsAreInherited(t *testing.T) {
-	for _, p := range builtin().providers {
+	for _, p := range builtinCatalog().providers {
 		var inherited []string
 		for _, k := range p.Kinds {
 			for _, from := range k.Inherits {

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// Fields that contract.yaml gives the same path for every provider.
+// These fields have the same path for every provider after normalization; see contract.yaml.
 const (
-	templateRef = "machineTemplate.spec.infrastructureRef"
-	poolVersion = "MachinePool.version"
+	templateRefField = "machineTemplate.spec.infrastructureRef"
+	poolVersionField = "MachinePool.version"
 )
 
 // Change is a changed field that affects machines, or may.
@@ -35,9 +35,9 @@ const (
 
 // Verdict is what a change does to existing machines.
 type Verdict struct {
-	// Effect is Replace, InPlace, Unknown or None: the first that any field has.
+	// Effect is the strongest effect of any field, in the order Replace, InPlace, Unknown, None.
 	Effect Effect
-	// Changes are the fields that decide Effect and Due.
+	// Changes are the changed fields that decide Effect and Due.
 	Changes []Change
 	// Due is the future time of a rollout that the change schedules.
 	Due time.Time
@@ -57,68 +57,76 @@ func (v Verdict) Covers(other Verdict) bool {
 	})
 }
 
-// Compare evaluates a change for machines that match the old state.
+// Compare returns what a change of a provider's object does to machines that match the old state.
 func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 	if k.predates(changed.Object) {
 		return k.contract.Compare(old, changed, now)
 	}
-	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: text(changed.Object, "metadata.name")}
-	v := Verdict{Effect: None, OnDelete: k.OnDelete(changed.Object)}
+	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
+	verdict := Verdict{Effect: None, OnDelete: k.OnDelete(changed.Object)}
+
 	for _, d := range k.diff(nil, vars.oldSelf, vars.self) {
-		c := Change{Path: d.path.below(k.root()), From: d.from, To: d.to, Effect: k.effect(d, vars), Topic: topic(d.path)}
+		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: k.effectOf(d, vars), Topic: topicOf(d.path)}
 		switch {
 		case c.Effect == None:
 		case c.Effect == Scheduled:
 			c.Topic = Schedule
-			c.Effect, v.Due = schedule(d, parseTime(get(old.Object, "metadata.creationTimestamp")), now)
-		case (d.from == nil || d.to == nil) && !k.converts(old.Object, changed.Object):
+			c.Effect, verdict.Due = effectOfRolloutTime(d, parseTime(valueAt(old.Object, "metadata.creationTimestamp")), now)
+		case (d.from == nil || d.to == nil) && !k.canConvert(old.Object, changed.Object):
 			c.Effect = Unknown // the field may only have been renamed
 		}
 		if c.Effect != None {
-			v.Changes = append(v.Changes, c)
+			verdict.Changes = append(verdict.Changes, c)
 		}
 	}
-	v.Changes = append(v.Changes, k.unknownClusterChanges(old, changed)...)
+	verdict.Changes = append(verdict.Changes, k.unknownClusterChanges(old, changed)...)
+
+	// The strongest effect comes last, so it wins.
 	for _, effect := range []Effect{Unknown, InPlace, Replace} {
-		if slices.ContainsFunc(v.Changes, func(c Change) bool { return c.Effect == effect }) {
-			v.Effect = effect
+		if slices.ContainsFunc(verdict.Changes, func(c Change) bool { return c.Effect == effect }) {
+			verdict.Effect = effect
 		}
 	}
-	if v.Rolls() {
-		v.Changes = slices.DeleteFunc(v.Changes, func(c Change) bool { return c.Effect == Unknown })
+	if verdict.Rolls() {
+		verdict.Changes = slices.DeleteFunc(verdict.Changes, func(c Change) bool { return c.Effect == Unknown })
 	}
-	if v.Effect != None {
-		if i := slices.IndexFunc(k.Manual, func(c Check) bool { return c.fires(vars) }); i >= 0 {
-			v.Manual = k.Manual[i].Message
+
+	if verdict.Effect != None {
+		if i := slices.IndexFunc(k.Manual, func(c Check) bool { return c.applies(vars) }); i >= 0 {
+			verdict.Manual = k.Manual[i].Message
 		}
 	}
-	return v
+	return verdict
 }
 
-// effect applies the first rule that covers a difference.
-func (k *Kind) effect(d difference, vars variables) Effect {
+// effectOf returns the effect of the first rule that covers a difference. The kind's own rules come
+// before those of the generic Cluster API contract.
+func (k *Kind) effectOf(d difference, vars variables) Effect {
 	for _, layer := range k.layers() {
 		for _, rule := range layer.Effects {
 			if !d.path.within(rule.Fields...) {
 				continue
 			}
-			if d.zero {
+			if d.onlyEmptiness {
 				return None
 			}
-			if holds, err := rule.When.holds(vars); err != nil {
+			matches, err := rule.When.evaluate(vars)
+			if err != nil {
 				return Unknown
-			} else if holds {
+			}
+			if matches {
 				return rule.Effect
 			}
 		}
 	}
-	if d.zero && d.path.within(k.Immutable.fields()...) {
+	if d.onlyEmptiness && d.path.within(k.Immutable.fields()...) {
 		return None
 	}
 	return Unknown
 }
 
-// Fields lists the fields below a prefix that have an effect, under all their names.
+// Fields lists the fields below a prefix that have the given effect, including their names in other API
+// versions.
 func (k *Kind) Fields(effect Effect, prefix string) []string {
 	var out []string
 	for _, rule := range k.Effects {
@@ -133,25 +141,26 @@ func (k *Kind) Fields(effect Effect, prefix string) []string {
 	return out
 }
 
-// converts reports whether the API versions of two objects can be compared.
-func (k *Kind) converts(a, b Object) bool {
+// canConvert reports whether the API versions of two objects can be compared.
+func (k *Kind) canConvert(a, b Object) bool {
 	from, to := apiVersion(a), apiVersion(b)
 	return from == to || slices.Contains(k.Versions, from) && slices.Contains(k.Versions, to)
 }
 
-func topic(p path) Topic {
+func topicOf(p path) Topic {
 	switch {
-	case p.within("version", poolVersion):
+	case p.within("version", poolVersionField):
 		return Version
-	case p.within(templateRef):
+	case p.within(templateRefField):
 		return Template
 	}
 	return Bootstrap
 }
 
-// schedule evaluates a new rollout time. Machines are as old as their owner, or as
-// the previous rollout time if that has passed.
-func schedule(d difference, created, now time.Time) (Effect, time.Time) {
+// effectOfRolloutTime evaluates an edit of a field such as rolloutAfter, and returns the due time of a
+// future rollout. Machines are assumed to be as old as their owner, or as the previous rollout time if
+// that has passed.
+func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Time) {
 	from, to := parseTime(d.from), parseTime(d.to)
 	switch {
 	case to.IsZero() && !isZero(d.to):
@@ -165,24 +174,24 @@ func schedule(d difference, created, now time.Time) (Effect, time.Time) {
 }
 
 // parseTime returns the zero time for anything but a timestamp.
-func parseTime(v any) time.Time {
-	s, _ := v.(string)
+func parseTime(value any) time.Time {
+	s, _ := value.(string)
 	t, _ := time.Parse(time.RFC3339, s)
 	return t
 }
 
 // OnDelete reports whether a control plane keeps its machines until someone deletes them.
-func (k *Kind) OnDelete(plane Object) bool {
+func (k *Kind) OnDelete(controlPlane Object) bool {
 	return slices.ContainsFunc(k.layers(), func(layer *Kind) bool {
-		return layer.Strategy != "" && text(plane, "spec."+layer.Strategy) == "OnDelete"
+		return layer.Strategy != "" && stringAt(controlPlane, "spec."+layer.Strategy) == "OnDelete"
 	})
 }
 
-// FixedImage returns the field by which a pool names its image on both sides. It is
-// empty if the provider looks the image up by version.
+// FixedImage returns the field that names a pool's image both before and after a change. It is empty if
+// the provider looks the image up by version.
 func (k *Kind) FixedImage(old, changed Object) string {
 	field := "spec." + k.Image
-	if k.Image == "" || get(old, field) == nil || get(changed, field) == nil {
+	if k.Image == "" || valueAt(old, field) == nil || valueAt(changed, field) == nil {
 		return ""
 	}
 	return field
@@ -192,7 +201,7 @@ func (k *Kind) FixedImage(old, changed Object) string {
 // replaces its instances.
 func (k *Kind) FollowsBootstrapConfig(pool Object) bool {
 	spec := k.normalize(State{Object: pool})
-	return k.effect(difference{path: path{{name: "BootstrapConfig"}}}, variables{self: spec, oldSelf: spec}) == Replace
+	return k.effectOf(difference{path: path{{name: "BootstrapConfig"}}}, variables{self: spec, oldSelf: spec}) == Replace
 }
 
 // Sensitive reports whether a field of a kind, or of that kind's template, may hold a secret.

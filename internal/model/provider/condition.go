@@ -13,12 +13,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Condition is a CEL expression. As in a CRD, self and oldSelf are the two sides,
-// here after conversion and defaulting; on create they are equal. For a pool, cluster
-// is the whole object of [State.Cluster] in the base, empty when it is not known.
-// In Refused, it is the whole object itself in the base.
-// name is the object's name. minor(v) and newer(a, b) read versions. An advisory has
-// the variables of [Subject] instead, and an [Obstacle] has its own.
+// Condition is a CEL expression in a provider's description. Its variables are:
+//
+//   - self and oldSelf: the new and old spec, after conversion and defaulting. They are equal on
+//     create.
+//   - cluster: for a pool, the old [State.Cluster], or empty if unknown. In Kind.Refused, the whole old
+//     object.
+//   - name: the object's name.
+//
+// The functions minor(v) and newer(a, b) take versions. [Subject] and [Obstacle] list the variables of
+// advisories and obstacles.
 type Condition struct {
 	// program is compiled on first use: most runs need few conditions, or none.
 	program func() (cel.Program, error)
@@ -47,12 +51,12 @@ type variables struct {
 	name                   string
 }
 
-// holds is true for a nil condition. It fails if a field is absent or of another type.
-func (c *Condition) holds(v variables) (bool, error) {
-	return c.eval(Object{"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "name": v.name})
+// evaluate returns true for a nil condition. It fails if a field is absent or has the wrong type.
+func (c *Condition) evaluate(v variables) (bool, error) {
+	return c.evaluateWith(Object{"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "name": v.name})
 }
 
-func (c *Condition) eval(vars Object) (bool, error) {
+func (c *Condition) evaluateWith(vars Object) (bool, error) {
 	if c == nil {
 		return true, nil
 	}
@@ -64,9 +68,9 @@ func (c *Condition) eval(vars Object) (bool, error) {
 	return out == types.True, err
 }
 
-// fires reports whether the check is known to apply.
-func (c Check) fires(v variables) bool {
-	holds, err := c.When.holds(v)
+// applies reports whether the condition of the check is true. An error counts as false.
+func (c Check) applies(v variables) bool {
+	holds, err := c.When.evaluate(v)
 	return err == nil && holds
 }
 

@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// ContentKindsIn lists the kinds to which a patch or a variable may add a ContentReference: its
-// text has the name of such a field.
+// ContentKindsIn returns the kinds, such as Secret, that the text of a patch or variable may add a
+// reference to, because it contains the name of a reference field.
 func ContentKindsIn(text string) []string {
 	var kinds []string
 	for _, source := range requirements().Content {
 		for _, reference := range source.References {
-			steps := split(reference.Field)
+			steps := splitField(reference.Field)
 			if !slices.Contains(kinds, reference.Kind) && strings.Contains(text, steps[len(steps)-1]) {
 				kinds = append(kinds, reference.Kind)
 			}

@@ -27,7 +27,7 @@ type Controller struct {
 	// Manages are patterns for the kind of a pool, of its infrastructure or of its bootstrap
 	// configuration, in any case. ClusterClass stands for every pool of a topology.
 	Manages []string `json:"manages"`
-	// Reviewed is the newest release whose history was read; empty if none was.
+	// Reviewed is the newest release whose changes were checked for advisories, if any.
 	Reviewed   string      `json:"reviewed"`
 	Advisories []*Advisory `json:"advisories"`
 	// Removals are the API versions that later releases no longer serve.
@@ -37,9 +37,10 @@ type Controller struct {
 // Removal is the end of an API version.
 type Removal struct {
 	APIVersion string `json:"apiVersion"`
-	// Kinds are patterns, for a group that providers share. Without any, all kinds are meant.
+	// Kinds are patterns that limit the removal within a group that providers share. Empty means all
+	// kinds.
 	Kinds []string `json:"kinds"`
-	// In is the first release without it, and Use the version to migrate to.
+	// In is the first release without the API version, and Use is the version to migrate to.
 	In  string `json:"in"`
 	Use string `json:"use"`
 }
@@ -51,7 +52,7 @@ func (r *Removal) Covers(kind string) bool { return len(r.Kinds) == 0 || matches
 func Controllers() []*Controller { return builtinControllers() }
 
 var builtinControllers = sync.OnceValue(func() []*Controller {
-	list, err := loadControllers(files)
+	list, err := loadControllers(dataFiles)
 	if err != nil {
 		panic(err) // the files are embedded, and the tests load them
 	}
@@ -99,7 +100,7 @@ func ControllerLabelled(label string) *Controller {
 	return nil
 }
 
-// ControllersCalled lists the controllers with a name or an alias.
+// ControllersCalled lists the controllers that have the given name, alias or label.
 func ControllersCalled(name string) []*Controller {
 	var out []*Controller
 	for _, c := range Controllers() {
@@ -113,7 +114,7 @@ func ControllersCalled(name string) []*Controller {
 // ManagesAny reports whether the controller works on one of the kinds.
 func (c *Controller) ManagesAny(kinds []string) bool { return matchesAny(c.Manages, kinds...) }
 
-// HasImage reports whether the last part of an image's repository is the controller's.
+// HasImage reports whether name, the last part of an image's repository, belongs to the controller.
 func (c *Controller) HasImage(name string) bool { return matchesAny(c.Images, name) }
 
 func matchesAny(patterns []string, names ...string) bool {

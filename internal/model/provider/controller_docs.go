@@ -16,45 +16,45 @@ func ControllersMarkdown() []byte {
 	b.WriteString("\n| Advisory | Component | Change | What happens | Pools | Verdict | What to do |\n|---|---|---|---|---|---|---|\n")
 	for _, c := range Controllers() {
 		for _, a := range c.Advisories {
-			fmt.Fprintf(b, "| [%s](%s) | `%s` | %s | %s | %s | %s | %s |\n", a.ID, a.Source, c.Name, a.trigger(), a.Summary, a.pools(), a.verdict(), a.advice())
+			fmt.Fprintf(b, "| [%s](%s) | `%s` | %s | %s | %s | %s | %s |\n", a.ID, a.Source, c.Name, a.triggerCell(), a.Summary, a.poolsCell(), a.verdictCell(), a.adviceCell())
 		}
 	}
 	b.WriteString("\n## Components\n\nAn alias selects every component that has it. Advisories cover the releases up to the last column, and none if it is empty.\n\n")
 	b.WriteString("| Component | Aliases | Manages | Covered up to |\n|---|---|---|---|\n")
 	for _, c := range Controllers() {
-		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, code(c.Aliases...), code(c.Manages...), c.Reviewed)
+		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, codeSpans(c.Aliases...), codeSpans(c.Manages...), c.Reviewed)
 	}
 	return b.Bytes()
 }
 
-func (a *Advisory) trigger() string {
+func (a *Advisory) triggerCell() string {
 	switch {
 	case a.Setting != "":
-		return code(a.Setting)
+		return codeSpans(a.Setting)
 	case len(a.To) == 0:
 		return "any new image"
 	}
-	return code(a.From.String()) + " to " + rangesText(a.To)
+	return codeSpans(a.From.String()) + " to " + formatRanges(a.To)
 }
 
-func (a *Advisory) pools() string {
+func (a *Advisory) poolsCell() string {
 	switch {
 	case a.When == nil:
 		return "all"
 	case len(a.Kinds) == 0:
 		return "if " + a.Note
 	}
-	return code(a.Kinds...) + ", if " + a.Note
+	return codeSpans(a.Kinds...) + ", if " + a.Note
 }
 
-func (a *Advisory) verdict() string {
+func (a *Advisory) verdictCell() string {
 	if a.Effect == Replace {
-		return code("yes")
+		return codeSpans("yes")
 	}
-	return code("unknown")
+	return codeSpans("unknown")
 }
 
-func (a *Advisory) advice() string {
+func (a *Advisory) adviceCell() string {
 	if len(a.Fixed) == 0 {
 		return a.Workaround
 	}

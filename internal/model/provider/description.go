@@ -1,8 +1,9 @@
 // Package provider evaluates changes to the objects of Cluster API providers.
 //
-// The providers' controllers and webhooks are not linked into this program. Each
-// provider is described by one file in data/, in the format of [Provider]. The
-// package is pure: it does no I/O and reads no clock.
+// The providers' controllers and webhooks are not linked into this program. Instead, each
+// provider has a description: one file in data/, in the format of [Provider]. The contract
+// (contract.yaml) describes what Cluster API requires of all providers. The package is pure:
+// it does no I/O and reads no clock.
 package provider
 
 // Object is a Kubernetes object, or a part of one, as decoded JSON.
@@ -12,8 +13,8 @@ type Object = map[string]any
 type Provider struct {
 	Name    string   `json:"name"`
 	Sources []Source `json:"sources"`
-	// Since is the oldest API version that the description holds for; empty means all.
-	// Older objects are evaluated by the Cluster API contract alone, and never refused.
+	// Since is the oldest API version that the description covers; empty means all. Older objects are
+	// evaluated by the Cluster API contract alone, and never refused.
 	Since string  `json:"since"`
 	Kinds []*Kind `json:"kinds"`
 	// ImageNames lists, by kind, the fields whose text names the image of a machine. A field may
@@ -70,14 +71,14 @@ type Kind struct {
 	// are merged, and the pool's keys win. Settings that a pool cannot override go below
 	// the top-level field Cluster.
 	Inherits map[string]string `json:"inherits"`
-	// Defaults fill absent fields. A step that ends in "?" is not created.
+	// Defaults fill absent fields. A parent field whose name ends in "?" is not created.
 	Defaults map[string]any `json:"defaults"`
-	// Formats name, by field, which spellings are equal: see formats.
+	// Formats maps a field to the normalizer that makes its equivalent spellings equal.
 	Formats map[string]string `json:"formats"`
 	// VersionSuffix is appended to a version without build metadata.
 	VersionSuffix string `json:"versionSuffix"`
-	// Nullable fields differ when one side is absent and the other is empty, false or
-	// 0: pointers and map entries in Go. Fields below them are not included.
+	// Nullable fields differ when one side is absent and the other is empty, false or 0, like pointers
+	// and map entries in Go. This does not extend to the fields below them.
 	Nullable []string `json:"nullable"`
 	// Sensitive lists field names below which no value is printed.
 	Sensitive []string `json:"sensitive"`
@@ -91,10 +92,9 @@ type Kind struct {
 	Manual []Check `json:"manual"`
 	// Image is the field of a pool that overrides the image lookup by version.
 	Image string `json:"image"`
-	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane.
-	// A harmless field replaces no machine, and neither does an immutable one. For a field
-	// in ReachesPools, which wins, the pools decide through Inherits. The effect of any
-	// other field is unknown.
+	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane. Harmless
+	// and immutable fields replace no machine. Pools inherit the fields in ReachesPools, which takes
+	// precedence, so their own Effects decide. Any other field is Unknown.
 	Harmless     []string `json:"harmless"`
 	ReachesPools []string `json:"reachesPools"`
 	// NewMachinesOnly are fields of a cluster that choose the image of future Machines.

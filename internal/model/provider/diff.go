@@ -12,16 +12,17 @@ import (
 type difference struct {
 	path     path
 	from, to any
-	// zero is true if a field that is not nullable goes between absent and empty.
-	zero bool
+	// onlyEmptiness is true if the field goes between absent and empty, and is not nullable.
+	onlyEmptiness bool
 }
 
-// diff lists the differences in path order. Lists of different lengths are one.
+// diff lists the differences below a path, in path order. Lists of different lengths count as one
+// difference.
 func (k *Kind) diff(at path, from, to any) []difference {
 	if reflect.DeepEqual(from, to) {
 		return nil
 	}
-	if (from == nil || to == nil) && at.is(k.Nullable) {
+	if (from == nil || to == nil) && at.isOneOf(k.Nullable) {
 		return []difference{{path: at, from: from, to: to}}
 	}
 	var out []difference
@@ -35,14 +36,14 @@ func (k *Kind) diff(at path, from, to any) []difference {
 	}
 	if a, b, ok := bothAs[[]any](from, to); ok && len(a) == len(b) {
 		for i := range a {
-			out = append(out, k.diff(at.with(step{name: strconv.Itoa(i), index: true}), a[i], b[i])...)
+			out = append(out, k.diff(at.with(step{name: strconv.Itoa(i), isIndex: true}), a[i], b[i])...)
 		}
 		return out
 	}
-	return []difference{{path: at, from: from, to: to, zero: isZero(from) && isZero(to)}}
+	return []difference{{path: at, from: from, to: to, onlyEmptiness: isZero(from) && isZero(to)}}
 }
 
-// bothAs succeeds if each value is a T or absent.
+// bothAs converts both values to T. It succeeds if each is a T or absent.
 func bothAs[T any](from, to any) (a, b T, ok bool) {
 	a, isA := from.(T)
 	b, isB := to.(T)
@@ -56,7 +57,7 @@ func (k *Kind) Equivalent(a, b Object) bool {
 		return reflect.DeepEqual(from, to)
 	}
 	// Conversion drops empty values, so a manifest of the new API version may drop them too.
-	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.zero || d.to != nil })
+	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.onlyEmptiness || d.to != nil })
 }
 
 // SameTemplate reports whether two templates of any provider give the same machines.
@@ -65,6 +66,6 @@ func SameTemplate(old, changed Object) bool {
 	if k, ok := Lookup(group, kind); ok {
 		return k.Equivalent(old, changed)
 	}
-	migrated := text(old, "kind") == kind && apiVersion(old) != apiVersion(changed)
-	return migrated && strings.HasSuffix(kind, "MachineTemplate") && builtin().contracts[RoleTemplate].Equivalent(old, changed)
+	migrated := stringAt(old, "kind") == kind && apiVersion(old) != apiVersion(changed)
+	return migrated && strings.HasSuffix(kind, "MachineTemplate") && builtinCatalog().contracts[RoleTemplate].Equivalent(old, changed)
 }

@@ -45,35 +45,35 @@ var effectTitles = map[Effect]string{
 func Markdown() []byte {
 	var b bytes.Buffer
 	b.WriteString(strings.ReplaceAll(introduction, "~", "`"))
-	documentIncompatibilities(&b)
-	documentSupport(&b)
-	documentObstacles(&b)
-	documentImages(&b)
+	writeIncompatibilityDocs(&b)
+	writeSupportDocs(&b)
+	writeObstacleDocs(&b)
+	writeImageDocs(&b)
 
-	builtin().contract.document(&b)
-	for _, p := range builtin().providers {
-		p.document(&b)
+	builtinCatalog().contract.writeDocs(&b)
+	for _, p := range builtinCatalog().providers {
+		p.writeDocs(&b)
 	}
 	return b.Bytes()
 }
 
-func documentImages(b *bytes.Buffer) {
+func writeImageDocs(b *bytes.Buffer) {
 	b.WriteString("\n## Images\n\n[rollout/image-version](rules/rollout/image-version.md) reads these fields.\n\n")
 	b.WriteString("| Kind | The image's name is in | These keep the image at any version |\n|---|---|---|\n")
 
-	for _, p := range builtin().providers {
+	for _, p := range builtinCatalog().providers {
 		kinds := slices.AppendSeq(slices.Collect(maps.Keys(p.ImageNames)), maps.Keys(p.FixedImages))
 		slices.Sort(kinds)
 		for _, kind := range slices.Compact(kinds) {
-			fmt.Fprintf(b, "| %s | %s | %s |\n", kind, code(p.ImageNames[kind]...), code(p.FixedImages[kind]...))
+			fmt.Fprintf(b, "| %s | %s | %s |\n", kind, codeSpans(p.ImageNames[kind]...), codeSpans(p.FixedImages[kind]...))
 		}
 	}
 }
 
-func (p *Provider) document(b *bytes.Buffer) {
+func (p *Provider) writeDocs(b *bytes.Buffer) {
 	fmt.Fprintf(b, "\n## %s\n", p.Name)
 	for _, s := range p.Sources {
-		fmt.Fprintf(b, "\nSource: [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s), %[3]s.\n", s.Repository, s.Revision, code(s.Files...))
+		fmt.Fprintf(b, "\nSource: [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s), %[3]s.\n", s.Repository, s.Revision, codeSpans(s.Files...))
 	}
 	if p.Since != "" {
 		fmt.Fprintf(b, "\nDescribed from %s.\n", p.Since)
@@ -93,10 +93,10 @@ func (p *Provider) document(b *bytes.Buffer) {
 	}
 
 	for _, k := range others {
-		k.document(b)
+		k.writeDocs(b)
 	}
 	for _, config := range p.Arguments {
-		config.document(b)
+		config.writeDocs(b)
 	}
 }
 
@@ -105,63 +105,64 @@ func (k *Kind) isOnlyImmutable() bool {
 	if k.Note != "" || len(k.Versions) > 0 {
 		return false
 	}
-	return len(k.rows()) == 1 && slices.Equal(k.Immutable.Always, []string{"*"})
+	return len(k.tableRows()) == 1 && slices.Equal(k.Immutable.Always, []string{"*"})
 }
 
-func (k *Kind) document(b *bytes.Buffer) {
-	var about []string
+func (k *Kind) writeDocs(b *bytes.Buffer) {
+	var intro []string
 	if k.Described() {
-		about = append(about, strings.Join(append([]string{code(k.Group + groupSuffix)}, k.Versions...), ", ")+".")
+		intro = append(intro, strings.Join(append([]string{codeSpans(k.Group + groupSuffix)}, k.Versions...), ", ")+".")
 	}
 	if !k.HasMachines() {
-		about = append(about, "Has no machines, so it never rolls.")
+		intro = append(intro, "Has no machines, so it never rolls.")
 	}
-	fmt.Fprintf(b, "\n### %s\n\n%s\n", k.Name, strings.TrimSpace(strings.Join(append(about, k.Note), " ")))
-	if rows := k.rows(); len(rows) > 0 {
+	fmt.Fprintf(b, "\n### %s\n\n%s\n", k.Name, strings.TrimSpace(strings.Join(append(intro, k.Note), " ")))
+	if rows := k.tableRows(); len(rows) > 0 {
 		b.WriteString("\n| Effect | Fields | Notes |\n|---|---|---|\n" + strings.Join(rows, ""))
 	}
 }
 
-func (k *Kind) rows() []string {
+func (k *Kind) tableRows() []string {
 	var rows []string
-	row := func(title, note string, fields ...string) {
+	addRow := func(title, note string, fields ...string) {
 		if len(fields) > 0 && fields[0] != "" {
-			rows = append(rows, fmt.Sprintf("| %s | %s | %s |\n", title, code(fields...), note))
+			rows = append(rows, fmt.Sprintf("| %s | %s | %s |\n", title, codeSpans(fields...), note))
 		}
 	}
-	row("May be refused", "depends on the release", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
-	row("Depends on the default", "", k.Immutable.Defaulted...)
-	row("Refused", "any edit", k.Immutable.Always...)
-	row("Refused", "changing or removing a value", k.Immutable.OnceSet...)
-	row("Refused", "changing a value", k.Immutable.WhileSet...)
+	addRow("May be refused", "depends on the release", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
+	addRow("Depends on the default", "", k.Immutable.Defaulted...)
+	addRow("Refused", "any edit", k.Immutable.Always...)
+	addRow("Refused", "changing or removing a value", k.Immutable.OnceSet...)
+	addRow("Refused", "changing a value", k.Immutable.WhileSet...)
 	for _, c := range k.Refused {
-		row("Refused", c.Message, c.Field)
+		addRow("Refused", c.Message, c.Field)
 	}
 	for _, r := range k.Effects {
-		row(effectTitles[r.Effect], r.Note, r.Fields...)
+		addRow(effectTitles[r.Effect], r.Note, r.Fields...)
 	}
-	row("Reaches MachinePools", "", k.ReachesPools...)
-	row("No rollout", "", k.Harmless...)
-	row("New machines only", "", k.NewMachinesOnly...)
-	row("OnDelete", "", k.Strategy)
+	addRow("Reaches MachinePools", "", k.ReachesPools...)
+	addRow("No rollout", "", k.Harmless...)
+	addRow("New machines only", "", k.NewMachinesOnly...)
+	addRow("OnDelete", "", k.Strategy)
 	for _, c := range k.Manual {
-		row("Strategy", "a rollout is `unknown` because "+c.Message, c.Field)
+		addRow("Strategy", "a rollout is `unknown` because "+c.Message, c.Field)
 	}
-	row("Inherited", "", slices.Sorted(maps.Keys(k.Inherits))...)
+	addRow("Inherited", "", slices.Sorted(maps.Keys(k.Inherits))...)
 	var defaults []string
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
 		defaults = append(defaults, fmt.Sprintf("%s: %v", field, k.Defaults[field]))
 	}
-	row("Defaults", "", defaults...)
+	addRow("Defaults", "", defaults...)
 	for _, m := range k.Moved {
 		if m.From != m.To {
-			row("Alias", strings.TrimSuffix("of "+code(m.To)+" in "+strings.Join(m.In, ", "), " in "), m.From)
+			addRow("Alias", strings.TrimSuffix("of "+codeSpans(m.To)+" in "+strings.Join(m.In, ", "), " in "), m.From)
 		}
 	}
 	return rows
 }
 
-func code(items ...string) string {
+// codeSpans formats items as Markdown code, without the "?" that marks optional fields.
+func codeSpans(items ...string) string {
 	if len(items) == 0 {
 		return ""
 	}

@@ -37,14 +37,14 @@ var edit = regexp.MustCompile(`<([^|>]*)\|([^>]*)>`)
 // state builds one side. The keys api, pool, cluster and bootstrap are not part of the spec.
 func state(t *testing.T, k *Kind, fields string) State {
 	spec := parse(t, fields)
-	s := State{Object: Object{"apiVersion": "group/" + cmp.Or(text(spec, "api"), "v1beta2"), "metadata": Object{"name": "own"}}, MachinePool: Object{}}
-	set(s.MachinePool, "spec.template.spec", spec["pool"])
+	s := State{Object: Object{"apiVersion": "group/" + cmp.Or(stringAt(spec, "api"), "v1beta2"), "metadata": Object{"name": "own"}}, MachinePool: Object{}}
+	setField(s.MachinePool, "spec.template.spec", spec["pool"])
 	s.Cluster, _ = spec["cluster"].(Object)
 	s.BootstrapConfig = Object{"spec": spec["bootstrap"]}
 	for _, key := range []string{"api", "pool", "cluster", "bootstrap"} {
 		delete(spec, key)
 	}
-	set(s.Object, k.root(), spec)
+	setField(s.Object, k.root(), spec)
 	return s
 }
 

@@ -7,18 +7,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// Image is how an infrastructure object selects the image of its machines. Equal values select the same one.
+// Image identifies the image that an infrastructure object selects. Equal values select the same image.
 type Image struct {
-	// Field is the first that selects it, from the top of the object. It is empty if there is none.
+	// Field is the path of the first field that selects the image, if any.
 	Field  string
 	values string
 }
 
-// FixedImageOf is zero unless an object names one image. A lookup by version, a variable and
-// "latest" may each lead to another one.
+// FixedImageOf returns the image that an object selects regardless of the Kubernetes version. It is
+// zero for a lookup by version, a variable or "latest", as each may lead to another image.
 func FixedImageOf(kind string, read Reader) Image {
 	var image Image
-	for _, selector := range builtin().fixedImages[kind] {
+	// A selector is FIELD, or FIELD#WORD for only those lines of the field that contain the word.
+	for _, selector := range builtinCatalog().fixedImages[kind] {
 		field, word, _ := strings.Cut(selector, "#")
 		for _, found := range valuesAt(read, SpecOf(kind)+"."+field) {
 			value := linesWith(fmt.Sprint(found.value), word)

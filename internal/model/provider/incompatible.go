@@ -29,7 +29,7 @@ type Incompatibility struct {
 	Bootstrap      []string `json:"bootstrap"`
 	Infrastructure []string `json:"infrastructure"`
 
-	// Controller is the name of one in controllers/, with the Releases that are affected.
+	// Controller names a controller in controllers/, and Releases are its affected releases.
 	Controller string  `json:"controller"`
 	Releases   []Range `json:"releases"`
 	// Fixed are the first good releases of each branch, in ascending order.
@@ -42,14 +42,15 @@ type Incompatibility struct {
 	Note  string     `json:"note"`
 	Field string     `json:"field"`
 
-	// Because is a predicate about the controller or the infrastructure object.
+	// Because is the reason, as the end of a sentence about the controller or the infrastructure
+	// object.
 	Because string `json:"because"`
 	// Remedy is an instruction, for a row without Fixed.
 	Remedy string `json:"remedy"`
 	Source string `json:"source"`
 }
 
-// Stage is what an incompatibility stops.
+// Stage is the point in a cluster's life at which an incompatibility takes effect.
 type Stage string
 
 // The stages.
@@ -67,7 +68,7 @@ func Incompatibilities() []*Incompatibility { return builtinIncompatibilities() 
 
 var builtinIncompatibilities = sync.OnceValue(func() []*Incompatibility {
 	var rows []*Incompatibility
-	text, err := files.ReadFile("incompatible.yaml")
+	text, err := dataFiles.ReadFile("incompatible.yaml")
 	if err == nil {
 		err = yaml.Unmarshal(text, &rows, yaml.DisallowUnknownFields)
 	}
@@ -81,7 +82,7 @@ func inAny(ranges []Range, v version.Version) bool {
 	return slices.ContainsFunc(ranges, func(r Range) bool { return r.Contains(v) })
 }
 
-// CoversKinds reports whether the row is about machines that are made from these kinds.
+// CoversKinds reports whether the row applies to machines that are made from these kinds.
 func (row *Incompatibility) CoversKinds(bootstrap, infrastructure string) bool {
 	if len(row.Bootstrap) > 0 && !matchesAny(row.Bootstrap, bootstrap) {
 		return false
@@ -89,22 +90,22 @@ func (row *Incompatibility) CoversKinds(bootstrap, infrastructure string) bool {
 	return len(row.Infrastructure) == 0 || matchesAny(row.Infrastructure, infrastructure)
 }
 
-// CoversKubernetes is false for a version that is not known.
+// CoversKubernetes reports whether a Kubernetes version is affected. An unknown version is not.
 func (row *Incompatibility) CoversKubernetes(v version.Version) bool { return inAny(row.Kubernetes, v) }
 
-// CoversRelease is false for a release that is not known.
+// CoversRelease reports whether a release of the controller is affected. An unknown release is not.
 func (row *Incompatibility) CoversRelease(v version.Version) bool { return inAny(row.Releases, v) }
 
-// Holds evaluates When. It fails if that depends on the control plane, and its spec is nil.
+// MatchesSpecs evaluates When. It fails if When reads the control plane and controlPlaneSpec is nil.
 func (row *Incompatibility) Holds(infrastructureSpec, controlPlaneSpec Object) (bool, error) {
 	cluster := Object{}
 	if controlPlaneSpec != nil {
 		cluster["spec"] = clone(controlPlaneSpec)
 	}
-	return row.When.holds(variables{self: clone(infrastructureSpec).(Object), cluster: cluster})
+	return row.When.evaluate(variables{self: clone(infrastructureSpec).(Object), cluster: cluster})
 }
 
-// Advice says what to do under a release of the controller, which may be unknown.
+// Advice returns what to do when the controller runs the given release, which may be unknown.
 func (row *Incompatibility) Advice(release version.Version) string {
 	if len(row.Fixed) == 0 {
 		return row.Remedy

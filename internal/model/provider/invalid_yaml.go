@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// YAMLTexts is a field with texts that must be YAML.
+// YAMLTexts is a field of a bootstrap configuration whose patches or files must be valid YAML.
 type YAMLTexts struct {
 	Layer
 	// FirstMachine is true if only `kubeadm init` reads them.
@@ -24,16 +24,17 @@ type YAMLTexts struct {
 
 // InvalidText is a patch or configuration that does not parse.
 type InvalidText struct {
-	// Field starts below SpecOf.
+	// Field is relative to [SpecOf].
 	Field string
-	// Problem is a predicate about the text. It quotes nothing of it, since that may be a secret.
+	// Problem continues a sentence about the text. It never quotes the text, which may be secret.
 	Problem      string
 	FirstMachine bool
 }
 
-// InvalidTexts lists those of a bootstrap configuration or control plane, each once.
+// InvalidTexts lists the texts in a bootstrap configuration or control plane that must be YAML but do
+// not parse.
 func InvalidTexts(kind string, read Reader) []InvalidText {
-	config := builtin().configurations[kind]
+	config := builtinCatalog().configurations[kind]
 	if config == nil {
 		return nil
 	}
@@ -42,7 +43,7 @@ func InvalidTexts(kind string, read Reader) []InvalidText {
 	var out []InvalidText
 	parsed := map[string]bool{}
 	for _, place := range config.YAML {
-		texts := r.wholeTexts(place.Layer)
+		texts := r.standaloneTexts(place.Layer)
 		for _, field := range slices.Sorted(maps.Keys(texts)) {
 			if parsed[field] {
 				continue
@@ -57,16 +58,17 @@ func InvalidTexts(kind string, read Reader) []InvalidText {
 	return out
 }
 
-// wholeTexts is textsOf with encoded files, and without those that add to another one.
-func (r *argumentReader) wholeTexts(layer Layer) map[string]string {
+// standaloneTexts returns the texts of a layer by field. It decodes files, and skips those that are
+// appended to another file.
+func (r *argumentReader) standaloneTexts(layer Layer) map[string]string {
 	if len(layer.Files) == 0 {
-		return r.textsOf(layer)
+		return r.plainTextPatches(layer)
 	}
 
 	texts := map[string]string{}
 	files, _ := r.value(layer.Field).([]any)
 	for i, file := range files {
-		if !r.takesFile(layer, file) || !isZero(get(file, "append")) {
+		if !r.isLayerFile(layer, file) || !isZero(valueAt(file, "append")) {
 			continue
 		}
 		if content, err := fileContent(file); err == nil {
@@ -76,15 +78,16 @@ func (r *argumentReader) wholeTexts(layer Layer) map[string]string {
 	return texts
 }
 
-// yamlProblem is empty for a text that parses, or that may once its variables are filled in.
+// yamlProblem says why a text is not YAML. It is empty if the text parses, or may parse once its
+// variables are filled in.
 func yamlProblem(content string) string {
 	problem := parseProblem(content)
 	if problem == "" {
 		return ""
 	}
 
-	filled, whole := kubeflags.WithStandIns(content)
-	if !whole || parseProblem(filled) == "" {
+	filled, allReplaced := kubeflags.WithStandIns(content)
+	if !allReplaced || parseProblem(filled) == "" {
 		return ""
 	}
 	return problem
@@ -92,7 +95,7 @@ func yamlProblem(content string) string {
 
 var errorLine = regexp.MustCompile(`^yaml: (line \d+):`)
 
-// parseProblem accepts a repeated key, as kubeadm does.
+// parseProblem says why a text does not parse as it is. Like kubeadm, it accepts repeated keys.
 func parseProblem(content string) string {
 	if json.Valid([]byte(content)) {
 		return ""

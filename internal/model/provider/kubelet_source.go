@@ -20,7 +20,8 @@ const (
 )
 
 var (
-	// imageBootstrapKinds only configure a kubelet. All others are taken to bring their own.
+	// imageBootstrapKinds configure the kubelet of the image. All other kinds are assumed to install a
+	// kubelet.
 	imageBootstrapKinds = []string{"Kubeadm*", "EKSConfig*", "NodeadmConfig*"}
 
 	// earlyScriptFields take effect before the machine joins.
@@ -36,7 +37,8 @@ var (
 	runsDownload = regexp.MustCompile(`\b(curl|wget)\b.*(\|\s*(sudo .*)?(ba)?sh\b|\.sh\b)|\bansible-(pull|playbook)\b`)
 )
 
-// KubeletSource reads the bootstrap configuration. In doubt, the answer is not KubeletInImage.
+// KubeletSource determines the source from the bootstrap configuration. It returns KubeletInImage only
+// if that is certain.
 func (m *NewMachine) KubeletSource() KubeletSource {
 	switch {
 	case m.Bootstrap.Kind == "":
@@ -47,15 +49,15 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 		return KubeletUnknown
 	}
 
-	scripts, whole := m.earlyScripts()
+	scripts, allReadable := m.earlyScripts()
 	source := KubeletInImage
-	if !whole || strings.Contains(scripts, standIn) {
+	if !allReadable || strings.Contains(scripts, placeholderPrefix) {
 		source = KubeletUnknown
 	}
 	for line := range strings.Lines(strings.ReplaceAll(scripts, "\\\n", " ")) {
 		switch {
 		case strings.HasPrefix(strings.TrimSpace(line), "#"):
-		case installsKubelet.MatchString(line), m.passesVersion(line):
+		case installsKubelet.MatchString(line), m.mentionsVersion(line):
 			return KubeletInstalled
 		case runsDownload.MatchString(line):
 			source = KubeletUnknown
@@ -64,49 +66,50 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 	return source
 }
 
-// passesVersion reports whether a line has the machine's version, as the call of an installer does.
-func (m *NewMachine) passesVersion(line string) bool {
+// mentionsVersion reports whether a line contains the machine's version, as the call of an installer
+// does.
+func (m *NewMachine) mentionsVersion(line string) bool {
 	return !m.Version.IsZero() && strings.Contains(line, m.Version.Core())
 }
 
-// earlyScripts is the text of the commands and of the files that may run. It is not whole if such a file cannot be read.
-func (m *NewMachine) earlyScripts() (_ string, whole bool) {
+// earlyScripts returns the text of the commands and files that may run before the machine joins.
+func (m *NewMachine) earlyScripts() (_ string, allReadable bool) {
 	var scripts strings.Builder
 	for _, field := range earlyScriptFields {
-		writeTexts(&scripts, m.config()[field])
+		writeStrings(&scripts, m.bootstrapConfig()[field])
 	}
 
-	whole = true
-	files, _ := m.config()["files"].([]any)
+	allReadable = true
+	files, _ := m.bootstrapConfig()["files"].([]any)
 	for _, file := range files {
 		content, err := fileContent(file)
 		switch {
 		case err != nil && looksExecutable(file):
-			whole = false
-		case err == nil && !matchesAny(dataExtensions, gopath.Ext(text(file, "path"))):
-			writeTexts(&scripts, content)
+			allReadable = false
+		case err == nil && !matchesAny(dataExtensions, gopath.Ext(stringAt(file, "path"))):
+			writeStrings(&scripts, content)
 		}
 	}
-	return scripts.String(), whole
+	return scripts.String(), allReadable
 }
 
 func looksExecutable(file any) bool {
-	name := text(file, "path")
-	return gopath.Ext(name) == ".sh" || strings.Contains(name, "bin/") || strings.ContainsAny(text(file, "permissions"), "57")
+	name := stringAt(file, "path")
+	return gopath.Ext(name) == ".sh" || strings.Contains(name, "bin/") || strings.ContainsAny(stringAt(file, "permissions"), "57")
 }
 
-// writeTexts puts each text of a value on lines of its own.
-func writeTexts(b *strings.Builder, v any) {
+// writeStrings writes every string in v, each followed by a newline.
+func writeStrings(b *strings.Builder, v any) {
 	switch v := v.(type) {
 	case string:
 		b.WriteString(v + "\n")
 	case []any:
 		for _, item := range v {
-			writeTexts(b, item)
+			writeStrings(b, item)
 		}
 	case Object:
 		for _, field := range v {
-			writeTexts(b, field)
+			writeStrings(b, field)
 		}
 	}
 }

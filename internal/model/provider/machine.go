@@ -10,57 +10,63 @@ import (
 // infrastructure machine. Those two are nil if they were not observed.
 type Machine struct{ Machine, Config, Infra Object }
 
-// Outdated lists how a Machine differs from its control plane, without the values of
-// Bootstrap changes. Unless complete, an empty list does not mean up to date.
-func (k *Kind) Outdated(plane Object, m Machine, now time.Time) (changes []Change, complete bool) {
-	built, complete := k.asBuilt(plane, m)
-	// Neither side gets an API version, so all moves apply: a record keeps the field
-	// names of the release that wrote it.
-	old := Object{"metadata": m.Machine["metadata"], "spec": built}
-	for _, c := range k.Compare(State{Object: old}, State{Object: Object{"spec": plane["spec"]}}, now).Changes {
+// Outdated lists how a Machine differs from its control plane. The values of Bootstrap changes are left
+// out, as they may be secret. If complete is false, an empty list does not mean that the Machine is up
+// to date.
+func (k *Kind) Outdated(controlPlane Object, m Machine, now time.Time) (changes []Change, complete bool) {
+	original, complete := k.specAtCreation(controlPlane, m)
+	// Neither side gets an API version, so every field rename (Move) applies: the Machine's record
+	// keeps the field names of the release that wrote it.
+	old := Object{"metadata": m.Machine["metadata"], "spec": original}
+	for _, c := range k.Compare(State{Object: old}, State{Object: Object{"spec": controlPlane["spec"]}}, now).Changes {
 		if c.Effect != Replace && c.Effect != InPlace {
 			continue
 		}
 		if c.Topic == Bootstrap {
 			c.From, c.To = nil, nil
 		}
-		c.Path = k.asWritten(plane, c.Path)
+		c.Path = k.pathInManifest(controlPlane, c.Path)
 		changes = append(changes, c)
 	}
 	return changes, complete
 }
 
-// asBuilt reconstructs the spec that a Machine was created from. What was not observed
-// stays as the control plane has it.
-func (k *Kind) asBuilt(plane Object, m Machine) (spec Object, complete bool) {
-	spec, ok := clone(plane["spec"]).(Object)
+// specAtCreation reconstructs the control plane's spec from which a Machine was created. Fields that
+// the Machine does not record keep their current values.
+func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, complete bool) {
+	spec, ok := clone(controlPlane["spec"]).(Object)
 	if !ok {
 		return nil, false
 	}
-	version := text(m.Machine, "spec.version")
-	if _, suffix, found := strings.Cut(text(spec, "version"), "+"); found && k.VersionSuffix != "" && !strings.Contains(version, "+") {
+
+	version := stringAt(m.Machine, "spec.version")
+	if _, suffix, found := strings.Cut(stringAt(spec, "version"), "+"); found && k.VersionSuffix != "" && !strings.Contains(version, "+") {
 		version += "+" + suffix
 	}
-	if text(spec, "version") != "" {
+	if stringAt(spec, "version") != "" {
 		spec["version"] = version
 	}
-	name, named := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-name")
-	from, typed := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-groupkind")
-	if named && typed && get(k.normalize(State{Object: plane}), templateRef) != nil {
-		kind, group, _ := strings.Cut(from, ".")
-		set(spec, templateRef, Object{"apiGroup": group, "kind": kind, "name": name})
+
+	name, hasName := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-name")
+	groupKind, hasKind := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-groupkind")
+	if hasName && hasKind && valueAt(k.normalize(State{Object: controlPlane}), templateRefField) != nil {
+		kind, group, _ := strings.Cut(groupKind, ".")
+		setField(spec, templateRefField, Object{"apiGroup": group, "kind": kind, "name": name})
 	}
+
 	for _, field := range k.Fields(Scheduled, "") {
-		set(spec, field, nil) // so that the time is compared with the Machine's age
+		setField(spec, field, nil) // so that the time is compared with the Machine's age
 	}
-	complete = k.Described() && named && typed
+
+	complete = k.Described() && hasName && hasKind
 	for _, r := range k.Recorded {
 		complete = r.restore(spec, m) && complete
 	}
 	return spec, complete
 }
 
-// restore writes a Machine's copy into a spec, and reports whether it has one.
+// restore writes the configuration that a Machine recorded into spec, and reports whether there was a
+// record.
 func (r Record) restore(spec Object, m Machine) bool {
 	recorded, found := m.Config["spec"].(Object)
 	if r.Annotation != "" {
@@ -72,19 +78,19 @@ func (r Record) restore(spec Object, m Machine) bool {
 		return false
 	}
 	if r.Field != "" {
-		set(spec, r.Field, recorded)
+		setField(spec, r.Field, recorded)
 	}
 	for _, field := range r.Inline {
-		set(spec, field, recorded[field])
+		setField(spec, field, recorded[field])
 	}
 	return true
 }
 
-// asWritten undoes the move that led to a path.
-func (k *Kind) asWritten(o Object, field string) string {
+// pathInManifest converts a normalized field path back to the path that the manifest uses.
+func (k *Kind) pathInManifest(o Object, field string) string {
 	for _, layer := range k.layers() {
 		for _, m := range layer.Moved {
-			if rest, ok := strings.CutPrefix(field, "spec."+m.To); ok && !isZero(get(o, "spec."+m.From)) {
+			if rest, ok := strings.CutPrefix(field, "spec."+m.To); ok && !isZero(valueAt(o, "spec."+m.From)) {
 				return "spec." + m.From + rest
 			}
 		}
@@ -93,7 +99,7 @@ func (k *Kind) asWritten(o Object, field string) string {
 }
 
 func annotation(o Object, key string) (string, bool) {
-	annotations, _ := get(o, "metadata.annotations").(Object)
+	annotations, _ := valueAt(o, "metadata.annotations").(Object)
 	value, ok := annotations[key].(string)
 	return value, ok
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// NewMachine is what a machine is made from, as the rows of obstacles.yaml read it.
-// It caches what it derives, so only one goroutine may use it.
+// NewMachine holds the objects that a machine would be created from, for checking whether it can join
+// the cluster. It caches what it derives, so only one goroutine may use it.
 type NewMachine struct {
 	// Version is zero if it is not known.
 	Version version.Version
@@ -34,27 +34,27 @@ type MachinePart struct {
 	Read func(path ...string) any
 }
 
-// field reads below the spec. It is nil if the object is not known.
-func (p MachinePart) field(field string) Object {
+// specField returns a map below the spec, or nil if the object is not known.
+func (p MachinePart) specField(field string) Object {
 	if p.Read == nil {
 		return nil
 	}
-	content, _ := p.Read(split(joinFields(SpecOf(p.Kind), field))...).(Object)
+	content, _ := p.Read(splitField(joinFields(SpecOf(p.Kind), field))...).(Object)
 	return content
 }
 
-// configRoot is the field of a control plane that has its bootstrap configuration.
+// configRoot returns the field of a control plane that holds its bootstrap configuration. It is empty
+// for other kinds.
 func (m *NewMachine) configRoot() string {
-	if config := builtin().configurations[m.Bootstrap.Kind]; config != nil {
+	if config := builtinCatalog().configurations[m.Bootstrap.Kind]; config != nil {
 		return config.Root
 	}
 	return ""
 }
 
-// config is the bootstrap configuration.
-func (m *NewMachine) config() Object {
+func (m *NewMachine) bootstrapConfig() Object {
 	if m.configContent == nil {
-		m.configContent = m.Bootstrap.field(m.configRoot())
+		m.configContent = m.Bootstrap.specField(m.configRoot())
 	}
 	return m.configContent
 }
@@ -64,12 +64,12 @@ var scriptFields = []string{
 	"preRKE2Commands", "postRKE2Commands", "preK3sCommands", "postK3sCommands", "preStartCommands", "postStartCommands",
 }
 
-// scripts is the text of all files and commands.
+// scripts returns the text of all files and commands.
 func (m *NewMachine) scripts() string {
 	if m.scriptText == nil {
 		var text strings.Builder
 		for _, field := range scriptFields {
-			if content := m.config()[field]; !isZero(content) {
+			if content := m.bootstrapConfig()[field]; !isZero(content) {
 				fmt.Fprintln(&text, content)
 			}
 		}
@@ -82,11 +82,12 @@ func (m *NewMachine) mentions(words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(m.scripts(), word) })
 }
 
-// sedCommand captures the word that a substitution replaces. A short one is part of too many values.
+// sedCommand captures the word that a substitution replaces. Words shorter than four characters would
+// match too many values.
 var sedCommand = regexp.MustCompile(`\bs[/|#@,]([\w.-]{4,})[/|#@,]`)
 
-// Markers lists the words that a script replaces with sed.
-func (m *NewMachine) Markers() []string {
+// SedReplacedWords lists the words that a script replaces with sed.
+func (m *NewMachine) SedReplacedWords() []string {
 	var words []string
 	for _, match := range sedCommand.FindAllStringSubmatch(m.scripts(), -1) {
 		words = append(words, match[1])
@@ -94,35 +95,35 @@ func (m *NewMachine) Markers() []string {
 	return words
 }
 
-// dataExtensions are those of files that nothing runs.
+// dataExtensions are the extensions of files that are not executed.
 var dataExtensions = []string{".json", ".yaml", ".yml", ".toml", ".crt", ".pem", ".key"}
 
-// standIn begins what a snapshot or a build has instead of a value.
-const standIn = "rollout-pin.dev/"
+// placeholderPrefix begins the placeholder of a masked or hidden value.
+const placeholderPrefix = "rollout-pin.dev/"
 
-// hidesScripts reports whether a script or an argument cannot be read.
-func (m *NewMachine) hidesScripts() bool {
-	if len(m.Arguments.Unread) > 0 || strings.Contains(m.scripts(), standIn) {
+// hasUnreadableInput reports whether a script or an argument cannot be read.
+func (m *NewMachine) hasUnreadableInput() bool {
+	if len(m.Arguments.Unreadable) > 0 || strings.Contains(m.scripts(), placeholderPrefix) {
 		return true
 	}
 
-	files, _ := m.config()["files"].([]any)
+	files, _ := m.bootstrapConfig()["files"].([]any)
 	return slices.ContainsFunc(files, func(file any) bool {
-		hidden := !isZero(get(file, "contentFrom")) || text(file, "encoding") != ""
-		return hidden && !slices.Contains(dataExtensions, gopath.Ext(text(file, "path")))
+		hidden := !isZero(valueAt(file, "contentFrom")) || stringAt(file, "encoding") != ""
+		return hidden && !slices.Contains(dataExtensions, gopath.Ext(stringAt(file, "path")))
 	})
 }
 
-// variables are what the conditions of an Obstacle read.
-func (m *NewMachine) variables(a kubeflags.Argument) Object {
+// celVariables returns the variables for the conditions of an Obstacle.
+func (m *NewMachine) celVariables(a kubeflags.Argument) Object {
 	if m.vars == nil {
 		cluster := Object{}
 		if m.Cluster.Read != nil {
-			cluster["spec"] = clone(m.Cluster.field(""))
+			cluster["spec"] = clone(m.Cluster.specField(""))
 		}
 		m.vars = Object{
-			"self":           clone(m.config()),
-			"infrastructure": clone(m.Infrastructure.field("")),
+			"self":           clone(m.bootstrapConfig()),
+			"infrastructure": clone(m.Infrastructure.specField("")),
 			"name":           m.Infrastructure.Name,
 			"cluster":        cluster,
 			"scripts":        m.scripts(),
@@ -134,9 +135,10 @@ func (m *NewMachine) variables(a kubeflags.Argument) Object {
 	return m.vars
 }
 
+// firstKubelet is the key in flags for the kubelet of `kubeadm init`.
 const firstKubelet = "first kubelet"
 
-// flags has the last value of each flag, but all feature gates.
+// flags returns the last value of each flag, by component. The values of feature-gates are joined.
 func (m *NewMachine) flags() map[string]map[string]string {
 	out := map[string]map[string]string{firstKubelet: {}}
 	for _, c := range kubeflags.Components() {

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// State is one side of a change.
+// State is a provider's object before or after a change, with the objects around it.
 type State struct {
 	// Object is the provider's object. For a pool it is nil when it is not known.
 	Object Object
@@ -20,7 +20,7 @@ type State struct {
 	MachinePool, BootstrapConfig, Cluster Object
 }
 
-// root is the field at which the description's paths start.
+// root returns the field that the paths in the kind's description are relative to.
 func (k *Kind) root() string {
 	if k.Role == RoleTemplate {
 		return "spec.template.spec"
@@ -30,73 +30,79 @@ func (k *Kind) root() string {
 
 // GroupKind returns the API group and the kind of an object.
 func GroupKind(o Object) (group, kind string) {
-	group, _, _ = strings.Cut(text(o, "apiVersion"), "/")
-	return group, text(o, "kind")
+	group, _, _ = strings.Cut(stringAt(o, "apiVersion"), "/")
+	return group, stringAt(o, "kind")
 }
 
 func apiVersion(o Object) string {
-	_, version, _ := strings.Cut(text(o, "apiVersion"), "/")
+	_, version, _ := strings.Cut(stringAt(o, "apiVersion"), "/")
 	return version
 }
 
-// predates reports whether an object has an API version from before the description.
+// predates reports whether an object's API version is older than any that the kind's description
+// covers.
 func (k *Kind) predates(o Object) bool {
 	return o != nil && k.since != "" && apiversion.CompareKubeAwareVersionStrings(apiVersion(o), k.since) < 0
 }
 
-// normalize returns the fields of a state in the form that the controller compares.
+// normalize returns the fields of a state in the form that the controller compares: it renames moved
+// fields, inherits values from the cluster, fills in defaults, and unifies spellings.
 func (k *Kind) normalize(s State) Object {
-	spec, ok := clone(get(s.Object, k.root())).(Object)
+	spec, ok := clone(valueAt(s.Object, k.root())).(Object)
 	if !ok {
 		spec = Object{}
 	}
-	set(spec, "MachinePool", s.MachinePool["spec"])
-	set(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
+	setField(spec, "MachinePool", s.MachinePool["spec"])
+	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
+
 	for _, layer := range k.layers() {
 		for _, m := range layer.Moved {
 			m.apply(spec, apiVersion(s.Object))
 		}
 	}
-	for field, from := range k.Inherits {
-		update(spec, split(field), func(own any) any { return inherit(own, clone(get(s.Cluster, "spec."+from))) })
+
+	for field, clusterField := range k.Inherits {
+		updateField(spec, splitField(field), func(current any) any { return inherit(current, clone(valueAt(s.Cluster, "spec."+clusterField))) })
 	}
+
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
-		update(spec, split(field), func(own any) any {
-			if own == nil || own == "" && !slices.Contains(k.Nullable, field) {
+		updateField(spec, splitField(field), func(current any) any {
+			if current == nil || current == "" && !slices.Contains(k.Nullable, field) {
 				return clone(k.Defaults[field])
 			}
-			return own
+			return current
 		})
 	}
+
 	for _, layer := range k.layers() {
 		for field, format := range layer.Formats {
-			update(spec, split(field), formats[format])
+			updateField(spec, splitField(field), normalizers[format])
 		}
 	}
-	if version := text(spec, "version"); version != "" && !strings.Contains(version, "+") {
+	if version := stringAt(spec, "version"); version != "" && !strings.Contains(version, "+") {
 		spec["version"] = version + k.VersionSuffix
 	}
 	return spec
 }
 
-// apply converts a spec of an API version; of any, if the version is empty.
+// apply moves the field in a spec of the given API version. An empty version matches every move.
 func (m Move) apply(spec Object, version string) {
-	value := get(spec, m.From)
+	value := valueAt(spec, m.From)
 	if value == nil || version != "" && len(m.In) > 0 && !slices.Contains(m.In, version) {
 		return
 	}
-	set(spec, m.From, nil)
-	if isZero(get(spec, m.To)) {
-		set(spec, m.To, value)
+	setField(spec, m.From, nil)
+	if isZero(valueAt(spec, m.To)) {
+		setField(spec, m.To, value)
 	}
 	if !isZero(value) {
 		for field, implied := range m.Implies {
-			set(spec, field, implied)
+			setField(spec, field, implied)
 		}
 	}
 }
 
-// aliases lists a field and the fields that are moved to it, by precedence.
+// aliases lists a field and its names in other API versions, by precedence.
 func (k *Kind) aliases(field string) []string {
 	out := []string{field}
 	for _, layer := range k.layers() {
@@ -109,58 +115,59 @@ func (k *Kind) aliases(field string) []string {
 	return out
 }
 
-func inherit(own, shared any) any {
-	keys, isMap := own.(Object)
-	if merged, ok := shared.(Object); ok && isMap {
+// inherit fills in a pool's empty value from its cluster. Maps are merged, and the pool's keys win.
+func inherit(current, inherited any) any {
+	keys, isMap := current.(Object)
+	if merged, ok := inherited.(Object); ok && isMap {
 		maps.Copy(merged, keys)
 		return merged
 	}
-	if isZero(own) {
-		return shared
+	if isZero(current) {
+		return inherited
 	}
-	return own
+	return current
 }
 
-// formats reduce equivalent spellings to one. They leave values of another type alone.
-var formats = map[string]func(any) any{
+// normalizers reduce equivalent spellings of a value to one. They leave values of another type alone.
+var normalizers = map[string]func(any) any{
 	// The "v" is optional.
-	"version": format(func(s string) any {
+	"version": forType(func(s string) any {
 		if s == "" {
 			return nil
 		}
 		return "v" + strings.TrimPrefix(s, "v")
 	}),
 	// Anything after the patch number is ignored.
-	"release": format(func(s string) any {
+	"release": forType(func(s string) any {
 		release, _, _ := strings.Cut(s, "-")
 		return release
 	}),
-	"caseless": format(func(s string) any { return strings.ToLower(s) }),
-	"unordered": format(func(items []any) any {
-		slices.SortFunc(items, func(a, b any) int { return cmp.Compare(encode(a), encode(b)) })
+	"caseless": forType(func(s string) any { return strings.ToLower(s) }),
+	"unordered": forType(func(items []any) any {
+		slices.SortFunc(items, func(a, b any) int { return cmp.Compare(toJSON(a), toJSON(b)) })
 		return items
 	}),
 	// Raw JSON, in which empty values count.
-	"json": format(func(v any) any { return encode(v) }),
+	"json": forType(func(v any) any { return toJSON(v) }),
 	// A string of YAML that a webhook reformats.
-	"yaml": format(func(s string) any {
+	"yaml": forType(func(s string) any {
 		if data, err := yaml.YAMLToJSON([]byte(s)); err == nil && (data[0] == '{' || data[0] == '[') {
 			return string(data)
 		}
 		return s
 	}),
-	"reference": format(reference),
+	"reference": forType(normalizeReference),
 	// Cluster API fills dataSecretName in when there is a configRef.
-	"bootstrap": format(func(b Object) any {
+	"bootstrap": forType(func(b Object) any {
 		if ref, ok := b["configRef"].(Object); ok && len(ref) > 0 {
-			b["configRef"] = reference(ref)
+			b["configRef"] = normalizeReference(ref)
 			delete(b, "dataSecretName")
 		}
 		return b
 	}),
 }
 
-func format[T any](reduce func(T) any) func(any) any {
+func forType[T any](reduce func(T) any) func(any) any {
 	return func(v any) any {
 		if typed, ok := v.(T); ok {
 			return reduce(typed)
@@ -169,13 +176,13 @@ func format[T any](reduce func(T) any) func(any) any {
 	}
 }
 
-// reference keeps what identifies the target. Its API version replaces nothing.
-func reference(ref Object) any {
+// normalizeReference drops the API version of a reference, because changing it replaces no machine.
+func normalizeReference(ref Object) any {
 	group, kind := GroupKind(ref)
-	return Object{"apiGroup": cmp.Or(text(ref, "apiGroup"), group), "kind": kind, "name": ref["name"]}
+	return Object{"apiGroup": cmp.Or(stringAt(ref, "apiGroup"), group), "kind": kind, "name": ref["name"]}
 }
 
-func encode(v any) string {
+func toJSON(v any) string {
 	data, _ := json.Marshal(v) // fails only for NaN and infinities, which no API accepts
 	return string(data)
 }

@@ -16,7 +16,7 @@ import (
 const CannotJoin = "rollout/cannot-join"
 
 // Obstacle is a row of obstacles.yaml: a setting that admission accepts, and with which a
-// machine does not become a node. A machine has it if every key that is given applies.
+// machine does not become a node. A machine has the obstacle if all fields that are set match.
 //
 // When, Before and Certain are CEL expressions with optional fields (self.?a.orValue(b)) and:
 //
@@ -26,7 +26,7 @@ const CannotJoin = "rollout/cannot-join"
 //	cluster.spec    that of the managed control plane, or else of the Cluster's infrastructure
 //	scripts         the text of all files and commands
 //	flags           values by component and flag; "first kubelet" is that of `kubeadm init`
-//	flag, value     the one of Flags that is judged
+//	flag, value     the flag from Flags that is being checked
 //	baseName(path)  the last element of a path
 //	minor(version)  the minor of a version, as a number
 //
@@ -47,22 +47,24 @@ type Obstacle struct {
 	Flags     []string            `json:"flags"`
 	// Image is a word in the name of the image.
 	Image string `json:"image"`
-	// Mentions has words of which the files or commands must have one.
+	// Mentions are words of which the files or commands must contain at least one.
 	Mentions []string `json:"mentions"`
-	// UnlessMentions has words by which a file or command may make up for the setting.
-	// So may one that cannot be read.
+	// UnlessMentions are words that suggest that a file or command compensates for the setting. An
+	// unreadable file or command may compensate too.
 	UnlessMentions []string `json:"unlessMentions"`
-	// When is evaluated last. Compiling it takes time, so the keys above should exclude most machines.
+	// When is evaluated last. Compiling it is slow, so the fields above should exclude most machines.
 	When *Condition `json:"when"`
 	// Before must hold for the machines that the pool had before the change.
 	Before *Condition `json:"before"`
 
-	// Certain says when nothing can make up for the setting. Only then can a finding be an error.
-	// A row with Flags is never certain for a machine with arguments that cannot be read.
+	// Certain is the condition under which nothing can compensate for the setting. Only then can a
+	// finding be an error. A row with Flags is never certain for a machine with arguments that cannot
+	// be read.
 	Certain *Condition `json:"certain"`
 	// Stops is EveryMachine or Init.
 	Stops Stage `json:"stops"`
-	// Because is a clause, and Remedy an instruction. {flag} stands for the name of the flag.
+	// Because is the reason, as a clause, and Remedy is an instruction. {flag} stands for the name of
+	// the flag.
 	Because string `json:"because"`
 	Remedy  string `json:"remedy"`
 	Source  string `json:"source"`
@@ -73,7 +75,7 @@ func Obstacles() []*Obstacle { return builtinObstacles() }
 
 var builtinObstacles = sync.OnceValue(func() []*Obstacle {
 	var rows []*Obstacle
-	text, err := files.ReadFile("obstacles.yaml")
+	text, err := dataFiles.ReadFile("obstacles.yaml")
 	if err == nil {
 		err = yaml.Unmarshal(text, &rows, yaml.DisallowUnknownFields)
 	}
@@ -83,27 +85,27 @@ var builtinObstacles = sync.OnceValue(func() []*Obstacle {
 	return rows
 })
 
-// Chance says how sure it is that a machine has an obstacle.
-type Chance int
+// Likelihood says how sure it is that a machine has an obstacle.
+type Likelihood int
 
-// The chances.
+// The likelihoods, in ascending order.
 const (
-	Absent Chance = iota
+	Absent Likelihood = iota
 	// Undecided is for a machine of which too little is known.
 	Undecided
-	// Likely leaves room for an image or a script that makes up for the setting.
+	// Likely means that an image or a script may still compensate for the setting.
 	Likely
 	Certain
 )
 
-// Match is what a row finds in a machine.
+// Match is the result of checking a machine for one obstacle.
 type Match struct {
 	*Obstacle
-	Chance Chance
+	Likelihood Likelihood
 	// Setting is the name of the row or of its flag.
 	Setting string
-	// At is the field of the setting below SpecOf, if the row has one.
-	At string
+	// SettingField is the path of the setting relative to [SpecOf], if it has one.
+	SettingField string
 
 	flag string
 }
@@ -111,11 +113,11 @@ type Match struct {
 // Text puts the name of the flag into Because or Remedy.
 func (m Match) Text(text string) string { return strings.ReplaceAll(text, "{flag}", m.Setting) }
 
-// Obstacles lists those that the machine is likely or certain to have.
+// Obstacles lists the obstacles that the machine is likely or certain to have.
 func (m *NewMachine) Obstacles() []Match {
 	var out []Match
 	for _, row := range obstaclesOfKinds(m) {
-		if found := row.find(m); found.Chance >= Likely {
+		if found := row.match(m); found.Likelihood >= Likely {
 			out = append(out, found)
 		}
 	}
@@ -135,41 +137,42 @@ func obstaclesOfKinds(m *NewMachine) []*Obstacle {
 	return rows.([]*Obstacle)
 }
 
-// ChanceOf judges one machine.
-func (row *Obstacle) ChanceOf(m *NewMachine) Chance {
+// LikelihoodFor returns how sure it is that a machine has the obstacle.
+func (row *Obstacle) LikelihoodFor(m *NewMachine) Likelihood {
 	if !row.coversKinds(m) {
 		return Absent
 	}
-	return row.find(m).Chance
+	return row.match(m).Likelihood
 }
 
-// find is for a machine of the row's kinds.
-func (row *Obstacle) find(m *NewMachine) Match {
+// match checks a machine whose kinds the row covers.
+func (row *Obstacle) match(m *NewMachine) Match {
 	found := Match{Obstacle: row, Setting: row.Name}
 	if row.lacksInput(m) {
-		found.Chance = Undecided
+		found.Likelihood = Undecided
 		return found
 	}
 
 	if row.Field != "" {
-		if isZero(get(m.config(), row.Field)) {
+		if isZero(valueAt(m.bootstrapConfig(), row.Field)) {
 			return found
 		}
-		found.At = joinFields(m.configRoot(), row.Field)
+		found.SettingField = joinFields(m.configRoot(), row.Field)
 	}
 	if len(row.Flags) == 0 {
-		found.Chance = row.chance(m, kubeflags.Argument{})
+		found.Likelihood = row.likelihood(m, kubeflags.Argument{})
 		return found
 	}
 
 	for _, name := range row.Flags {
-		a, given := m.argument(row.Component, name)
+		a, given := m.effectiveArgument(row.Component, name)
 		if !given {
 			continue
 		}
-		if found.Chance = row.chance(m, a); found.Chance != Absent {
+		found.Likelihood = row.likelihood(m, a)
+		if found.Likelihood != Absent {
 			found.Setting = a.Written()
-			found.At = a.Field
+			found.SettingField = a.Field
 			found.flag = name
 			break
 		}
@@ -182,7 +185,7 @@ func (row *Obstacle) coversKinds(m *NewMachine) bool {
 	return covers(row.Bootstrap, m.Bootstrap.Kind) && covers(row.Infrastructure, m.Infrastructure.Kind) && covers(row.Owner, m.Owner)
 }
 
-// lacksInput is false for a row that is only about kinds.
+// lacksInput reports whether the row needs a version or an object that is not known.
 func (row *Obstacle) lacksInput(m *NewMachine) bool {
 	if len(row.Kubernetes) > 0 && m.Version.IsZero() {
 		return true
@@ -210,8 +213,8 @@ func (row *Obstacle) readsBootstrap() bool {
 	return len(row.Flags) > 0 || len(row.Mentions) > 0
 }
 
-// chance evaluates the keys that cost more.
-func (row *Obstacle) chance(m *NewMachine, a kubeflags.Argument) Chance {
+// likelihood evaluates the expensive conditions of the row, for one argument if the row has Flags.
+func (row *Obstacle) likelihood(m *NewMachine, a kubeflags.Argument) Likelihood {
 	switch {
 	case len(row.Mentions) > 0 && !m.mentions(row.Mentions):
 		return Absent
@@ -224,7 +227,7 @@ func (row *Obstacle) chance(m *NewMachine, a kubeflags.Argument) Chance {
 	}
 
 	if row.When != nil {
-		holds, err := row.When.eval(m.variables(a))
+		holds, err := row.When.evaluateWith(m.celVariables(a))
 		if err != nil {
 			return Undecided // it reads an object that is missing, or a value that is filled in later
 		}
@@ -232,33 +235,33 @@ func (row *Obstacle) chance(m *NewMachine, a kubeflags.Argument) Chance {
 			return Absent
 		}
 	}
-	if len(row.UnlessMentions) > 0 && m.hidesScripts() {
+	if len(row.UnlessMentions) > 0 && m.hasUnreadableInput() {
 		return Undecided
 	}
 
 	if row.Certain == nil {
 		return Likely
 	}
-	if len(row.Flags) > 0 && len(m.Arguments.Unread) > 0 {
-		return Likely // one of those may override the setting
+	if len(row.Flags) > 0 && len(m.Arguments.Unreadable) > 0 {
+		return Likely // an unreadable argument may override the setting
 	}
-	if certain, _ := row.Certain.eval(m.variables(a)); !certain {
+	if certain, _ := row.Certain.evaluateWith(m.celVariables(a)); !certain {
 		return Likely
 	}
 	return Certain
 }
 
-// HeldBefore evaluates Before for the machine that the pool had.
-func (m Match) HeldBefore(old *NewMachine) bool {
+// MatchesOldMachine evaluates Before for a machine as the pool created it before the change.
+func (m Match) MatchesOldMachine(old *NewMachine) bool {
 	if m.Before == nil {
 		return true
 	}
-	holds, _ := m.Before.eval(old.variables(kubeflags.Argument{Name: m.flag}))
+	holds, _ := m.Before.evaluateWith(old.celVariables(kubeflags.Argument{Name: m.flag}))
 	return holds
 }
 
-// argument finds the one that counts on a machine that joins.
-func (m *NewMachine) argument(component kubeflags.Component, name string) (kubeflags.Argument, bool) {
+// effectiveArgument returns the last occurrence of a flag on a machine that joins the cluster.
+func (m *NewMachine) effectiveArgument(component kubeflags.Component, name string) (kubeflags.Argument, bool) {
 	for _, process := range m.Arguments.Processes {
 		if process.Component.Name != component || process.Component.FirstMachine {
 			continue

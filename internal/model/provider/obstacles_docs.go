@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// documentObstacles writes the section of docs/providers.md.
-func documentObstacles(b *bytes.Buffer) {
+// writeObstacleDocs writes the section of docs/providers.md.
+func writeObstacleDocs(b *bytes.Buffer) {
 	b.WriteString("\n## Settings that keep machines from joining\n\n")
 	fmt.Fprintf(b, "[%s](rules/%[1]s.md) reports these. Only a certain one can be an error.\n\n", CannotJoin)
 	b.WriteString("| Setting | For | Because | Certain |\n|---|---|---|---|\n")
 
 	for _, row := range Obstacles() {
-		setting := code(row.Name)
+		setting := codeSpans(row.Name)
 		if len(row.Flags) > 0 {
-			setting = string(row.Component) + ": " + code(row.Flags...)
+			setting = string(row.Component) + ": " + codeSpans(row.Flags...)
 		}
 		certain := "no"
 		if row.Certain != nil {
@@ -26,16 +26,16 @@ func documentObstacles(b *bytes.Buffer) {
 	}
 }
 
-// scope says which machines a row is about.
+// scope describes the machines that a row applies to.
 func (row *Obstacle) scope() string {
 	var parts []string
 	for _, kinds := range [][]string{row.Owner, row.Bootstrap, row.Infrastructure} {
 		if len(kinds) > 0 {
-			parts = append(parts, code(kinds...))
+			parts = append(parts, codeSpans(kinds...))
 		}
 	}
 	if len(row.Kubernetes) > 0 {
-		parts = append(parts, "Kubernetes "+rangesText(row.Kubernetes))
+		parts = append(parts, "Kubernetes "+formatRanges(row.Kubernetes))
 	}
 
 	if len(parts) == 0 {

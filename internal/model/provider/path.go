@@ -9,8 +9,8 @@ import (
 
 // step is a map key, or a list index in decimal.
 type step struct {
-	name  string
-	index bool
+	name    string
+	isIndex bool
 }
 
 // path leads to one value. Keys may contain dots, so it is not a string.
@@ -18,10 +18,10 @@ type path []step
 
 func (p path) with(s step) path { return append(slices.Clip(p), s) }
 
-// below spells the path as findings do.
-func (p path) below(root string) string {
+// format writes the path below root as findings show it, such as spec.files[0].path.
+func (p path) format(root string) string {
 	for _, s := range p {
-		if s.index {
+		if s.isIndex {
 			root += "[" + s.name + "]"
 		} else {
 			root = tree.Join(root, s.name)
@@ -34,23 +34,22 @@ func (p path) equals(field []string) bool {
 	return slices.EqualFunc(p, field, func(s step, name string) bool { return name == "*" || name == s.name })
 }
 
-// is reports whether the path is one of the fields.
-func (p path) is(fields []string) bool {
-	return slices.ContainsFunc(fields, func(field string) bool { return p.equals(split(field)) })
+func (p path) isOneOf(fields []string) bool {
+	return slices.ContainsFunc(fields, func(field string) bool { return p.equals(splitField(field)) })
 }
 
 // within reports whether the path is one of the fields, or below one.
 func (p path) within(fields ...string) bool {
 	return slices.ContainsFunc(fields, func(field string) bool {
-		names := split(field)
+		names := splitField(field)
 		return len(p) >= len(names) && p[:len(names)].equals(names)
 	})
 }
 
-func split(field string) []string { return strings.Split(field, ".") }
+func splitField(field string) []string { return strings.Split(field, ".") }
 
-// get returns nil for an absent field.
-func get(v any, field string) any {
+// valueAt returns the value at a dotted path, or nil if it is absent.
+func valueAt(v any, field string) any {
 	for name := range strings.SplitSeq(field, ".") {
 		parent, _ := v.(Object)
 		v = parent[name]
@@ -58,14 +57,14 @@ func get(v any, field string) any {
 	return v
 }
 
-func text(v any, field string) string {
-	s, _ := get(v, field).(string)
+func stringAt(v any, field string) string {
+	s, _ := valueAt(v, field).(string)
 	return s
 }
 
-// update replaces each value at a field with what change makes of it. Nil stands for
-// absent, both ways. Parents are created as needed, unless their step ends in "?".
-func update(v any, field []string, change func(any) any) any {
+// updateField replaces each value at a field path with the result of change. Nil means absent, as the
+// argument and as the result. Parents are created as needed, unless their name ends in "?".
+func updateField(v any, field []string, change func(any) any) any {
 	if len(field) == 0 {
 		return change(v)
 	}
@@ -73,10 +72,10 @@ func update(v any, field []string, change func(any) any) any {
 	if field[0] == "*" {
 		items, _ := v.([]any)
 		for i := range items {
-			items[i] = update(items[i], field[1:], change)
+			items[i] = updateField(items[i], field[1:], change)
 		}
 		for key := range parent {
-			parent[key] = update(parent[key], field[1:], change)
+			parent[key] = updateField(parent[key], field[1:], change)
 		}
 		return v
 	}
@@ -84,7 +83,7 @@ func update(v any, field []string, change func(any) any) any {
 	if v != nil && !isMap || optional && parent[name] == nil {
 		return v
 	}
-	switch child := update(parent[name], field[1:], change); {
+	switch child := updateField(parent[name], field[1:], change); {
 	case child == nil:
 		delete(parent, name)
 	case parent == nil:
@@ -95,8 +94,8 @@ func update(v any, field []string, change func(any) any) any {
 	return v
 }
 
-func set(o Object, field string, value any) {
-	update(o, split(field), func(any) any { return clone(value) })
+func setField(o Object, field string, value any) {
+	updateField(o, splitField(field), func(any) any { return clone(value) })
 }
 
 // clone copies a value without its null fields, which the API server drops. All
@@ -123,7 +122,7 @@ func clone(v any) any {
 	return v
 }
 
-// isZero reports whether Go decodes the value like an absent field.
+// isZero reports whether a value is absent, empty, false or 0. Go decodes all of these alike.
 func isZero(v any) bool {
 	switch v := v.(type) {
 	case Object:

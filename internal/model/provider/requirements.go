@@ -20,7 +20,7 @@ type Reader = func(path ...string) any
 // requirementsFile is requirements.yaml: what a new machine needs besides its templates.
 type requirementsFile struct {
 	Content []contentSource `json:"content"`
-	// Surges are by the kind of a control plane, and Claims by that of a machine template.
+	// Surges is keyed by the kind of a control plane, and Claims by the kind of a machine template.
 	Surges map[string]Surge  `json:"surges"`
 	Claims map[string]Claims `json:"claims"`
 }
@@ -45,14 +45,15 @@ type Surge struct {
 	Value  string   `json:"value"`
 }
 
-// Claims says what each machine of a template takes from a limited stock.
+// Claims says which hosts and IP addresses each machine of a template needs.
 type Claims struct {
 	// HostSelector is the field that selects hosts, which are of HostKind. Without it, a machine needs none.
 	HostSelector string `json:"hostSelector"`
 	HostKind     string `json:"hostKind"`
 	// Addresses are references to IP pools. A bare name, or one without a kind, means an IPPool of Metal3.
 	Addresses []string `json:"addresses"`
-	// Via names another object of the same API group, which has the Addresses.
+	// Via is a field that names another object of the same API group. Addresses are then fields of that
+	// object.
 	Via struct {
 		Field string `json:"field"`
 		Kind  string `json:"kind"`
@@ -67,9 +68,9 @@ type Claims struct {
 type ClusterAddresses struct {
 	Kind  string `json:"kind"`
 	Field string `json:"field"`
-	// Suffix follows the name of the infrastructure cluster in that of the pool.
+	// Suffix is appended to the infrastructure cluster's name to give the IP pool's name.
 	Suffix string `json:"suffix"`
-	// Unless is a field with which machines may use other pools.
+	// Unless is a field that, if set, lets machines use other IP pools.
 	Unless string `json:"unless"`
 }
 
@@ -85,13 +86,14 @@ var requirements = sync.OnceValue(func() (file requirementsFile) {
 
 // ContentReference is a Secret or ConfigMap, or one of its keys, that bootstrap data is made from.
 type ContentReference struct {
-	// Namespace is empty for that of the pool, and Key if any content will do.
+	// An empty Namespace means the pool's namespace. An empty Key means that any content will do.
 	Kind, Namespace, Name, Key string
 	// Field is the path of the reference.
 	Field string
 }
 
-// ContentReferences lists what an object of a pool reads.
+// ContentReferences lists the Secrets and ConfigMaps that a bootstrap configuration or control plane
+// refers to.
 func ContentReferences(kind string, read Reader) []ContentReference {
 	var out []ContentReference
 	for _, source := range requirements().Content {
@@ -103,14 +105,14 @@ func ContentReferences(kind string, read Reader) []ContentReference {
 		start := joinFields(SpecOf(kind), root)
 		for _, reference := range source.References {
 			for _, found := range valuesAt(read, joinFields(start, reference.Field)) {
-				ref := ContentReference{Kind: reference.Kind, Namespace: text(found.value, "namespace"), Name: found.name(), Field: found.field}
+				ref := ContentReference{Kind: reference.Kind, Namespace: stringAt(found.value, "namespace"), Name: found.name(), Field: found.field}
 				if ref.Name == "" {
 					continue
 				}
 
 				keys := reference.Keys
 				if len(keys) == 0 {
-					keys = []string{text(found.value, "key")}
+					keys = []string{stringAt(found.value, "key")}
 				}
 				for _, key := range keys {
 					ref.Key = key
@@ -130,27 +132,28 @@ func ContentReferencesOf(o *model.Object) []ContentReference {
 	})
 }
 
-// Holder names the Secret or ConfigMap for a pool in a namespace.
+// Holder returns a reference to the Secret or ConfigMap, for a pool in the given namespace.
 func (r ContentReference) Holder(namespace string) model.Reference {
 	return model.Reference{GroupKind: model.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}
 }
 
-// SurgeOf describes the rollout of a control plane.
+// SurgeOf returns the surge setting of a control plane kind.
 func SurgeOf(kind string) (_ Surge, described bool) {
 	surge, described := requirements().Surges[kind]
 	return surge, described
 }
 
-// Setting is what to write, as in "maxSurge: 0". It is empty if there is no such setting.
+// Setting returns the setting as a user writes it, such as "maxSurge: 0". It is empty if there is no
+// such setting.
 func (s Surge) Setting() string {
 	if len(s.Fields) == 0 {
 		return ""
 	}
-	steps := split(s.Fields[0])
+	steps := splitField(s.Fields[0])
 	return steps[len(steps)-1] + ": " + s.Value
 }
 
-// ClaimsOf describes a machine template whose machines may take hosts or addresses.
+// ClaimsOf returns the hosts and IP addresses that the machines of a template kind need.
 func ClaimsOf(kind string) (_ Claims, described bool) {
 	claims, described := requirements().Claims[kind]
 	return claims, described
@@ -169,8 +172,8 @@ func DefinesAddresses(kind string) bool {
 // PoolReference names an IP pool. Kind is empty for an IPPool of Metal3.
 type PoolReference struct{ Kind, Name string }
 
-// PoolReferences has an entry for each address that a machine takes. read is that of the template,
-// or of the object that Via names.
+// PoolReferences returns the IP pool of each address that a machine takes. read reads the template, or
+// the object that Via names.
 func (c Claims) PoolReferences(read Reader) []PoolReference {
 	spec := "spec.template.spec"
 	if c.Via.Kind != "" {
@@ -180,7 +183,7 @@ func (c Claims) PoolReferences(read Reader) []PoolReference {
 	var out []PoolReference
 	for _, field := range c.Addresses {
 		for _, found := range valuesAt(read, spec+"."+field) {
-			ref := PoolReference{Kind: text(found.value, "kind"), Name: found.name()}
+			ref := PoolReference{Kind: stringAt(found.value, "kind"), Name: found.name()}
 			if ref.Kind == "IPPool" {
 				ref.Kind = ""
 			}
@@ -193,52 +196,53 @@ func (c Claims) PoolReferences(read Reader) []PoolReference {
 	return out
 }
 
-// located is a value with the path at which it was found.
-type located struct {
+// fieldValue is a value with the path at which it was found.
+type fieldValue struct {
 	field string
 	value any
 }
 
-// name reads a reference that is a name, or a map with one.
-func (l located) name() string {
-	if name, ok := l.value.(string); ok {
+// name returns the name in a reference, which is either a string or a map with a name.
+func (v fieldValue) name() string {
+	if name, ok := v.value.(string); ok {
 		return name
 	}
-	return text(l.value, "name")
+	return stringAt(v.value, "name")
 }
 
-// valuesAt finds a field in which "*" stands for any key or list item.
-func valuesAt(read Reader, field string) []located {
+// valuesAt returns all values at a field path in which "*" stands for any key or list item.
+func valuesAt(read Reader, field string) []fieldValue {
 	// Only the part before the first "*" is decoded.
 	fixed, _, _ := strings.Cut(field, ".*")
-	start := split(fixed)
+	start := splitField(fixed)
 	var at path
 	for _, name := range start {
 		at = append(at, step{name: name})
 	}
-	return descend(read(start...), at, split(field)[len(start):])
+	return descend(read(start...), at, splitField(field)[len(start):])
 }
 
-func descend(v any, at path, rest []string) []located {
+// descend follows the remaining keys from v, which is the value at the path at.
+func descend(v any, at path, remaining []string) []fieldValue {
 	switch {
 	case v == nil:
 		return nil
-	case len(rest) == 0:
-		return []located{{field: at.below(""), value: v}}
+	case len(remaining) == 0:
+		return []fieldValue{{field: at.format(""), value: v}}
 	}
 
 	fields, _ := v.(Object)
-	if rest[0] != "*" {
-		return descend(fields[rest[0]], at.with(step{name: rest[0]}), rest[1:])
+	if remaining[0] != "*" {
+		return descend(fields[remaining[0]], at.with(step{name: remaining[0]}), remaining[1:])
 	}
 
-	var out []located
+	var out []fieldValue
 	items, _ := v.([]any)
 	for i, item := range items {
-		out = append(out, descend(item, at.with(step{name: strconv.Itoa(i), index: true}), rest[1:])...)
+		out = append(out, descend(item, at.with(step{name: strconv.Itoa(i), isIndex: true}), remaining[1:])...)
 	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
-		out = append(out, descend(fields[key], at.with(step{name: key}), rest[1:])...)
+		out = append(out, descend(fields[key], at.with(step{name: key}), remaining[1:])...)
 	}
 	return out
 }

@@ -26,11 +26,12 @@ const (
 // supportTable is the entry of a product.
 type supportTable struct {
 	Source string `json:"source"`
-	// Releases are in ascending order. A row holds until the next one.
+	// Releases are in ascending order. Each row applies up to the release of the next row.
 	Releases []Support `json:"releases"`
 }
 
-// Support is the minors of Kubernetes v1 that a release supports. A limit is 0 if it is not known.
+// Support is the range of Kubernetes v1 minors that a release supports. A limit is 0 if it is not
+// known.
 type Support struct {
 	// From is the first release with these limits.
 	From   string `json:"from"`
@@ -39,7 +40,7 @@ type Support struct {
 }
 
 var supportTables = sync.OnceValue(func() (tables map[Product]supportTable) {
-	content, err := files.ReadFile("supported.yaml")
+	content, err := dataFiles.ReadFile("supported.yaml")
 	if err == nil {
 		err = yaml.UnmarshalStrict(content, &tables)
 	}
@@ -49,8 +50,8 @@ var supportTables = sync.OnceValue(func() (tables map[Product]supportTable) {
 	return tables
 })
 
-// Supports is zero for a release that is not known, or older than the table. One of a later minor
-// than the table has keeps the lower limit: what was dropped stays dropped.
+// Supports returns the Kubernetes versions that a release supports, or zero if the release is unknown
+// or older than the table. A minor that the table lacks inherits only the lower limit.
 func (p Product) Supports(release version.Version) Support {
 	if release.Major() != 1 {
 		return Support{}
@@ -69,7 +70,8 @@ func (p Product) Supports(release version.Version) Support {
 	return Support{}
 }
 
-// FirstToSupport is the oldest release in the table that supports a version, empty if there is none.
+// FirstToSupport returns the oldest release in the table that supports a version, or "" if there is
+// none.
 func (p Product) FirstToSupport(kubernetes version.Version) string {
 	for _, row := range supportTables()[p].Releases {
 		if !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {
@@ -79,12 +81,12 @@ func (p Product) FirstToSupport(kubernetes version.Version) string {
 	return ""
 }
 
-// TooOld is false for a version that is not known.
+// TooOld reports whether a known version is below the supported range.
 func (s Support) TooOld(kubernetes version.Version) bool {
 	return kubernetes.Major() == 1 && kubernetes.Minor() < s.Oldest
 }
 
-// TooNew is false for a version that is not known.
+// TooNew reports whether a known version is above the supported range.
 func (s Support) TooNew(kubernetes version.Version) bool {
 	return kubernetes.Major() == 1 && s.Newest != 0 && kubernetes.Minor() > s.Newest
 }
@@ -99,20 +101,23 @@ func (s Support) String() string {
 
 // TalosRelease is the minor of Talos that a machine runs.
 type TalosRelease struct {
-	// Version is zero if nothing shows it.
+	// Version is zero if it is not known.
 	Version version.Version
-	// Basis names what shows it.
+	// Basis says where the version was found.
 	Basis string
-	// AtLeast is true for talosVersion. That chooses the format of the configuration, which later releases read too.
+	// AtLeast is true if Version comes from talosVersion, which only selects a configuration format
+	// that later releases read too.
 	AtLeast bool
 }
 
-// talosInName finds the minor in the name or URL of a disk image. Up to 19, it is none of Kubernetes.
+// talosInName finds the minor in the name or URL of a disk image. Minors up to 19 cannot be confused
+// with Kubernetes.
 var talosInName = regexp.MustCompile(`talos.*?[^0-9a-z.](?:v1[.-]|1\.)(1?\d)(?:\D|$)`)
 
-// TalosRelease asks the disk image first: a machine that boots one does not run the installer.
+// TalosRelease returns the release of Talos that the machine runs. A disk image takes precedence,
+// because a machine that boots from one does not run the installer.
 func (m *NewMachine) TalosRelease() TalosRelease {
-	config := builtin().configurations[m.Bootstrap.Kind]
+	config := builtinCatalog().configurations[m.Bootstrap.Kind]
 	if !strings.HasPrefix(m.Bootstrap.Kind, "Talos") || config == nil || m.Bootstrap.Read == nil {
 		return TalosRelease{}
 	}
@@ -124,10 +129,10 @@ func (m *NewMachine) TalosRelease() TalosRelease {
 	}
 
 	r := &argumentReader{Configuration: config, spec: SpecOf(m.Bootstrap.Kind), read: m.Bootstrap.Read}
-	if installer := text(r.document("machine configuration").content, "machine.install.image"); installer != "" {
+	if installer := stringAt(r.document("machine configuration").content, "machine.install.image"); installer != "" {
 		return TalosRelease{Version: imageVersion(installer), Basis: "machine.install.image"}
 	}
-	return TalosRelease{Version: version.Read(text(m.config(), "talosVersion")), Basis: "talosVersion", AtLeast: true}
+	return TalosRelease{Version: version.Read(stringAt(m.bootstrapConfig(), "talosVersion")), Basis: "talosVersion", AtLeast: true}
 }
 
 func (m *NewMachine) imageNames() []string {
@@ -136,16 +141,16 @@ func (m *NewMachine) imageNames() []string {
 	}
 
 	var names []string
-	for _, field := range builtin().imageNames[m.Infrastructure.Kind] {
+	for _, field := range builtinCatalog().imageNames[m.Infrastructure.Kind] {
 		for _, found := range valuesAt(m.Infrastructure.Read, SpecOf(m.Infrastructure.Kind)+"."+field) {
-			names = append(names, texts(found.value, "")...)
+			names = append(names, stringsIn(found.value, "")...)
 		}
 	}
 	return names
 }
 
-// documentSupport writes the section of docs/providers.md.
-func documentSupport(b *bytes.Buffer) {
+// writeSupportDocs writes the section of docs/providers.md.
+func writeSupportDocs(b *bytes.Buffer) {
 	b.WriteString("\n## Supported versions of Kubernetes\n\nA version outside of these is [a warning](rules/rollout/unsupported-version.md).\n")
 	for _, product := range slices.Sorted(maps.Keys(supportTables())) {
 		table := supportTables()[product]

@@ -11,43 +11,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Refusal is one thing that admission says about a written object.
+// This file runs the admission webhooks on the input (the new state), with the objects of the base (the
+// old state) as the stored ones.
+//
+// Refusal is one reason for which admission refuses an object.
 type Refusal struct {
 	Object *model.Object
 	engine.Refusal
 }
 
-// Order is a change that goes through only when one object is applied before
-// another.
-type Order struct {
+// ApplyOrder says that admission accepts a change only if First is applied before Then.
+type ApplyOrder struct {
 	First, Then *model.Object
 	engine.Refusal
 }
 
-// classes are those of one side, for the webhook of Clusters.
-func (w *world) classes(namespace, name string) *engine.Blueprint {
-	b := w.blueprint(className{namespace, name})
+// findClass looks up a ClusterClass for the Cluster webhook.
+func (store *objectStore) findClass(namespace, name string) *engine.Blueprint {
+	b := store.blueprint(className{namespace, name})
 	if b == nil || b.err != nil {
 		return nil
 	}
 	return b.Blueprint
 }
 
-// admitCluster asks admission about a Cluster. Where its class changes as well,
-// the answer may depend on which of them is there first.
-func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Order) {
-	if !admissible(old, c) {
+// admitCluster runs the Cluster webhook. If the Cluster is accepted with its new class but not with the
+// old one, it returns the order in which they must be applied.
+func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *ApplyOrder) {
+	if !canRunWebhooks(old, c) {
 		return nil, nil
 	}
 
-	copied := old != nil && identical(old, c)
-	if copied || unedited(old, c) {
+	identical := old != nil && isIdentical(old, c)
+	if identical || isUnchanged(old, c) {
 		return nil, nil
 	}
 
-	was := m.before.data(old)
-	is := m.after.data(c)
-	refused, err := engine.AdmitCluster(was, is, m.after.classes)
+	oldData := m.before.data(old)
+	newData := m.after.data(c)
+	refused, err := engine.AdmitCluster(oldData, newData, m.after.findClass)
 	if err != nil && old == nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
 	}
@@ -59,63 +61,62 @@ func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Orde
 	class, inInput := m.New.Get(ClassKind, name.namespace, name.name)
 	_, inBase := m.Base.Get(ClassKind, name.namespace, name.name)
 	classMayChange := inInput && inBase
-	if !managed(c) || !classMayChange {
+	if !hasTopology(c) || !classMayChange {
 		return nil, nil
 	}
-	if early, err := engine.AdmitCluster(was, is, m.before.classes); err == nil && len(early) > 0 {
-		return nil, &Order{First: class, Then: c, Refusal: early[0]}
+	if withOldClass, err := engine.AdmitCluster(oldData, newData, m.before.findClass); err == nil && len(withOldClass) > 0 {
+		return nil, &ApplyOrder{First: class, Then: c, Refusal: withOldClass[0]}
 	}
 	return nil, nil
 }
 
-// admissible reports whether the linked webhooks can judge a change: its values are known,
-// and it is not meant for an older Cluster API.
-func admissible(old, changed *model.Object) bool {
-	_, blank := model.Incomparable(old, changed)
-	return !blank && !legacy(old, changed)
+// canRunWebhooks reports whether a change has no unresolved values, and is not meant for an older
+// Cluster API.
+func canRunWebhooks(old, changed *model.Object) bool {
+	_, incomparable := model.Incomparable(old, changed)
+	return !incomparable && !targetsOlderClusterAPI(old, changed)
 }
 
-// unedited reports whether an object exists on both sides with the same content.
-func unedited(old, changed *model.Object) bool { return old != nil && Same(old, changed) }
+func isUnchanged(old, changed *model.Object) bool { return old != nil && Same(old, changed) }
 
-// examines reports whether an object is selected, and is defined only once.
-func (m *assessment) examines(o *model.Object) bool { return len(o.Duplicates) == 0 && m.Selects(o) }
+// shouldCheck reports whether the user selected an object, and it has no duplicate YAML keys.
+func (m *assessment) shouldCheck(o *model.Object) bool { return len(o.Duplicates) == 0 && m.Selects(o) }
 
-// admitClasses asks admission about the classes of the input, with the Clusters
-// that use them after the change and before it.
+// admitClasses runs the ClusterClass webhook on the changed classes. If a class is accepted with the
+// new Clusters but not with the old ones, the Clusters must be applied first.
 func (m *assessment) admitClasses() {
-	on, said := m.Gates["RuntimeSDK"]
-	extensions := on || !said
+	on, isSet := m.Gates["RuntimeSDK"]
+	mayUseExtensions := on || !isSet
 	for _, class := range m.New.List(ClassKind, "") {
 		old, _ := m.Base.Get(ClassKind, class.Namespace, class.Name)
-		if !m.examines(class) || unedited(old, class) {
+		if !m.shouldCheck(class) || isUnchanged(old, class) {
 			continue
 		}
-		if _, blank := model.Incomparable(old, class); blank || hasInlineTemplates(class) {
+		if _, incomparable := model.Incomparable(old, class); incomparable || hasInlineTemplates(class) {
 			continue
 		}
 		if old != nil && hasInlineTemplates(old) {
 			continue
 		}
 
-		was := m.before.data(old)
-		is := m.after.data(class)
-		users, early := m.users(class)
-		refused, _ := engine.AdmitClass(was, is, data(users), extensions)
+		oldData := m.before.data(old)
+		newData := m.after.data(class)
+		newClusters, oldClusters := m.clustersUsing(class)
+		refused, _ := engine.AdmitClass(oldData, newData, readableData(newClusters), mayUseExtensions)
 		for _, r := range refused {
 			m.refusals = append(m.refusals, Refusal{class, r})
 		}
 
-		if len(refused) > 0 || slices.EqualFunc(users, early, identical) {
+		if len(refused) > 0 || slices.EqualFunc(newClusters, oldClusters, isIdentical) {
 			continue
 		}
-		if refused, _ = engine.AdmitClass(was, is, data(early), extensions); len(refused) > 0 {
-			m.orders = append(m.orders, Order{First: users[0], Then: class, Refusal: refused[0]})
+		if refused, _ = engine.AdmitClass(oldData, newData, readableData(oldClusters), mayUseExtensions); len(refused) > 0 {
+			m.applyOrders = append(m.applyOrders, ApplyOrder{First: newClusters[0], Then: class, Refusal: refused[0]})
 		}
 	}
 }
 
-// admitNames holds new objects to what names may be, which no webhook looks at.
+// admitNames refuses new objects with invalid names, which the API server checks instead of a webhook.
 func (m *assessment) admitNames() {
 	for _, gk := range m.New.Kinds() {
 		if !Reads(gk) {
@@ -137,7 +138,7 @@ func (m *assessment) admitNames() {
 	}
 }
 
-// admitOthers asks admission about the objects of the input that get no verdict.
+// admitOthers runs the webhooks of the objects that are not pools, such as templates.
 func (m *assessment) admitOthers() {
 	hooks := engine.Hooks()
 	for _, gk := range m.New.Kinds() {
@@ -148,14 +149,14 @@ func (m *assessment) admitOthers() {
 
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if !admissible(old, o) || !m.examines(o) {
+			if !canRunWebhooks(old, o) || !m.shouldCheck(o) {
 				continue
 			}
-			if unedited(old, o) {
+			if isUnchanged(old, o) {
 				continue
 			}
 
-			refused, err := news(hook, m.before.data(m.updated(old, o)), m.after.data(o))
+			refused, err := newRefusals(hook, m.before.data(m.oldForAdmission(old, o)), m.after.data(o))
 			if err != nil {
 				refused = []engine.Refusal{{Message: err.Error()}}
 			}
@@ -167,39 +168,39 @@ func (m *assessment) admitOthers() {
 	}
 }
 
-// updated is the stored object that o replaces in place, or nil if admission sees a creation.
-func (m *assessment) updated(old, o *model.Object) *model.Object {
+// oldForAdmission returns old, or nil if the deploy tool creates o under a new name, so that admission
+// sees a create.
+func (m *assessment) oldForAdmission(old, o *model.Object) *model.Object {
 	if m.Renamed != nil && m.Renamed(o) {
 		return nil
 	}
 	return old
 }
 
-// withheld reports whether admission refuses a template that a pool is made from,
-// so that the change of it does not arrive.
-func (t *topology) withheld(made engine.Made) bool {
-	return slices.ContainsFunc(t.assessment.refusals, func(r Refusal) bool { return t.from(made, r.Object) })
+// usesRefusedTemplate reports whether admission refuses the edit of a template that a pool is generated
+// from.
+func (t *topology) usesRefusedTemplate(generated engine.Made) bool {
+	return slices.ContainsFunc(t.assessment.refusals, func(r Refusal) bool { return t.usesClassTemplate(generated, r.Object) })
 }
 
-// from reports whether a pool is made from a template.
-func (t *topology) from(made engine.Made, template *model.Object) bool {
-	inClass := t.after.blueprint != nil && slices.Contains(t.after.blueprint.uses, template)
-	return inClass && generatedFrom(made, template)
+func (t *topology) usesClassTemplate(generated engine.Made, template *model.Object) bool {
+	inClass := t.after.blueprint != nil && slices.Contains(t.after.blueprint.classAndTemplates, template)
+	return inClass && generatedFrom(generated, template)
 }
 
-func generatedFrom(made engine.Made, template *model.Object) bool {
-	return made.From(schema.GroupKind(template.GroupKind()), template.Name)
+func generatedFrom(generated engine.Made, template *model.Object) bool {
+	return generated.From(schema.GroupKind(template.GroupKind()), template.Name)
 }
 
-// users are the Clusters of a class, after the change and before it.
-func (m *assessment) users(class *model.Object) (after, before []*model.Object) {
+// clustersUsing returns the Clusters that use a class after and before the change.
+func (m *assessment) clustersUsing(class *model.Object) (after, before []*model.Object) {
 	name := className{class.Namespace, class.Name}
-	uses := func(c *model.Object) bool { return managed(c) && classOf(c) == name }
+	uses := func(c *model.Object) bool { return hasTopology(c) && classOf(c) == name }
 	for _, c := range m.Base.List(ClusterKind, "") {
 		if uses(c) {
 			before = append(before, c)
 		}
-		if _, changed := m.New.Get(ClusterKind, c.Namespace, c.Name); !changed && uses(c) {
+		if _, inInput := m.New.Get(ClusterKind, c.Namespace, c.Name); !inInput && uses(c) {
 			after = append(after, c)
 		}
 	}
@@ -212,16 +213,15 @@ func (m *assessment) users(class *model.Object) (after, before []*model.Object) 
 	return after, before
 }
 
-func data(list []*model.Object) []engine.Object {
+// readableData decodes the objects, and skips those that fail.
+func readableData(list []*model.Object) []engine.Object {
 	return lists.Pick(list, func(o *model.Object) (engine.Object, bool) {
-		d, err := object(o)
+		d, err := objectData(o)
 		return d, err == nil
 	})
 }
 
-// refusedClass reports whether admission refuses the change of a class, so that
-// nothing of it reaches its Clusters.
-func (m *assessment) refusedClass(name className) bool {
+func (m *assessment) isClassRefused(name className) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool {
 		return r.Object.GroupKind() == ClassKind && name == className{r.Object.Namespace, r.Object.Name}
 	})

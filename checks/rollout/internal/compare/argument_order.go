@@ -20,43 +20,46 @@ const (
 	keepOrder  OrderRemedy = "keep the order of the base"
 )
 
-// findOrderRemedy tries two sides that differ with sorted arguments.
-func findOrderRemedy[T any](old, changed T, sorted func(T) (T, bool), alike func(old, changed T) bool) OrderRemedy {
-	sortedOld, oldMoved := sorted(old)
-	sortedNew, newMoved := sorted(changed)
+// findOrderRemedy returns a remedy if two sides become equivalent once their extraArgs are sorted.
+func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equivalent func(old, changed T) bool) OrderRemedy {
+	sortedOld, oldReordered := sortArguments(old)
+	sortedNew, newReordered := sortArguments(changed)
 	switch {
-	case !oldMoved && !newMoved, !alike(sortedOld, sortedNew):
+	case !oldReordered && !newReordered, !equivalent(sortedOld, sortedNew):
 		return ""
-	case oldMoved:
+	case oldReordered:
 		return keepOrder
 	}
 	return sortByName
 }
 
-// orderRemedy is for a plain KubeadmControlPlane. A plain MachineDeployment compares no arguments.
-func (q *question) orderRemedy(p *pool) OrderRemedy {
+// orderRemedy returns the remedy for a standalone KubeadmControlPlane. Edited arguments do not roll a
+// standalone MachineDeployment.
+func (change *standaloneChange) orderRemedy(p *pool) OrderRemedy {
 	rollsByEdit := p.Rolls == Yes && len(p.Because) > 0
-	if !rollsByEdit || p.Kind != KubeadmPlaneKind.Kind {
+	if !rollsByEdit || p.Kind != KubeadmControlPlaneKind.Kind {
 		return ""
 	}
-	old, _ := object(q.old) // it was compared before
-	return findOrderRemedy(old, q.changed(), withSortedArguments, func(old, changed engine.Object) bool {
-		reasons, err := q.judge.Replaces(old, changed, engine.Observed{}, q.now)
+	old, _ := objectData(change.old) // the comparison has already decoded it
+	return findOrderRemedy(old, change.newData(), withSortedArguments, func(old, changed engine.Object) bool {
+		reasons, err := change.judge.Replaces(old, changed, engine.Observed{}, change.now)
 		return err == nil && reasons.Replace == ""
 	})
 }
 
+// generatedOrderRemedy returns the remedy for a pool that a topology generates.
 func (p *pool) generatedOrderRemedy(before, after engine.Made) OrderRemedy {
-	return findOrderRemedy(before, after, madeWithSortedArguments, func(before, after engine.Made) bool {
-		c, err := p.replaces(before, after)
+	return findOrderRemedy(before, after, generatedWithSortedArguments, func(before, after engine.Made) bool {
+		c, err := p.compareGenerated(before, after)
 		return err == nil && c.Replace == ""
 	})
 }
 
-// refusedOrderRemedy is for the template of a control plane, which cannot be edited.
+// refusedOrderRemedy returns the remedy for a KubeadmControlPlaneTemplate, which is immutable, so that
+// reordering its arguments is refused.
 func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	if !exists || o.Kind != KubeadmPlaneKind.Kind+"Template" {
+	if !exists || o.Kind != KubeadmControlPlaneKind.Kind+"Template" {
 		return ""
 	}
 	return findOrderRemedy(m.before.data(old), m.after.data(o), withSortedArguments, func(old, changed engine.Object) bool {
@@ -65,20 +68,20 @@ func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 	})
 }
 
-func madeWithSortedArguments(made engine.Made) (sorted engine.Made, moved bool) {
-	sorted = made
-	sorted.Object, moved = withSortedArguments(made.Object)
+func generatedWithSortedArguments(generated engine.Made) (sorted engine.Made, reordered bool) {
+	sorted = generated
+	sorted.Object, reordered = withSortedArguments(generated.Object)
 	sorted.Templates = map[string]engine.Object{}
-	for path, template := range made.Templates {
+	for path, template := range generated.Templates {
 		content, changed := withSortedArguments(template)
 		sorted.Templates[path] = content
-		moved = moved || changed
+		reordered = reordered || changed
 	}
-	return sorted, moved
+	return sorted, reordered
 }
 
 // withSortedArguments returns a copy if the order of any arguments changes.
-func withSortedArguments(o engine.Object) (sorted engine.Object, moved bool) {
+func withSortedArguments(o engine.Object) (sorted engine.Object, reordered bool) {
 	if len(unsortedArguments(o)) == 0 {
 		return o, false
 	}
@@ -89,6 +92,7 @@ func withSortedArguments(o engine.Object) (sorted engine.Object, moved bool) {
 	return sorted, true
 }
 
+// unsortedArguments returns the extraArgs lists in o that are not sorted by name.
 func unsortedArguments(o engine.Object) [][]any {
 	var out [][]any
 	for key, field := range o {

@@ -9,61 +9,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// assessment is a change with its verdicts.
+// assessment compares the base (the old state) with the input (the new state), and holds the verdict
+// for each pool.
 type assessment struct {
 	Input
-	// before and after find objects as the two sides have them.
-	before, after *world
+	// before and after look up objects in the old and the new state.
+	before, after *objectStore
 	topologies    []*topology
-	// alike are new Clusters of which there is nothing to say but the verdicts of the first
-	// one of their kind.
-	alike []lookalike
-	// unchanged says of which classes both sides have the same.
-	unchanged map[className]bool
-	// pools are all, plain those of them that no topology makes.
-	pools, plain []*pool
-	// unjudged are pools of the base that get no verdict, although their new machines change.
-	unjudged []*pool
-	// noBase is true if the empty base only stands for a missing one.
-	noBase   bool
-	refusals []Refusal
-	// removals are refused, too, and leave everything as it is.
-	removals []Refusal
-	orders   []Order
-	// doubtful are templates of which only the provider knows whether it refuses them.
-	doubtful []*model.Object
-	// owned are the objects of the input that a topology owns, and that exist.
-	owned []*model.Object
-	// clusters tells whose machines an object has.
+	// duplicateClusters are new Clusters that reuse the verdicts of an equal Cluster.
+	duplicateClusters []duplicateCluster
+	classUnchanged    map[className]bool
+	// pools are all pools with a verdict. standalonePools are those that no topology generates.
+	pools, standalonePools []*pool
+	// poolsWithoutVerdict are only in the base, but the change affects their future machines.
+	poolsWithoutVerdict []*pool
+	// noBase is true if no base was given. Base is then empty.
+	noBase           bool
+	refusals         []Refusal
+	refusedDeletions []Refusal
+	applyOrders      []ApplyOrder
+	// maybeRefusedTemplates have edits that only some releases or defaults of their provider accept.
+	maybeRefusedTemplates []*model.Object
+	// generatedInInput are objects of the input that already exist and that a topology owns.
+	generatedInInput []*model.Object
+	// clusters finds the Cluster that an object belongs to.
 	clusters model.Clusters
 	// children are the observed MachineSets and Machines by their owners.
 	children map[model.Reference][]*model.Object
-	// rivals are the objects of the input of which it cannot be told what counts.
-	rivals map[*model.Object][]*model.Object
-	// madeObjects are the observed objects that topologies made.
-	madeObjects map[ownedKey]*model.Object
+	// otherDefinitions maps an object that is defined several times to its other definitions.
+	otherDefinitions map[*model.Object][]*model.Object
+	// observedPools are the worker pools in the base that topologies generated.
+	observedPools map[clusterPoolKey]*model.Object
 	// inputsOfClasses caches classInputs, by the new and the old class.
 	inputsOfClasses map[[2]className][]model.Reference
-	// settings has those of the generated objects that machine specs keep.
-	settings settingsStore
-	// mark is the room in which creations are written, one after the other.
-	mark []byte
-	// types caches field names for plain objects, which are evaluated one at a time.
-	types FieldNames
+	// settings deduplicates the specs of generated objects.
+	settings          settingsStore
+	fingerprintBuffer []byte
+	// fieldNames is a cache for standalone pools only, since it is not safe for concurrent use.
+	fieldNames FieldNames
 }
 
-// lookalike is a Cluster with the pools of another one, in order.
-type lookalike struct {
+// duplicateCluster is a Cluster with the sorted pools of its representative.
+type duplicateCluster struct {
 	*model.Object
 	pools []*pool
 }
 
-// ownedKey names an entry of a Cluster.
-type ownedKey struct {
+type clusterPoolKey struct {
 	namespace, cluster string
-	madeKey
+	poolKey
 }
 
+// newAssessment runs the whole comparison.
 func newAssessment(in Input) *assessment {
 	noBase := in.Base == nil
 	if noBase {
@@ -71,42 +68,54 @@ func newAssessment(in Input) *assessment {
 		in.Whole = true
 	}
 
-	in.Base = asApplied(in.Base, in.New)
+	in.Base = withoutServerDefaults(in.Base, in.New)
 	m := &assessment{
-		Input: in, noBase: noBase, types: FieldNames{}, before: newWorld(in.Base), after: newWorld(in.New, in.remaining()),
-		clusters: model.FindClusters(in.Base.With(in.Removed...), in.New), children: children(in.Base), madeObjects: map[ownedKey]*model.Object{}, unchanged: map[className]bool{}, rivals: model.Rivals(in.New, in.Base, Same),
+		Input:            in,
+		noBase:           noBase,
+		fieldNames:       FieldNames{},
+		before:           newObjectStore(in.Base),
+		after:            newObjectStore(in.New, in.remainingBase()),
+		clusters:         model.FindClusters(in.Base.With(in.Removed...), in.New),
+		children:         childrenByOwner(in.Base),
+		observedPools:    map[clusterPoolKey]*model.Object{},
+		classUnchanged:   map[className]bool{},
+		otherDefinitions: model.Rivals(in.New, in.Base, Same),
 	}
-	m.index()
+	m.indexObservedPools()
+
+	// Admission comes first, because a refused change replaces no machine.
 	m.admitClasses()
 	m.admitRemovals()
 	m.admitNames()
 	m.admitOthers()
 	m.admitProviderObjects()
 	m.admitNodePools()
+
 	m.addTopologies()
-	m.addPlain()
+	m.addStandalonePools()
 	m.addAffectedMachinePools()
-	m.addUnjudged()
-	m.settings.byHash = nil // large, and done with
+	m.addPoolsWithoutVerdict()
+	m.settings.byHash = nil // release the memory
+
 	for _, p := range m.pools {
-		m.complete(p)
+		m.addInputsAndSize(p)
+		// A pool without machines has nothing to replace.
 		if p.Empty() && p.Replaces() {
 			p.Rolls = No
 			p.How = ""
 			p.Due = time.Time{}
 			p.Because = []Cause{}
 		}
-		p.Stuck = m.stuck(p)
+		p.Stuck = m.isStuck(p)
 	}
 
 	sortPools(m.pools)
-	sortPools(m.plain)
+	sortPools(m.standalonePools)
 	return m
 }
 
-// complete gives a verdict its inputs and its real size.
-func (m *assessment) complete(p *pool) {
-	p.Inputs = m.inputs(p)
+func (m *assessment) addInputsAndSize(p *pool) {
+	p.Inputs = m.verdictInputs(p)
 	if m.Resize != nil {
 		m.Resize(&p.Rollout)
 	}
@@ -116,27 +125,26 @@ func sortPools(pools []*pool) {
 	slices.SortFunc(pools, func(a, b *pool) int { return a.Compare(&b.Rollout) })
 }
 
-func (m *assessment) index() {
-	for _, lane := range lanes {
-		for _, o := range m.Base.List(lane.kind, "") {
-			if name, ok := o.Label(lane.label); ok {
+func (m *assessment) indexObservedPools() {
+	for _, workerKind := range workerKinds {
+		for _, o := range m.Base.List(workerKind.kind, "") {
+			if name, ok := o.Label(workerKind.nameLabel); ok {
 				cluster, _ := o.Label(clusterLabel)
-				m.madeObjects[ownedKey{o.Namespace, cluster, madeKey{lane.kind.Kind, name}}] = o
+				m.observedPools[clusterPoolKey{o.Namespace, cluster, poolKey{workerKind.kind.Kind, name}}] = o
 			}
 		}
 	}
 }
 
-// addTopologies judges the Clusters of the input, and those of the base whose
-// class or templates the input changes. Each is on its own, so the result does not
-// depend on the number of workers.
+// addTopologies evaluates the Clusters of the input, and the Clusters of the base whose class or
+// templates change.
 func (m *assessment) addTopologies() {
 	for _, c := range m.New.List(ClusterKind, "") {
 		old, _ := m.Base.Get(ClusterKind, c.Namespace, c.Name)
-		if !m.examines(c) {
+		if !m.shouldCheck(c) {
 			continue
 		}
-		if managed(c) {
+		if hasTopology(c) {
 			m.topologies = append(m.topologies, m.newTopology(c, old))
 			continue
 		}
@@ -151,105 +159,109 @@ func (m *assessment) addTopologies() {
 		if _, inInput := m.New.Get(ClusterKind, c.Namespace, c.Name); inInput {
 			continue
 		}
-		if !managed(c) || !m.examines(c) {
+		if !hasTopology(c) || !m.shouldCheck(c) {
 			continue
 		}
-		if t := m.newTopology(c, c); !m.sameClasses(t) {
+		if t := m.newTopology(c, c); !m.sameClassCached(t) {
 			m.topologies = append(m.topologies, t)
 		}
 	}
 
-	m.judgeTopologies()
+	m.evaluateTopologies()
 	for _, t := range m.topologies {
-		m.pools = append(m.pools, t.standing().pools...)
+		m.pools = append(m.pools, t.effectiveTopology().pools...)
 		for _, r := range t.refusals {
 			m.refusals = append(m.refusals, Refusal{t.new, r})
 		}
-		if t.order != nil {
-			m.orders = append(m.orders, *t.order)
+		if t.applyOrder != nil {
+			m.applyOrders = append(m.applyOrders, *t.applyOrder)
 		}
 	}
 }
 
-// standing is the Cluster as it stays when its own change is refused: a class that
-// changes beside it reaches it all the same.
-func (t *topology) standing() *topology {
-	if !t.updates() || !t.stopped() {
+// effectiveTopology returns what actually takes effect. If the edit of the Cluster is refused, the
+// change of its class still reaches the old Cluster.
+func (t *topology) effectiveTopology() *topology {
+	if !t.isUpdate() || !t.isRefused() {
 		return t
 	}
-	if t.refusedClass(classOf(t.old)) {
-		return t
-	}
-
-	stays := t.newTopology(t.old, t.old)
-	if t.sameClasses(stays) {
+	if t.isClassRefused(classOf(t.old)) {
 		return t
 	}
 
-	stays.hold()
-	stays.judge()
-	for _, p := range stays.pools {
+	unedited := t.newTopology(t.old, t.old)
+	if t.sameClassCached(unedited) {
+		return t
+	}
+
+	unedited.resolveVersions()
+	unedited.evaluate()
+	for _, p := range unedited.pools {
 		p.Beside = true
 	}
-	return stays
+	return unedited
 }
 
-// updates reports whether the input has a Cluster that the base has too.
-func (t *topology) updates() bool { return t.old != nil && t.new != t.old }
+// isUpdate reports whether the input has a Cluster that the base has too.
+func (t *topology) isUpdate() bool { return t.old != nil && t.hasNewManifest() }
 
-// judgeTopologies judges one of each kind side by side, then those for which it does
-// not speak.
-func (m *assessment) judgeTopologies() {
-	var first, rest []*topology
-	leaders := map[string]*topology{}
+// evaluateTopologies evaluates one representative of each group of Clusters with equal fingerprints.
+// The others reuse its verdicts where possible.
+func (m *assessment) evaluateTopologies() {
+	var representatives, notShareable []*topology
+	byFingerprint := map[string]*topology{}
 	for _, t := range m.topologies {
-		if t.base != nil {
-			t.hold()
+		// A new Cluster resolves its versions later, in evaluate.
+		if !t.isNewCluster() {
+			t.resolveVersions()
 		}
 
-		mark := t.fingerprint()
-		if t.leader = leaders[string(mark)]; t.leader != nil {
-			if t.base != nil {
-				t.shareVersions(t.leader)
+		fingerprint := t.fingerprint()
+		t.representative = byFingerprint[string(fingerprint)]
+		if t.representative != nil {
+			if !t.isNewCluster() {
+				t.shareVersions(t.representative)
 			}
 			continue
 		}
 
-		if first = append(first, t); len(mark) > 0 {
-			leaders[string(mark)] = t
+		representatives = append(representatives, t)
+		if len(fingerprint) > 0 {
+			byFingerprint[string(fingerprint)] = t
 		}
 	}
 
-	judgeAll(first)
+	evaluateInParallel(representatives)
 	sorted := map[*topology][]*pool{}
 	for _, t := range m.topologies {
 		switch {
-		case t.leader == nil:
-		case t.new != t.old && !t.leader.silent():
-			rest = append(rest, t) // a refusal names the Cluster
-		case t.base != nil:
-			t.follow(t.leader)
+		case t.representative == nil: // already evaluated
+		case t.hasNewManifest() && !t.representative.hasNothingToReport():
+			notShareable = append(notShareable, t) // refusals and notes name the Cluster
+		case !t.isNewCluster():
+			t.copyVerdictsFrom(t.representative)
 		default:
-			if sorted[t.leader] == nil {
-				sorted[t.leader] = slices.Clone(t.leader.pools)
-				sortPools(sorted[t.leader])
+			// A new Cluster needs no pools of its own, which saves memory in large fleets.
+			if sorted[t.representative] == nil {
+				sorted[t.representative] = slices.Clone(t.representative.pools)
+				sortPools(sorted[t.representative])
 			}
-			m.alike = append(m.alike, lookalike{t.new, sorted[t.leader]})
+			m.duplicateClusters = append(m.duplicateClusters, duplicateCluster{t.new, sorted[t.representative]})
 		}
 	}
-	judgeAll(rest)
+	evaluateInParallel(notShareable)
 }
 
-func judgeAll(topologies []*topology) {
-	parallel.Each(parallel.Processors, topologies, func(_ int, t *topology) { t.judge() })
+func evaluateInParallel(topologies []*topology) {
+	parallel.Each(parallel.Processors, topologies, func(_ int, t *topology) { t.evaluate() })
 }
 
-// addPlain judges the objects that no topology makes. An edit of one that a
-// topology does make is written back, so nothing rolls for it.
-func (m *assessment) addPlain() {
-	judged := map[model.Reference]bool{}
+// addStandalonePools evaluates the pools that no topology generates. An edit of a generated pool rolls
+// nothing, because the topology controller reverts it.
+func (m *assessment) addStandalonePools() {
+	evaluatedClusters := map[model.Reference]bool{}
 	for _, t := range m.topologies {
-		judged[model.Reference{GroupKind: ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
+		evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
 	}
 
 	for _, gk := range m.New.Kinds() {
@@ -261,15 +273,16 @@ func (m *assessment) addPlain() {
 			if !m.Selects(o) {
 				continue
 			}
-			if !m.generated(o) {
-				m.addPool(m.judge(o))
+			if !m.isGenerated(o) {
+				m.addPool(m.evaluateStandalone(o))
 				continue
 			}
 			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); exists {
-				m.owned = append(m.owned, o)
+				m.generatedInInput = append(m.generatedInInput, o)
 			}
-			if !judged[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}] {
-				p := m.poolOf(o)
+			// The Cluster's topology was not evaluated, so list its generated pool here.
+			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}] {
+				p := m.newStandalonePool(o)
 				p.Rolls = No
 				m.addPool(p)
 			}
@@ -277,47 +290,47 @@ func (m *assessment) addPlain() {
 	}
 }
 
-// ambiguous finds an object of which it cannot be told what counts: that depends on who
-// reads it, or on what is applied last.
-func (m *assessment) ambiguous(objects ...*model.Object) (n model.NotEvaluated, found bool) {
-	n = model.NotEvaluated{ID: "ambiguous", How: "keep one of them"}
+// ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting
+// definitions.
+func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEvaluated, found bool) {
+	note = model.NotEvaluated{ID: "ambiguous", How: "keep one of them"}
 	for _, o := range objects {
 		if o != nil && len(o.Duplicates) > 0 {
-			n.Because = "key " + o.Duplicates[0].Path + " appears twice, and tools disagree on which value counts"
-			return n, true
+			note.Because = "key " + o.Duplicates[0].Path + " appears twice, and tools disagree on which value counts"
+			return note, true
 		}
-		if others, split := m.rivals[o]; split {
-			n.Because = o.Kind + " " + o.Name + " is defined several times with different content, and the last one applied wins"
+		if others, redefined := m.otherDefinitions[o]; redefined {
+			note.Because = o.Kind + " " + o.Name + " is defined several times with different content, and the last one applied wins"
 			if len(others) == 0 {
-				n.Because = "the base defines " + o.Kind + " " + o.Name + " several times with different content, so it is unknown which one the input changes"
+				note.Because = "the base defines " + o.Kind + " " + o.Name + " several times with different content, so it is unknown which one the input changes"
 			}
-			n.How = model.Apart(o, others)
-			return n, true
+			note.How = model.Apart(o, others)
+			return note, true
 		}
 	}
-	return n, false
+	return note, false
 }
 
 func (m *assessment) addPool(p *pool) {
-	if !m.generated(p.new) {
+	if !m.isGenerated(p.new) {
 		m.readNewMachines(p)
 	}
 	m.pools = append(m.pools, p)
-	m.plain = append(m.plain, p)
-	for _, r := range p.refused {
+	m.standalonePools = append(m.standalonePools, p)
+	for _, r := range p.refusals {
 		m.refusals = append(m.refusals, Refusal{p.new, r})
 	}
 }
 
-// controls reports whether a kind is that of control planes: by its name, as all
-// providers have it, or because a Cluster refers to one.
-func (m *assessment) controls(gk model.GroupKind) bool {
-	namedAsPlane := Reads(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
-	return namedAsPlane || m.clusters.Controls(gk)
+// isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as
+// one.
+func (m *assessment) isControlPlaneKind(gk model.GroupKind) bool {
+	hasControlPlaneName := Reads(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return hasControlPlaneName || m.clusters.Controls(gk)
 }
 
 // isPoolKind reports whether objects of a kind are pools of workers, or control planes.
 func (m *assessment) isPoolKind(gk model.GroupKind) bool {
-	isWorker := gk == DeploymentKind || gk == MachinePoolKind
-	return isWorker || m.controls(gk)
+	isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
+	return isWorker || m.isControlPlaneKind(gk)
 }

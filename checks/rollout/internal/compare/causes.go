@@ -14,154 +14,158 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maxEdits bounds how many edits are taken back one by one; of more, each object
-// is named as a whole.
+// This file finds the edits that make a generated pool roll. It reverts each edit of the Cluster
+// or its class in turn, generates the pool again, and checks whether that makes a difference.
+
+// maxEdits limits how many edits are reverted.
 const maxEdits = 40
 
-// source is a part of an object that a topology is made from, with what changed in it.
-type source struct {
+// editedObject is an object on both sides, with the edits in the field at path.
+type editedObject struct {
 	old, new *model.Object
-	part     []string
+	path     []string
 	edits    []edit
 }
 
-// changedSources keeps the sources that have edits, and fills those in.
-func changedSources(all ...source) []source {
-	return lists.Pick(all, func(s source) (source, bool) {
+// withEdits computes the edits of each object, and drops the objects that have none.
+func withEdits(all ...editedObject) []editedObject {
+	return lists.Pick(all, func(s editedObject) (editedObject, bool) {
 		if s.old == nil || s.old == s.new {
 			return s, false
 		}
 		var err error
 		s.old = InVersionOf(s.old, s.new)
-		s.edits, err = edits(s.old.Get(s.part...), s.new.Get(s.part...))
+		s.edits, err = findEdits(s.old.Get(s.path...), s.new.Get(s.path...))
 		return s, err == nil && len(s.edits) > 0
 	})
 }
 
-// suspect is an edit that may be the cause of a rollout.
-type suspect struct {
+// candidateEdit is an edit that may be the cause of a rollout.
+type candidateEdit struct {
 	cause Cause
-	// reverted is the new side without the edit, nil if that cannot be read.
-	reverted func() *world
+	// reverted returns the new objects without the edit, or nil if that fails.
+	reverted func() *objectStore
 }
 
-func (t *topology) suspects(sources []source) []suspect {
-	var out []suspect
+func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
+	var out []candidateEdit
 	after := t.assessment.after
 	for _, s := range sources {
 		for i, e := range s.edits {
-			if !e.followed && len(out) < maxEdits {
-				out = append(out, suspect{t.cause(s, e), sync.OnceValue(func() *world { return s.revert(after, i) })})
+			if !e.isTemplateRename && len(out) < maxEdits {
+				out = append(out, candidateEdit{t.causeWithVia(s, e), sync.OnceValue(func() *objectStore { return s.revert(after, i) })})
 			}
 		}
 	}
 	return out
 }
 
-// clusterSuspects include labels and annotations, which patches may read.
-func (t *topology) clusterSuspects() []suspect {
-	if identical(t.old, t.new) {
+// clusterCandidates returns the edits of the Cluster, including labels and annotations, which patches
+// may read.
+func (t *topology) clusterCandidates() []candidateEdit {
+	if isIdentical(t.old, t.new) {
 		return nil
 	}
-	return t.suspects(changedSources(
-		source{old: t.old, new: t.new, part: []string{"spec"}},
-		source{old: t.old, new: t.new, part: []string{"metadata", "labels"}},
-		source{old: t.old, new: t.new, part: []string{"metadata", "annotations"}},
+	return t.candidateEdits(withEdits(
+		editedObject{old: t.old, new: t.new, path: []string{"spec"}},
+		editedObject{old: t.old, new: t.new, path: []string{"metadata", "labels"}},
+		editedObject{old: t.old, new: t.new, path: []string{"metadata", "annotations"}},
 	))
 }
 
-// classSuspects are the edits of the class and its templates. All its Clusters share them.
-func (t *topology) classSuspects() []suspect {
+// classCandidates are the edits of the class and its templates. All its Clusters share them.
+func (t *topology) classCandidates() []candidateEdit {
 	b := t.after.blueprint
 	if b == nil {
 		return nil
 	}
 
-	b.compared.Do(func() {
-		sources := changedSources(lists.Map(b.uses, func(o *model.Object) source {
-			return source{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, part: []string{"spec"}}
+	b.candidatesOnce.Do(func() {
+		sources := withEdits(lists.Map(b.classAndTemplates, func(o *model.Object) editedObject {
+			return editedObject{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, path: []string{"spec"}}
 		})...)
 		if len(sources) > 0 && sources[0].new == b.class {
-			sources = append(sources, t.successors(sources[0])...)
+			sources = append(sources, t.replacedTemplates(sources[0])...)
 		}
-		b.suspects = t.suspects(sources)
+		b.candidates = t.candidateEdits(sources)
 	})
-	return b.suspects
+	return b.candidates
 }
 
-// revert returns a side without one of the source's edits.
-func (s source) revert(w *world, i int) *world {
-	part, err := without(s.old.Get(s.part...), s.new.Get(s.part...), i)
-	data, read := object(s.new)
-	if err != nil || read != nil {
+// revert returns the objects of w with edit i undone, or nil if the object cannot be decoded.
+func (s editedObject) revert(w *objectStore, i int) *objectStore {
+	part, err := withoutEdit(s.old.Get(s.path...), s.new.Get(s.path...), i)
+	data, decodeErr := objectData(s.new)
+	if err != nil || decodeErr != nil {
 		return nil
 	}
 
-	holder := data
-	for _, field := range s.part[:len(s.part)-1] {
-		holder, _ = holder[field].(engine.Object)
+	parent := data
+	for _, field := range s.path[:len(s.path)-1] {
+		parent, _ = parent[field].(engine.Object)
 	}
 
-	holder[s.part[len(s.part)-1]] = part
-	return w.with(s.new, data)
+	parent[s.path[len(s.path)-1]] = part
+	return w.withOverride(s.new, data)
 }
 
-// trial is the new side with one edit taken back.
-type trial struct {
-	cause Cause
-	view  view
-	// holds are the pools that stay deferred without the edit.
-	holds map[madeKey]bool
+// revertedEdit is the new side of a topology with one edit undone.
+type revertedEdit struct {
+	cause         Cause
+	side          topologySide
+	deferredPools map[poolKey]bool
 }
 
-// trials are made once for all pools.
-func (t *topology) trials() []trial {
-	if t.tried {
-		return t.tries
+// revertEachEdit generates the topology once for each edit, with that edit undone. All pools share the
+// result.
+func (t *topology) revertEachEdit() []revertedEdit {
+	if t.revertedEditsDone {
+		return t.revertedEdits
 	}
 
-	t.tried = true
-	suspects := slices.Concat(t.clusterSuspects(), t.classSuspects())
-	if len(suspects) == 1 {
-		t.tries = []trial{{cause: suspects[0].cause}} // nothing else can be the cause
+	t.revertedEditsDone = true
+	candidates := slices.Concat(t.clusterCandidates(), t.classCandidates())
+	if len(candidates) == 1 {
+		t.revertedEdits = []revertedEdit{{cause: candidates[0].cause}} // nothing else can be the cause
 	} else {
-		t.tries = lists.Map(suspects[:min(len(suspects), maxEdits)], t.undo)
+		t.revertedEdits = lists.Map(candidates[:min(len(candidates), maxEdits)], t.revertEdit)
 	}
-	return t.tries
+	return t.revertedEdits
 }
 
-func (t *topology) undo(s suspect) trial {
-	v := view{world: s.reverted(), cluster: t.new, versions: t.after.versions, twins: t.after.twins, unpatched: t.after.unpatched}
-	out := trial{cause: s.cause}
-	if v.world == nil {
+// revertEdit generates the topology without one edit. If that fails, the result has only the cause.
+func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
+	side := topologySide{objectStore: candidate.reverted(), cluster: t.new, versions: t.after.versions, representatives: t.after.representatives, unpatched: t.after.unpatched}
+	out := revertedEdit{cause: candidate.cause}
+	if side.objectStore == nil {
 		return out
 	}
 
 	class := classOf(t.new)
-	if data, edited := v.instead[t.new]; edited {
-		c, err := rewritten(t.new, data)
+	if data, edited := side.overrides[t.new]; edited {
+		c, err := withContent(t.new, data)
 		if err != nil {
 			return out
 		}
 		class = classOf(c)
-		v.versions = t.kept(c)
-		out.holds = deferred(c)
+		side.versions = t.versionOverrides(c)
+		out.deferredPools = deferredPools(c)
 	}
 
-	v.blueprint = v.world.blueprint(class)
-	v.generate()
-	out.view = v
+	side.blueprint = side.objectStore.blueprint(class)
+	side.generate()
+	out.side = side
 	return out
 }
 
-// InVersionOf is the old object in the API version of the new one, so that what only moved
-// between versions is no edit.
+// InVersionOf converts old to the API version of changed, so that moved fields do not look like edits.
+// It returns old if conversion fails.
 func InVersionOf(old, changed *model.Object) *model.Object {
 	if old.Version() == changed.Version() {
 		return old
 	}
 
-	data, err := object(old)
+	data, err := objectData(old)
 	if err != nil {
 		return old
 	}
@@ -169,15 +173,14 @@ func InVersionOf(old, changed *model.Object) *model.Object {
 		return old
 	}
 
-	out, err := rewritten(old, data)
+	out, err := withContent(old, data)
 	if err != nil {
 		return old
 	}
 	return out
 }
 
-// rewritten is an object with other content.
-func rewritten(o *model.Object, data engine.Object) (*model.Object, error) {
+func withContent(o *model.Object, data engine.Object) (*model.Object, error) {
 	var node yaml.Node
 	if err := node.Encode(data); err != nil {
 		return nil, err
@@ -187,31 +190,30 @@ func rewritten(o *model.Object, data engine.Object) (*model.Object, error) {
 	return out, nil
 }
 
-// causes are the edits without which the pool would be made another way, so that
-// its machines would be replaced for them alone. Where none is, because several
-// have the same effect, all count.
-func (t *topology) causes(p *pool) []Cause {
-	after, _ := t.after.made(p.key)
+// findCauses returns the edits that alone would replace the pool's machines. If there is none, because
+// several edits have the same effect, it returns all edits.
+func (t *topology) findCauses(p *pool) []Cause {
+	after, _ := t.after.generatedPool(p.key)
 	out := []Cause{}
 	all := []Cause{}
-	for _, try := range t.trials() {
-		all = append(all, try.cause)
-		without, ok := try.view.made(p.key)
+	for _, reverted := range t.revertEachEdit() {
+		all = append(all, reverted.cause)
+		withoutEdit, ok := reverted.side.generatedPool(p.key)
 		if !ok {
 			continue
 		}
 
-		reasons, err := p.replaces(without, after)
+		reasons, err := p.compareGenerated(withoutEdit, after)
 		if err != nil {
 			continue
 		}
 
 		replaces := reasons.Replace != "" || !reasons.Due.IsZero()
-		releases := t.released[p.key] && try.holds[p.key]
+		endsDeferral := t.deferralEnded[p.key] && reverted.deferredPools[p.key]
 		leavesUnknown := p.Rolls == Unknown && reasons.Unsure != ""
-		rolls := replaces || releases
+		rolls := replaces || endsDeferral
 		if rolls || leavesUnknown {
-			out = append(out, try.cause)
+			out = append(out, reverted.cause)
 		}
 	}
 
@@ -219,58 +221,58 @@ func (t *topology) causes(p *pool) []Cause {
 		return all
 	}
 
-	// One of several references that moved to another API version together seems to
-	// decide when it is taken back alone.
-	moved := func(c Cause) bool { return strings.HasSuffix(c.Path, ".apiVersion") }
-	return slices.Concat(lists.Filter(out, func(c Cause) bool { return !moved(c) }), lists.Filter(out, moved))
+	// Edits of apiVersion come last. If several references migrate together, reverting one of them only
+	// seems to make a difference.
+	isAPIVersion := func(c Cause) bool { return strings.HasSuffix(c.Path, ".apiVersion") }
+	return slices.Concat(lists.Filter(out, func(c Cause) bool { return !isAPIVersion(c) }), lists.Filter(out, isAPIVersion))
 }
 
-// side is the object that has the place of an edit.
-func (s source) side(e edit) *model.Object {
+// objectWith returns the new object, or the old one if the edit removes a field.
+func (s editedObject) objectWith(e edit) *model.Object {
 	if e.new.Present() {
 		return s.new
 	}
 	return s.old
 }
 
-// cause is an edit without the content of first boots.
-func (s source) cause(e edit) Cause {
+// cause describes an edit, and masks values that may be secret, such as bootstrap content.
+func (s editedObject) cause(e edit) Cause {
 	e = e.narrowed()
 	c := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}
-	side := s.side(e)
-	c.Field = keyedPath(side, c.Path)
-	if mask.Described(s.new.Group(), s.new.Kind, c.Path) || forBootstrap(item(side, "patches", c.Path)) {
-		c.From = hidden(e.old)
-		c.To = hidden(e.new)
+	object := s.objectWith(e)
+	c.Field = keyedPath(object, c.Path)
+	if mask.Described(s.new.Group(), s.new.Kind, c.Path) || mayWriteBootstrap(enclosingItem(object, "patches", c.Path)) {
+		c.From = maskIfPresent(e.old)
+		c.To = maskIfPresent(e.new)
 		return c
 	}
 
-	variable := item(side, "variables", c.Path).Get("name").Text()
-	c.From = shown(e.old, variable)
-	c.To = shown(e.new, variable)
+	variable := enclosingItem(object, "variables", c.Path).Get("name").Text()
+	c.From = displayValue(e.old, variable)
+	c.To = displayValue(e.new, variable)
 	return c
 }
 
-// cause says how an edit arrives at the machines.
-func (t *topology) cause(s source, e edit) Cause {
+// causeWithVia describes an edit with the variable and patches that carry it to the machines.
+func (t *topology) causeWithVia(s editedObject, e edit) Cause {
 	c := s.cause(e)
-	side := s.side(e.narrowed())
+	object := s.objectWith(e.narrowed())
 	if t.after.blueprint == nil {
 		return c
 	}
 
 	class := t.after.blueprint.class
 	title := "ClusterClass " + class.Namespace + "/" + class.Name
-	if patch := item(side, "patches", c.Path); patch.Present() {
+	if patch := enclosingItem(object, "patches", c.Path); patch.Present() {
 		c.Via = []string{title + " patch " + quote(patch.Get("name").Text())}
-	} else if name := item(side, "variables", c.Path).Get("name").Text(); name != "" {
-		c.Via = append([]string{"variable " + name}, users(class, title, name)...)
+	} else if name := enclosingItem(object, "variables", c.Path).Get("name").Text(); name != "" {
+		c.Via = append([]string{"variable " + name}, patchesUsingVariable(class, title, name)...)
 	}
 	return c
 }
 
-// forBootstrap reports whether a patch may write bootstrap content.
-func forBootstrap(patch model.Value) bool {
+// mayWriteBootstrap reports whether a patch selects a bootstrap or control plane template.
+func mayWriteBootstrap(patch model.Value) bool {
 	for _, d := range patch.Get("definitions").Items() {
 		group := model.GroupOf(d.Get("selector", "apiVersion").Text())
 		if strings.HasPrefix(group, "bootstrap.") || strings.HasPrefix(group, "controlplane.") {
@@ -282,9 +284,9 @@ func forBootstrap(patch model.Value) bool {
 
 func quote(s string) string { return `"` + s + `"` }
 
-// item is the innermost entry of a list with the given name that a path is in,
-// wherever the list stands; absent when it is in none.
-func item(o *model.Object, list, path string) model.Value {
+// enclosingItem returns the innermost item of the named list that contains path, if any. Variable
+// overrides count as variables.
+func enclosingItem(o *model.Object, list, path string) model.Value {
 	i := strings.LastIndex(path, list+"[")
 	if i < 0 {
 		i = strings.LastIndex(path, "overrides[")
@@ -296,28 +298,27 @@ func item(o *model.Object, list, path string) model.Value {
 	return o.Follow(path[:i+end+1])
 }
 
-// users are the patches that use a variable.
-func users(class *model.Object, title, name string) []string {
-	in := regexp.MustCompile(`\.` + regexp.QuoteMeta(name) + `\b`)
+func patchesUsingVariable(class *model.Object, title, name string) []string {
+	templateUse := regexp.MustCompile(`\.` + regexp.QuoteMeta(name) + `\b`)
 	return lists.Pick(class.Get("spec", "patches").Items(), func(patch model.Value) (string, bool) {
-		return title + " patch " + quote(patch.Get("name").Text()), mentions(patch, name, in)
+		return title + " patch " + quote(patch.Get("name").Text()), usesVariable(patch, name, templateUse)
 	})
 }
 
-func mentions(v model.Value, name string, in *regexp.Regexp) bool {
+func usesVariable(v model.Value, name string, templateUse *regexp.Regexp) bool {
 	for key, field := range v.Fields() {
 		refersToIt := key == "variable" && strings.HasPrefix(field.Text()+".", name+".")
-		if refersToIt || in.MatchString(field.Text()) {
+		if refersToIt || templateUse.MatchString(field.Text()) {
 			return true
 		}
-		if mentions(field, name, in) {
+		if usesVariable(field, name, templateUse) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return mentions(item, name, in) })
+	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return usesVariable(item, name, templateUse) })
 }
 
-// NamedItem is the item of a list with a name, class or position.
+// NamedItem returns the list item with the given name, class or index.
 func NamedItem(list model.Value, name string) model.Value {
 	for _, item := range list.Items() {
 		if item.Get("name").Text() == name || item.Get("class").Text() == name {

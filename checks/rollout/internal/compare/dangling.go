@@ -9,68 +9,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
-// parts are the references of an object to what it consists of, beside those to what
-// its machines are made from.
-var parts = [][]string{{"spec", "controlPlaneRef"}, {"spec", "infrastructureRef"}}
+var clusterPartRefs = [][]string{{"spec", "controlPlaneRef"}, {"spec", "infrastructureRef"}}
 
-// namedBy are the references of an object that decide about machines. Those of a
-// topology are up to its controller.
-func namedBy(o *model.Object) []model.Reference {
+// machineReferences returns an object's references that affect machines. It skips those that a topology
+// controller manages.
+func machineReferences(o *model.Object) []model.Reference {
 	if o == nil {
 		return nil
 	}
 
-	f := follower{base: model.NewBuilder().Snapshot(), seen: map[model.Reference]bool{}}
-	_, made := o.Label(OwnedLabel)
-	upToTopology := made || managed(o)
+	refs := referenceCollector{base: model.NewBuilder().Snapshot(), seen: map[model.Reference]bool{}}
+	_, generated := o.Label(OwnedLabel)
+	managedByTopology := generated || hasTopology(o)
 	switch {
-	case upToTopology, strings.HasPrefix(o.Group(), "infrastructure."):
-	case !Reads(o.GroupKind()) && !kinds.HasParts(o.GroupKind()):
+	case managedByTopology, strings.HasPrefix(o.Group(), "infrastructure."): // nothing to collect
+	case !Reads(o.GroupKind()) && !kinds.HasParts(o.GroupKind()): // not related to Cluster API
 	case o.GroupKind() == ClassKind:
-		f.templates(o.Get("spec"), o.Namespace)
+		refs.addClassTemplates(o.Get("spec"), o.Namespace)
 	default:
-		for _, path := range slices.Concat(parts, TemplateRefs()) {
-			f.ref(o.Get(path...), o.Namespace)
+		for _, path := range slices.Concat(clusterPartRefs, TemplateRefs()) {
+			refs.addRef(o.Get(path...), o.Namespace)
 		}
 	}
-	return f.found
+	return refs.found
 }
 
-// newlyNamed are references that an object did not have before.
-func newlyNamed(old, o *model.Object) []model.Reference {
-	before := namedBy(old)
-	return slices.DeleteFunc(namedBy(o), func(ref model.Reference) bool { return slices.Contains(before, ref) })
+func addedReferences(old, o *model.Object) []model.Reference {
+	before := machineReferences(old)
+	return slices.DeleteFunc(machineReferences(o), func(ref model.Reference) bool { return slices.Contains(before, ref) })
 }
 
-// dangling tells what the change refers to and nobody has seen, in one line for all. It
-// may exist all the same, so nothing is refused.
-func (m *assessment) dangling() []model.NotEvaluated {
-	const most = 3
-	var lost []string
+// danglingReferenceNotes returns one note for all new references whose targets are in neither the input
+// nor the base. They may still exist in the cluster, so nothing is refused.
+func (m *assessment) danglingReferenceNotes() []model.NotEvaluated {
+	const maxExamples = 3
+	var dangling []string
 	for _, o := range m.New.All() {
 		if !m.Selects(o) {
 			continue
 		}
 
 		old, _ := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-		for _, ref := range newlyNamed(old, o) {
-			if m.holds(ref) || model.HoldsPlaceholder(ref.Name) {
+		for _, ref := range addedReferences(old, o) {
+			if m.mayExist(ref) || model.HoldsPlaceholder(ref.Name) {
 				continue
 			}
 			text := ref.Kind + " " + ref.Name + " (of " + o.Kind + " " + o.Name
-			if is, _, known := Meant(ref.GroupKind); known && is != ref.GroupKind {
-				text += "; " + is.Kind + " of " + is.Group + " is probably meant"
+			if intended, _, known := ClosestKnownKind(ref.GroupKind); known && intended != ref.GroupKind {
+				text += "; " + intended.Kind + " of " + intended.Group + " is probably meant"
 			}
-			lost = append(lost, text+")")
+			dangling = append(dangling, text+")")
 		}
 	}
 
-	if len(lost) == 0 {
+	if len(dangling) == 0 {
 		return nil
 	}
 
-	examples := strings.Join(lost[:min(most, len(lost))], ", ")
-	if more := len(lost) - most; more > 0 {
+	examples := strings.Join(dangling[:min(maxExamples, len(dangling))], ", ")
+	if more := len(dangling) - maxExamples; more > 0 {
 		examples += fmt.Sprintf(", and %d more", more)
 	}
 
@@ -80,15 +77,15 @@ func (m *assessment) dangling() []model.NotEvaluated {
 	}}
 }
 
-// holds reports whether a side has an object. Manifests without a namespace may end up
-// in any.
-func (m *assessment) holds(ref model.Reference) bool {
+// mayExist reports whether either side has an object, or could not read its kind. A manifest without a
+// namespace matches any namespace.
+func (m *assessment) mayExist(ref model.Reference) bool {
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if slices.ContainsFunc(s.Problems(), func(p model.Problem) bool { return p.Kind == ref.GroupKind }) {
-			return true // it could not be asked for, which is said
+			return true // the failure to read the kind is reported elsewhere
 		}
-		if _, there := s.Get(ref.GroupKind, ref.Namespace, ref.Name); there {
-			return true // as most are: a fleet has too many to look through them for each
+		if _, exists := s.Get(ref.GroupKind, ref.Namespace, ref.Name); exists {
+			return true // the common case, which avoids the linear search below
 		}
 
 		for _, o := range s.List(ref.GroupKind, "") {

@@ -7,4 +7,12 @@
 //   - MachineSpec (view_machine.go) is what a new machine is made from, before or after the change.
 //
 // The other files make the comparison. newAssessment in assessment.go lists its steps.
+//
+// Terms of this package:
+//
+//   - The input is the new state, and the base is the old one. These are the two sides.
+//   - A standalone pool is written as an object. A generated pool comes from an entry of a
+//     Cluster's spec.topology. An observed object is one that the base has for a generated pool.
+//   - A representative is evaluated in place of its duplicates: pools or Clusters that differ
+//     from it only in their names.
 package compare

@@ -8,18 +8,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// edit is one place where two trees differ, as small as it can be told. A side
-// that lacks the place has an absent value.
+// edit is the smallest field in which two YAML trees differ. The value is absent on a side that lacks
+// the field.
 type edit struct {
 	old, new model.Value
-	// at is the value to point at: the new one, or what holds the place that was
-	// taken away.
+	// at is the value that findings point at: the new value, or the parent of a removed field.
 	at model.Value
-	// followed is true for the name of a template that is compared with the one before.
-	followed bool
+	// isTemplateRename is true if the edit refers to another template, whose content is compared
+	// instead.
+	isTemplateRename bool
 }
 
-// value is the side that says where the edit is.
+// value returns the new value, or the old one if the field is removed.
 func (e edit) value() model.Value {
 	if e.new.Present() {
 		return e.new
@@ -27,38 +27,39 @@ func (e edit) value() model.Value {
 	return e.old
 }
 
-// narrowed follows maps that came or went as a whole down to where there is more
-// than one thing to tell; the name of a list's item is none.
+// narrowed descends into an added or removed value as long as it has a single child, to get a more
+// precise path. The name of a list item does not count as a child.
 func (e edit) narrowed() edit {
 	for e.old.Present() != e.new.Present() {
-		var only model.Value
-		fields := 0
+		var onlyChild model.Value
+		children := 0
 		if items := e.value().Items(); len(items) == 1 && items[0].IsMap() {
-			only = items[0]
-			fields = 1
+			onlyChild = items[0]
+			children = 1
 		}
 
 		for key, v := range e.value().Fields() {
 			if key != "name" || !strings.HasSuffix(e.value().Path(), "]") {
-				only = v
-				fields++
+				onlyChild = v
+				children++
 			}
 		}
 
-		if fields != 1 {
+		if children != 1 {
 			break
 		}
 		if e.new.Present() {
-			e.new = only
-			e.at = only
+			e.new = onlyChild
+			e.at = onlyChild
 		} else {
-			e.old = only
+			e.old = onlyChild
 		}
 	}
 	return e
 }
 
-// merger walks two trees side by side.
+// merger walks two trees together. It records their edits and builds a copy of the new tree, optionally
+// with one edit undone.
 type merger struct {
 	edits []edit
 	// undo is the index of the edit that the merged tree leaves out, -1 for none.
@@ -66,58 +67,58 @@ type merger struct {
 	err  error
 }
 
-// edits lists where two values differ.
-func edits(old, changed model.Value) ([]edit, error) {
+// findEdits lists where two values differ.
+func findEdits(old, changed model.Value) ([]edit, error) {
 	m := merger{undo: -1}
 	m.merge(old, changed, changed)
 	return m.edits, m.err
 }
 
-// without is the changed value with one of its edits taken back.
-func without(old, changed model.Value, undo int) (any, error) {
+// withoutEdit returns the changed value with the edit at index undo reverted.
+func withoutEdit(old, changed model.Value, undo int) (any, error) {
 	m := merger{undo: undo}
 	out, _ := m.merge(old, changed, changed)
 	return out, m.err
 }
 
-// merge returns the value to take, and whether there is one.
+// merge returns the merged value, and whether it is present.
 func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
-		return m.maps(old, changed), true
+		return m.mergeMaps(old, changed), true
 	case listOrAbsent(old) && listOrAbsent(changed):
-		if items, ok := pairs(old.Items(), changed.Items()); ok && len(items) > 0 {
+		if items, ok := pairItems(old.Items(), changed.Items()); ok && len(items) > 0 {
 			if !changed.Present() {
 				changed = parent
 			}
-			out := m.list(items, changed)
+			out := m.mergeList(items, changed)
 			return out, len(out) > 0 || changed.IsList()
 		}
 	}
 
-	a := m.plain(old)
-	b := m.plain(changed)
-	if old.Present() == changed.Present() && reflect.DeepEqual(a, b) {
-		return b, changed.Present()
+	oldData := m.decode(old)
+	newData := m.decode(changed)
+	if old.Present() == changed.Present() && reflect.DeepEqual(oldData, newData) {
+		return newData, changed.Present()
 	}
 
 	e := edit{old: old, new: changed, at: changed}
 	if !changed.Present() {
 		e.at = parent
 	} else if changed.IsList() {
-		e.at = firstNew(old.Items(), changed)
+		e.at = firstDifferentItem(old.Items(), changed)
 	}
 
 	m.edits = append(m.edits, e)
 	if m.undo == len(m.edits)-1 {
-		return a, old.Present()
+		return oldData, old.Present()
 	}
-	return b, changed.Present()
+	return newData, changed.Present()
 }
 
 func listOrAbsent(v model.Value) bool { return v.IsList() || !v.Present() }
 
-func (m *merger) plain(v model.Value) any {
+func (m *merger) decode(v model.Value) any {
 	out, err := poolspec.Plain(v)
 	if err != nil && m.err == nil {
 		m.err = err
@@ -125,7 +126,7 @@ func (m *merger) plain(v model.Value) any {
 	return out
 }
 
-func (m *merger) maps(old, changed model.Value) map[string]any {
+func (m *merger) mergeMaps(old, changed model.Value) map[string]any {
 	out := map[string]any{}
 	for key, v := range changed.Fields() {
 		if value, ok := m.merge(old.Get(key), v, changed); ok {
@@ -144,7 +145,7 @@ func (m *merger) maps(old, changed model.Value) map[string]any {
 	return out
 }
 
-func (m *merger) list(items [][2]model.Value, changed model.Value) []any {
+func (m *merger) mergeList(items [][2]model.Value, changed model.Value) []any {
 	out := []any{}
 	for _, item := range items {
 		if value, ok := m.merge(item[0], item[1], changed); ok {
@@ -154,15 +155,15 @@ func (m *merger) list(items [][2]model.Value, changed model.Value) []any {
 	return out
 }
 
-// pairs matches the items of two lists of maps: by name where every item has one
-// of its own, else by position in lists of one length. Of anything else the whole
-// list is one edit, as is one whose order changes.
-func pairs(old, changed []model.Value) ([][2]model.Value, bool) {
+// pairItems matches the items of two lists of maps: by a unique key such as name, or else by position
+// if the lengths are equal. It fails for other lists and for reordered ones, which then count as one
+// edit.
+func pairItems(old, changed []model.Value) ([][2]model.Value, bool) {
 	for _, key := range []string{"name", "class", "topologyName", "path"} {
-		before, inOld := byKey(old, key)
-		after, inNew := byKey(changed, key)
+		before, inOld := indexByKey(old, key)
+		after, inNew := indexByKey(changed, key)
 		if inOld && inNew {
-			return joined(old, changed, key, before, after)
+			return pairByKey(old, changed, key, before, after)
 		}
 	}
 
@@ -180,7 +181,8 @@ func pairs(old, changed []model.Value) ([][2]model.Value, bool) {
 	return out, true
 }
 
-func byKey(items []model.Value, key string) (map[string]int, bool) {
+// indexByKey maps each item's key to its index. It fails if a key is missing or repeated.
+func indexByKey(items []model.Value, key string) (map[string]int, bool) {
 	out := map[string]int{}
 	for i, item := range items {
 		name := item.Get(key)
@@ -192,12 +194,14 @@ func byKey(items []model.Value, key string) (map[string]int, bool) {
 	return out, true
 }
 
-func joined(old, changed []model.Value, key string, before, after map[string]int) ([][2]model.Value, bool) {
+// pairByKey pairs old and new items, with an absent value for added and removed ones. It fails if the
+// order changed.
+func pairByKey(old, changed []model.Value, key string, before, after map[string]int) ([][2]model.Value, bool) {
 	var out [][2]model.Value
 	last := -1
 	for _, item := range changed {
-		i, both := before[item.Get(key).Text()]
-		if !both {
+		i, inOld := before[item.Get(key).Text()]
+		if !inOld {
 			out = append(out, [2]model.Value{{}, item})
 			continue
 		}
@@ -210,16 +214,16 @@ func joined(old, changed []model.Value, key string, before, after map[string]int
 	}
 
 	for _, item := range old {
-		if _, both := after[item.Get(key).Text()]; !both {
+		if _, inNew := after[item.Get(key).Text()]; !inNew {
 			out = append(out, [2]model.Value{item, {}})
 		}
 	}
 	return out, true
 }
 
-// firstNew is the first item that the old list does not have at its place, or the
+// firstDifferentItem returns the first item that differs from the old item at its index, or else the
 // list itself.
-func firstNew(old []model.Value, list model.Value) model.Value {
+func firstDifferentItem(old []model.Value, list model.Value) model.Value {
 	for i, item := range list.Items() {
 		if i >= len(old) {
 			return item

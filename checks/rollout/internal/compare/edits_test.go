@@ -22,7 +22,7 @@ func TestOneEditIsTakenBack(t *testing.T) {
 		{"{a: 1, b: [{name: c}]}", "{a: 2}", "{a: 1}"},
 		{"{b: [{name: c}], a: 1}", "{b: [], a: 1}", "{b: [{name: c}], a: 1}"},
 	} {
-		got, err := without(side(v.old), side(v.changed), 0)
+		got, err := withoutEdit(side(v.old), side(v.changed), 0)
 		require.NoError(t, err)
 		want, err := side(v.want).Plain()
 		require.NoError(t, err)

@@ -18,21 +18,21 @@ const ClusterAPI = engine.Version
 type Input struct {
 	// New is the wanted state.
 	New *model.Snapshot
-	// Base is the persisted state, nil when nothing exists yet.
+	// Base is the old state, or nil if nothing exists yet.
 	Base *model.Snapshot
-	// Whole is true when what Base lacks does not exist: it was read from a
-	// cluster, or from a revision of the same files.
+	// Whole is true if an object that Base lacks does not exist, because Base was read from a cluster
+	// or from a revision of the same files.
 	Whole bool
-	// Removed is what the input no longer has; Base does not hold it either.
+	// Removed are the pools and Clusters that the change deletes. Base does not contain them.
 	Removed []*model.Object
-	// Gone are the classes, templates, Secrets, ConfigMaps, hosts and IP pools that
-	// the input no longer has, and Base does.
+	// Gone are the classes, templates, Secrets, ConfigMaps, hosts and IP pools that the change deletes.
+	// Base still contains them.
 	Gone []*model.Object
 	// Gates are the feature gates of the controllers that are known, by name.
 	Gates map[string]bool
-	// Now is the time of the controllers.
+	// Now is the time against which rollout times are compared.
 	Now time.Time
-	// Selects limits the objects that are judged.
+	// Selects limits the objects that are evaluated.
 	Selects func(*model.Object) bool
 	// Refused reports whether other rules refuse the change of a Cluster.
 	Refused func(*model.Object) bool
@@ -43,22 +43,22 @@ type Input struct {
 	// Renamed reports whether the deploy tool creates a changed object under a new name
 	// instead of updating it. It may be nil.
 	Renamed func(*model.Object) bool
-	// Resize corrects Machines and Most of a pool whose written size may not be its real one,
-	// before the pool is taken for empty. It may be nil.
+	// Resize corrects Machines and Most for a pool whose manifest may not show its real size. It runs
+	// before empty pools are recognized, and may be nil.
 	Resize func(*Rollout)
 	// Steps is the upgrade plan of a Cluster. It may be nil; then only the final version is checked.
 	Steps func(cluster *model.Object) []plan.Step
 }
 
-// Kinds that the verdicts speak about or rest on.
+// The kinds of Cluster API that are evaluated.
 var (
-	ClusterKind      = model.GroupKind{Group: ClusterGroup, Kind: "Cluster"}
-	ClassKind        = model.GroupKind{Group: ClusterGroup, Kind: "ClusterClass"}
-	MachinePoolKind  = model.GroupKind{Group: ClusterGroup, Kind: "MachinePool"}
-	DeploymentKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineDeployment"}
-	machineSetKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineSet"}
-	machineKind      = model.GroupKind{Group: ClusterGroup, Kind: "Machine"}
-	KubeadmPlaneKind = model.GroupKind{Group: "controlplane." + ClusterGroup, Kind: "KubeadmControlPlane"}
+	ClusterKind             = model.GroupKind{Group: ClusterGroup, Kind: "Cluster"}
+	ClassKind               = model.GroupKind{Group: ClusterGroup, Kind: "ClusterClass"}
+	MachinePoolKind         = model.GroupKind{Group: ClusterGroup, Kind: "MachinePool"}
+	MachineDeploymentKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineDeployment"}
+	machineSetKind          = model.GroupKind{Group: ClusterGroup, Kind: "MachineSet"}
+	machineKind             = model.GroupKind{Group: ClusterGroup, Kind: "Machine"}
+	KubeadmControlPlaneKind = model.GroupKind{Group: "controlplane." + ClusterGroup, Kind: "KubeadmControlPlane"}
 )
 
 const (
@@ -69,25 +69,25 @@ const (
 	OwnedLabel = "topology.cluster.x-k8s.io/owned"
 )
 
-// Reads reports whether objects of the kind can matter to the verdicts, so that
-// sources need not keep others.
+// Reads reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
 func Reads(gk model.GroupKind) bool {
 	if gk.Group == ClusterGroup {
 		return true
 	}
 
-	group, provided := strings.CutSuffix(gk.Group, "."+ClusterGroup)
-	// Addons say nothing about machines, and command line tools read their files themselves.
-	return provided && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
+	group, isProviderGroup := strings.CutSuffix(gk.Group, "."+ClusterGroup)
+	// Addons do not affect machines, and the other two groups are configuration files of command line
+	// tools.
+	return isProviderGroup && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
 }
 
-// judgeOf finds the controller of a kind if it is linked in. Other kinds are evaluated by
-// the description of their provider.
+// judgeOf returns Cluster API's own rollout logic for a kind, if it is linked in. Other kinds are
+// evaluated by the description of their provider.
 func judgeOf(kind string) (_ engine.Judge, builtin bool) {
 	switch kind {
-	case DeploymentKind.Kind:
+	case MachineDeploymentKind.Kind:
 		return engine.MachineDeployments{}, true
-	case KubeadmPlaneKind.Kind:
+	case KubeadmControlPlaneKind.Kind:
 		return engine.KubeadmControlPlanes{}, true
 	}
 	return nil, false
@@ -104,44 +104,44 @@ func webhookOf(kind string) engine.Hook {
 	return func(_, _ engine.Object) ([]engine.Refusal, error) { return nil, nil }
 }
 
-// Evaluate compares a change, lets check read the result, and returns the verdicts in order with
-// everything that there is to say. Cluster API's feature gates are those of the input while check runs.
+// Evaluate compares a change and passes it to check. It returns the sorted verdicts, and the findings
+// and notes. check runs under the input's feature gates.
 func Evaluate(in Input, check func(*Change) model.Result) (out []Rollout, result model.Result) {
-	err := engine.With(in.Gates, func() { out, result = answers(in, check) })
+	err := engine.With(in.Gates, func() { out, result = assessAndCheck(in, check) })
 	if err != nil {
 		result.NotEvaluated = append(result.NotEvaluated, model.NotEvaluated{ID: "topology", Because: err.Error(), How: "correct --feature-gates"})
 	}
 	return out, result
 }
 
-func answers(in Input, check func(*Change) model.Result) ([]Rollout, model.Result) {
+func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, model.Result) {
 	m := newAssessment(in)
 	result := check(newChange(m))
-	result.NotEvaluated = append(result.NotEvaluated, m.dangling()...)
+	result.NotEvaluated = append(result.NotEvaluated, m.danglingReferenceNotes()...)
 	for _, o := range in.Removed {
-		p := m.pruned(o)
-		m.complete(p)
+		p := m.removedPool(o)
+		m.addInputsAndSize(p)
 		m.pools = append(m.pools, p)
 	}
 
 	for _, p := range m.pools {
-		p.deleteUnsized()
-		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
+		p.applyDroppedReplicas()
+		result.NotEvaluated = append(result.NotEvaluated, p.notes...)
 	}
-	return m.rollouts(), result
+	return m.sortedRollouts(), result
 }
 
-// rollouts are the verdicts in order. Both lists are in order already, but for objects of
-// a Cluster in the second one that no topology makes.
-func (m *assessment) rollouts() []Rollout {
+// sortedRollouts returns all verdicts in order. Merging the two nearly sorted lists first makes the
+// final sort cheap.
+func (m *assessment) sortedRollouts() []Rollout {
 	n := len(m.pools)
 	pools := m.pools
-	for _, c := range m.alike {
+	for _, c := range m.duplicateClusters {
 		n += len(c.pools)
 	}
 
 	out := make([]Rollout, 0, n)
-	for _, c := range m.alike {
+	for _, c := range m.duplicateClusters {
 		for len(pools) > 0 && cmp.Or(cmp.Compare(pools[0].Namespace, c.Namespace), cmp.Compare(pools[0].Cluster, c.Name)) < 0 {
 			out = append(out, pools[0].Rollout)
 			pools = pools[1:]

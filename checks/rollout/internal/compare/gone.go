@@ -8,20 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Gone finds the classes and templates of the base that are no longer in the input,
-// where both are the same files.
+// Gone lists the ClusterClasses and templates that are in base but not in desired. Both snapshots must
+// come from the same files.
 func Gone(desired, base *model.Snapshot) []*model.Object {
 	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
 		isTemplate := Reads(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template")
-		makesMachines := o.GroupKind() == ClassKind || isTemplate
-		return stays || !makesMachines
+		isClassOrTemplate := o.GroupKind() == ClassKind || isTemplate
+		return stays || !isClassOrTemplate
 	})
 }
 
-// remaining is the base without the objects that go. A class stays as long as it is
-// used: admission refuses to delete it.
-func (in Input) remaining() *model.Snapshot {
+// remainingBase returns the base without the deleted objects. ClusterClasses stay, because admission
+// refuses to delete a class that is in use.
+func (in Input) remainingBase() *model.Snapshot {
 	if len(in.Gone) == 0 {
 		return in.Base
 	}
@@ -33,21 +33,21 @@ func (in Input) remaining() *model.Snapshot {
 	return in.Base.Without(func(o *model.Object) bool { return gone[o.Reference()] })
 }
 
-// admitRemovals asks admission about the classes that go.
+// admitRemovals runs the webhook for the deletion of ClusterClasses.
 func (m *assessment) admitRemovals() {
 	for _, o := range m.Gone {
 		if o.GroupKind() != ClassKind || !m.Selects(o) {
 			continue
 		}
-		users, _ := m.users(o)
-		if err := engine.AdmitClassRemoval(m.before.data(o), data(users)); err != nil {
-			m.removals = append(m.removals, Refusal{o, engine.Refusal{Message: "it was removed from the input, but cannot be deleted: " + err.Error()}})
+		clusters, _ := m.clustersUsing(o)
+		if err := engine.AdmitClassRemoval(m.before.data(o), readableData(clusters)); err != nil {
+			m.refusedDeletions = append(m.refusedDeletions, Refusal{o, engine.Refusal{Message: "it was removed from the input, but cannot be deleted: " + err.Error()}})
 		}
 	}
 }
 
-// withoutTemplate says which template of an object goes.
-func (m *assessment) withoutTemplate(o *model.Object) (model.NotEvaluated, bool) {
+// removedTemplateNote returns a note if the change deletes a template that o still refers to.
+func (m *assessment) removedTemplateNote(o *model.Object) (model.NotEvaluated, bool) {
 	for _, path := range TemplateRefs() {
 		ref := o.Get(path...)
 		for _, template := range m.Gone {
@@ -63,30 +63,30 @@ func (m *assessment) withoutTemplate(o *model.Object) (model.NotEvaluated, bool)
 	return model.NotEvaluated{}, false
 }
 
-// remove adds the pools that the new Cluster no longer has: their machines are
-// deleted. A renamed pool is one that goes and one that comes.
-func (t *topology) remove() {
-	if !t.updates() || t.stopped() {
+// addRemovedPools adds a deletion verdict for each pool that the new Cluster no longer has. A renamed
+// pool counts as deleted and created.
+func (t *topology) addRemovedPools() {
+	if !t.isUpdate() || t.isRefused() {
 		return
 	}
 
-	stay := entries(t.new)
-	for _, lane := range lanes {
-		for _, e := range t.old.Get("spec", "topology", "workers", lane.list).Items() {
-			key := madeKey{lane.kind.Kind, e.Get("name").Text()}
-			if _, ok := stay[key]; ok {
+	remaining := workerEntries(t.new)
+	for _, workerKind := range workerKinds {
+		for _, e := range t.old.Get("spec", "topology", "workers", workerKind.listField).Items() {
+			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+			if _, ok := remaining[key]; ok {
 				continue
 			}
-			p := t.pool(key, e, t.madeObjects[ownedKey{t.new.Namespace, t.new.Name, key}])
+			p := t.addEntryPool(key, e, t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}])
 			p.Rolls = Yes
 			p.How = Deleted
-			p.Because = []Cause{{Path: e.Path(), From: key.pool, Position: t.new.At(t.holder(lane.list))}}
+			p.Because = []Cause{{Path: e.Path(), From: key.pool, Position: t.new.At(t.workerListOrParent(workerKind.listField))}}
 		}
 	}
 }
 
-// holder is the part of the new Cluster that had a list of pools.
-func (t *topology) holder(list string) model.Value {
+// workerListOrParent returns the position to report for a removed entry.
+func (t *topology) workerListOrParent(list string) model.Value {
 	topology := t.new.Get("spec", "topology")
 	for _, v := range []model.Value{topology.Get("workers", list), topology.Get("workers")} {
 		if v.Present() {

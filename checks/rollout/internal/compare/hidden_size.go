@@ -9,27 +9,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// admittedSize suits every kind: a control plane needs an odd size, and 3 to roll without surge.
-const admittedSize = int64(3)
+// placeholderSize is valid for every kind: a control plane needs an odd size, and 3 to roll without
+// surge.
+const placeholderSize = int64(3)
 
-// sizePaths lacks the sizes of a topology, which a patch of its class can put into a machine.
+// sizePaths leaves out the sizes in a topology, because a patch can copy those into a machine's
+// template.
 var sizePaths = [][]string{{"spec", "replicas"}, {"spec", "autoScaling", "min"}, {"spec", "autoScaling", "max"}}
 
-// fillHiddenSizes puts a number for each hidden size into the data of an object, so that
-// its other fields can be admitted and compared.
+// fillHiddenSizes replaces encrypted sizes by a number, so that the object's other fields can be
+// admitted and compared.
 func fillHiddenSizes(o *model.Object, data engine.Object) error {
 	for _, path := range sizePaths {
 		if !poolspec.Encrypted(o.Find(path...).Text()) {
 			continue
 		}
-		if err := unstructured.SetNestedField(data, admittedSize, path...); err != nil {
+		if err := unstructured.SetNestedField(data, placeholderSize, path...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// dropsHiddenSize reports whether a default takes the place of a size that may be larger.
+// dropsHiddenSize reports whether the change removes an encrypted spec.replicas, whose default may be
+// lower.
 func (p *pool) dropsHiddenSize() bool {
 	switch {
 	case p.old == nil, p.Rolls == Refused:

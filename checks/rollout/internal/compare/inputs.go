@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// inputs lists the other objects that the verdict about a pool rests on.
-func (m *assessment) inputs(p *pool) []model.Reference {
+// verdictInputs lists the other objects that a pool's verdict depends on.
+func (m *assessment) verdictInputs(p *pool) []model.Reference {
 	if t := p.topology; t != nil {
 		return m.classInputs(t)
 	}
@@ -27,7 +27,7 @@ func (m *assessment) inputs(p *pool) []model.Reference {
 		add(p.old, TemplateRefs()...)
 	}
 
-	for _, side := range []*world{m.after, m.before} {
+	for _, side := range []*objectStore{m.after, m.before} {
 		cluster := side.find(ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {
 			continue
@@ -40,7 +40,8 @@ func (m *assessment) inputs(p *pool) []model.Reference {
 	return lists.Distinct(out)
 }
 
-// classInputs are the classes of a Cluster with their templates. Clusters share the list.
+// classInputs returns the old and new class of a Cluster with their templates. Clusters share the
+// result.
 func (m *assessment) classInputs(t *topology) []model.Reference {
 	names := [2]className{classOf(t.new), classOf(cmp.Or(t.old, t.new))}
 	if known, ok := m.inputsOfClasses[names]; ok {
@@ -48,10 +49,10 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 	}
 
 	var out []model.Reference
-	for i, side := range []*world{m.after, m.before} {
+	for i, side := range []*objectStore{m.after, m.before} {
 		out = append(out, model.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
 		if b := side.blueprint(names[i]); b != nil {
-			out = append(out, lists.Map(b.uses, (*model.Object).Reference)...)
+			out = append(out, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
 		}
 	}
 
@@ -63,14 +64,14 @@ func (m *assessment) classInputs(t *topology) []model.Reference {
 }
 
 // sameContent reports whether a class and its templates are the same on both sides.
-func (m *assessment) sameContent(was, is *blueprint) bool {
-	if len(was.uses) != len(is.uses) {
+func (m *assessment) sameContent(oldClass, newClass *blueprint) bool {
+	if len(oldClass.classAndTemplates) != len(newClass.classAndTemplates) {
 		return false
 	}
 
-	for i := range was.uses {
-		old := m.before.data(was.uses[i])
-		changed := m.after.data(is.uses[i])
+	for i := range oldClass.classAndTemplates {
+		old := m.before.data(oldClass.classAndTemplates[i])
+		changed := m.after.data(newClass.classAndTemplates[i])
 		bothReadable := old != nil && changed != nil
 		if !bothReadable || !reflect.DeepEqual(old["spec"], changed["spec"]) {
 			return false

@@ -8,13 +8,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Member is a pool as it is, whether or not a change concerns it.
+// Member is a pool in an inventory, whether or not a change affects it.
 type Member struct {
-	// Rollout identifies the pool as its verdict does, and has its size and strategy.
+	// Rollout holds the pool's identity, size and strategy.
 	Rollout
-	// Source is the pool's object, or the Cluster that asks for it if there is none.
+	// Source is the pool's object, or its Cluster if the pool is yet to be generated.
 	Source *model.Object
-	// Kinds are those of the pool and of what it refers to, and ClusterClass for a pool of a topology.
+	// Kinds are the kinds of the pool and of the objects that it refers to, plus ClusterClass if a
+	// topology generates it.
 	Kinds []string
 	// Object is the pool as written or generated, and Infrastructure what its infrastructureRef
 	// names. Each is nil if it is not known.
@@ -25,44 +26,47 @@ type Member struct {
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
 func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
-	side := newWorld(s)
+	side := newObjectStore(s)
 	m := &assessment{
 		Input: Input{New: s, Base: s}, before: side, after: side,
-		clusters: model.FindClusters(s), children: children(s), madeObjects: map[ownedKey]*model.Object{},
+		clusters: model.FindClusters(s), children: childrenByOwner(s), observedPools: map[clusterPoolKey]*model.Object{},
 	}
-	m.index()
+	m.indexObservedPools()
+
 	var out []Member
 	generate := func() {
 		for _, c := range s.List(ClusterKind, "") {
-			if managed(c) {
+			if hasTopology(c) {
 				out = append(out, m.newTopology(c, c).members()...)
 			}
 		}
 	}
-	if engine.With(gates, generate) != nil { // Evaluate reports invalid gates
+	if engine.With(gates, generate) != nil { // the gates are invalid, which Evaluate reports
 		_ = engine.With(nil, generate)
 	}
-	out = append(out, m.plainMembers()...)
+
+	out = append(out, m.standaloneMembers()...)
 	slices.SortFunc(out, func(a, b Member) int { return a.Compare(&b.Rollout) })
 	return out
 }
 
-func (m *assessment) plainMembers() []Member {
+func (m *assessment) standaloneMembers() []Member {
 	var out []Member
 	for _, gk := range m.New.Kinds() {
 		if !Reads(gk) || !m.isPoolKind(gk) {
 			continue
 		}
 		for _, o := range m.New.List(gk, "") {
-			listed := m.generated(o) && managed(m.after.find(ClusterKind, o.Namespace, m.clusters.Of(o)))
-			if !listed && hasMachines(o) {
-				out = append(out, m.member(m.poolOf(o).Rollout, o))
+			listedByTopology := m.isGenerated(o) && hasTopology(m.after.find(ClusterKind, o.Namespace, m.clusters.Of(o)))
+			if !listedByTopology && hasMachines(o) {
+				out = append(out, m.member(m.newStandalonePool(o).Rollout, o))
 			}
 		}
 	}
 	return out
 }
 
+// member describes a pool that exists as an object.
 func (m *assessment) member(r Rollout, o *model.Object) Member {
 	out := Member{Rollout: r, Source: o, Kinds: []string{o.Kind}, Object: m.after.data(o)}
 	for _, path := range TemplateRefs() {
@@ -72,7 +76,7 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 	}
 
 	out.Infrastructure = m.after.data(m.after.resolve(o, InfrastructurePath...))
-	out.How = strategy(out.Object)
+	out.How = rolloutStrategy(out.Object)
 	if o.Group() == ClusterGroup {
 		return out
 	}
@@ -88,18 +92,18 @@ func (m *assessment) member(r Rollout, o *model.Object) Member {
 	return out
 }
 
-// members prefers the observed objects to the generated ones.
+// members lists the pools of a topology. It prefers objects in the snapshot to generated ones.
 func (t *topology) members() []Member {
 	t.after.generate()
-	t.list()
+	t.addPools()
 	var out []Member
 	for _, p := range t.pools {
 		if p.Hosted {
 			continue
 		}
 		member := t.generatedMember(p)
-		if p.seen != nil {
-			member = t.member(p.Rollout, p.seen)
+		if p.observed != nil {
+			member = t.member(p.Rollout, p.observed)
 		}
 		member.Kinds = append(member.Kinds, ClassKind.Kind)
 		out = append(out, member)
@@ -107,19 +111,20 @@ func (t *topology) members() []Member {
 	return out
 }
 
+// generatedMember describes a pool that exists only as an entry of a topology.
 func (t *topology) generatedMember(p *pool) Member {
-	made, _ := t.after.made(p.key)
+	generated, _ := t.after.generatedPool(p.key)
 	out := Member{Rollout: p.Rollout, Source: t.new, Kinds: []string{p.Kind}}
-	for _, template := range made.Templates {
+	for _, template := range generated.Templates {
 		_, kind := provider.GroupKind(template)
 		out.Kinds = append(out.Kinds, kind)
 	}
 
-	if t.after.complete() {
-		out.Object = made.Object
-		out.Infrastructure = infrastructureOf(made)
+	if t.after.isFullyGenerated() {
+		out.Object = generated.Object
+		out.Infrastructure = infrastructureOf(generated)
 	}
 
-	out.How = strategy(made.Object)
+	out.How = rolloutStrategy(generated.Object)
 	return out
 }

@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// served are kinds that were ever served, with all their versions since v1alpha3.
-// Providers that are not here are not judged.
-var served = []struct{ group, versions, kinds string }{
+// knownKinds lists kinds with all the versions that they have had since v1alpha3. It is used to detect
+// typos, so other providers are not checked.
+var knownKinds = []struct{ group, versions, kinds string }{
 	{ClusterGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "Cluster ClusterClass Machine MachineDeployment MachineDrainRule MachineHealthCheck MachinePool MachineSet"},
 	{"bootstrap." + ClusterGroup, "v1alpha3 v1alpha4 v1beta1 v1beta2", "KubeadmConfig KubeadmConfigTemplate EKSConfig EKSConfigTemplate NodeadmConfig NodeadmConfigTemplate"},
 	{"bootstrap." + ClusterGroup, "v1alpha1 v1beta1 v1beta2", "RKE2Config RKE2ConfigTemplate"},
@@ -28,54 +28,51 @@ var served = []struct{ group, versions, kinds string }{
 	{"hypershift.openshift.io", "v1alpha1 v1beta1", "HostedCluster NodePool HostedControlPlane"},
 }
 
-// roles end the kinds that any provider may have.
-var roles = []string{"Cluster", "ClusterTemplate", "Machine", "MachineTemplate", "MachinePool", "MachinePoolTemplate", "ControlPlane", "ControlPlaneTemplate", "Config", "ConfigTemplate"}
+var providerKindSuffixes = []string{"Cluster", "ClusterTemplate", "Machine", "MachineTemplate", "MachinePool", "MachinePoolTemplate", "ControlPlane", "ControlPlaneTemplate", "Config", "ConfigTemplate"}
 
-// Meant is the type that an object has, or most likely should have: its kind or its group
-// is close to a known one. Of all others nothing is known.
-func Meant(gk model.GroupKind) (is model.GroupKind, versions string, known bool) {
-	nearest := 3
-	for _, s := range served {
+// ClosestKnownKind returns gk if it is a known kind, or else the known kind that it probably misspells,
+// with that kind's API versions.
+func ClosestKnownKind(gk model.GroupKind) (closest model.GroupKind, versions string, known bool) {
+	nearest := 3 // a match must have a lower edit distance
+	for _, s := range knownKinds {
 		for _, kind := range strings.Fields(s.kinds) {
 			distance := nearest
 			switch {
 			case kind == gk.Kind && s.group == gk.Group:
 				return gk, s.versions, true
-			case kind == gk.Kind && mistaken(gk.Group, s.group):
+			case kind == gk.Kind && isMistakenGroup(gk.Group, s.group):
 				distance = 0
-			case s.group == gk.Group && !plausible(gk):
+			case s.group == gk.Group && !looksLikeProviderKind(gk):
 				distance = levenshtein.Distance(strings.ToLower(kind), strings.ToLower(gk.Kind), nil)
 			}
 
 			if distance < nearest {
 				nearest = distance
-				is = model.GroupKind{Group: s.group, Kind: kind}
+				closest = model.GroupKind{Group: s.group, Kind: kind}
 				versions = s.versions
 				known = true
 			}
 		}
 	}
-	return is, versions, known
+	return closest, versions, known
 }
 
-// Misplaced reports whether objects belong to a kind that matters, although their group
-// says otherwise.
+// Misplaced reports whether a kind has the name of a known kind, but the wrong API group.
 func Misplaced(gk model.GroupKind) bool {
-	is, _, known := Meant(gk)
-	return known && is.Group != gk.Group
+	closest, _, known := ClosestKnownKind(gk)
+	return known && closest.Group != gk.Group
 }
 
-// plausible reports whether a kind is formed as those of any provider are.
-func plausible(gk model.GroupKind) bool {
-	ends := func(role string) bool { return strings.HasSuffix(gk.Kind, role) }
-	return strings.HasSuffix(gk.Group, "."+ClusterGroup) && slices.ContainsFunc(roles, ends)
+func looksLikeProviderKind(gk model.GroupKind) bool {
+	hasSuffix := func(suffix string) bool { return strings.HasSuffix(gk.Kind, suffix) }
+	return strings.HasSuffix(gk.Group, "."+ClusterGroup) && slices.ContainsFunc(providerKindSuffixes, hasSuffix)
 }
 
-// mistaken reports whether a group stands for another one: it is missing, close, or of the
-// same family. The API that Cluster API had before is another one.
-func mistaken(group, meant string) bool {
-	family := Reads(model.GroupKind{Group: group}) && strings.HasSuffix(meant, ClusterGroup)
-	if family || strings.HasPrefix(meant, group) {
+// isMistakenGroup reports whether group is probably a mistake for meant: empty, cut short, misspelled,
+// or another group of Cluster API. cluster.k8s.io, the project's former API, is no mistake.
+func isMistakenGroup(group, meant string) bool {
+	bothOfClusterAPI := Reads(model.GroupKind{Group: group}) && strings.HasSuffix(meant, ClusterGroup)
+	if bothOfClusterAPI || strings.HasPrefix(meant, group) {
 		return true
 	}
 	return group != "cluster.k8s.io" && levenshtein.Distance(group, meant, nil) <= 2

@@ -13,10 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// This file finds what the new machines of a pool are made from, for the rules that ask
-// whether they start.
+// This file finds the objects that a pool's new machines would be created from, for the rules that
+// check whether they start. The input is the new state, and the base is the old one.
 
-// newMachines are those of a pool before the change, and at each version that it then goes to.
+// newMachines describes the machines that a pool would create before the change, and at each version of
+// its upgrade.
 type newMachines struct {
 	// before is nil or empty if the pool is new.
 	before *MachineSpec
@@ -24,15 +25,16 @@ type newMachines struct {
 	after []*MachineSpec
 }
 
-// configOf is the object with the bootstrap configuration of a plain pool; nil if it is missing.
-func (w *world) configOf(o *model.Object) *model.Object {
+// bootstrapConfigOf returns the object with a standalone pool's bootstrap configuration, or nil. For a
+// control plane, that is the object itself.
+func (store *objectStore) bootstrapConfigOf(o *model.Object) *model.Object {
 	if o.Group() != ClusterGroup {
 		return o
 	}
-	return w.resolve(o, bootstrapPath...)
+	return store.resolve(o, bootstrapPath...)
 }
 
-// infrastructureRef is where a plain pool names its machine template, or a MachinePool its infrastructure.
+// infrastructureRef returns a standalone pool's reference to its machine template or infrastructure.
 func infrastructureRef(o *model.Object) model.Value {
 	if ref := o.Find(InfrastructurePath...); ref.Exists() {
 		return ref
@@ -45,30 +47,30 @@ func infrastructureRef(o *model.Object) model.Value {
 	return model.Value{}
 }
 
-// infrastructureOf is nil if it is missing.
-func (w *world) infrastructureOf(o *model.Object) *model.Object {
+func (store *objectStore) infrastructureOf(o *model.Object) *model.Object {
 	ref := infrastructureRef(o)
-	return w.find(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
+	return store.find(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
 }
 
-func (m *assessment) machineSpec(w *world, o *model.Object) *MachineSpec {
+// machineSpec describes a new machine of a standalone pool, with the objects of one side.
+func (m *assessment) machineSpec(side *objectStore, o *model.Object) *MachineSpec {
 	s := &MachineSpec{
 		Version:        ParseVersion(VersionOf(o)),
 		Owner:          PartOf(o),
-		Bootstrap:      PartOf(w.configOf(o)),
-		Infrastructure: PartOf(w.infrastructureOf(o)),
+		Bootstrap:      PartOf(side.bootstrapConfigOf(o)),
+		Infrastructure: PartOf(side.infrastructureOf(o)),
 	}
 	if o.Group() == ClusterGroup {
 		s.Bootstrap.GroupKind = model.RefKind(o.Find(bootstrapPath...))
 	}
 	s.Infrastructure.GroupKind = model.RefKind(infrastructureRef(o))
-	s.Cluster = PartOf(m.clusterSettings(w, o))
+	s.Cluster = PartOf(m.clusterSettings(side, o))
 	return s
 }
 
-// readNewMachines is for a plain pool.
+// readNewMachines fills in p.machines for a standalone pool.
 func (m *assessment) readNewMachines(p *pool) {
-	if _, split := m.ambiguous(p.new, m.after.configOf(p.new)); split || p.Rolls == Refused {
+	if _, ambiguous := m.ambiguityNote(p.new, m.after.bootstrapConfigOf(p.new)); ambiguous || p.Rolls == Refused {
 		return
 	}
 	p.machines.after = []*MachineSpec{m.machineSpec(m.after, p.new)}
@@ -77,25 +79,25 @@ func (m *assessment) readNewMachines(p *pool) {
 	}
 }
 
-// specReader makes the machine specs of one side of a topology.
+// specReader builds the machine specs of the pools that one side of a topology generates.
 type specReader struct {
-	*view
+	*topologySide
 	store *settingsStore
 	// copiesNames is true if patches write the name of the Cluster or of a pool.
 	copiesNames bool
-	// specs are shared by twins.
-	specs map[madeKey]*MachineSpec
+	// specs caches the results. Duplicate pools use the entry of their representative.
+	specs map[poolKey]*MachineSpec
 }
 
-func (t *topology) specReader(v *view) *specReader {
-	copiesNames := v.blueprint != nil && v.blueprint.depends.written
-	return &specReader{view: v, store: &t.settings, copiesNames: copiesNames, specs: map[madeKey]*MachineSpec{}}
+func (t *topology) specReader(v *topologySide) *specReader {
+	copiesNames := v.blueprint != nil && v.blueprint.builtinUsage.writesName
+	return &specReader{topologySide: v, store: &t.settings, copiesNames: copiesNames, specs: map[poolKey]*MachineSpec{}}
 }
 
-// machineSpec is empty if this side does not generate the pool.
-func (r *specReader) machineSpec(key madeKey) *MachineSpec {
-	if twin, ok := r.twins[key]; ok {
-		key = twin
+// machineSpec returns an empty spec if this side does not generate the pool.
+func (r *specReader) machineSpec(key poolKey) *MachineSpec {
+	if representative, ok := r.representatives[key]; ok {
+		key = representative
 	}
 	if r.specs[key] == nil {
 		r.specs[key] = r.read(key)
@@ -103,24 +105,24 @@ func (r *specReader) machineSpec(key madeKey) *MachineSpec {
 	return r.specs[key]
 }
 
-func (r *specReader) read(key madeKey) *MachineSpec {
-	made, ok := r.made(key)
+func (r *specReader) read(key poolKey) *MachineSpec {
+	generated, ok := r.generatedPool(key)
 	if !ok {
 		return &noMachine
 	}
 
-	s := &MachineSpec{Version: version.Read(r.version(key)), Partial: !r.complete()}
-	if r.blueprint == nil { // the kinds are placeholders
+	s := &MachineSpec{Version: version.Read(r.version(key)), Partial: !r.isFullyGenerated()}
+	if r.blueprint == nil { // the class is unknown, so the generated objects are placeholders
 		return s
 	}
 	if r.copiesNames {
 		s.names = &poolNames{cluster: r.cluster.Name, pool: key.pool}
 	}
 
-	s.Owner = r.part(made.Object, ownFields...)
+	s.Owner = r.part(generated.Object, perPoolFields...)
 	s.Cluster = r.clusterSettings()
 	s.Bootstrap = s.Owner
-	for path, template := range made.Templates {
+	for path, template := range generated.Templates {
 		if path == bootstrapRef {
 			s.Bootstrap = r.part(template)
 		} else {
@@ -132,16 +134,16 @@ func (r *specReader) read(key madeKey) *MachineSpec {
 
 // clusterSettings is the managed control plane, or else the infrastructure of the Cluster.
 func (r *specReader) clusterSettings() Part {
-	plane := r.desired.ControlPlane
-	if _, kind := provider.GroupKind(plane.Object); provider.IsManaged(kind) {
-		return r.part(plane.Object)
+	controlPlane := r.desired.ControlPlane
+	if _, kind := provider.GroupKind(controlPlane.Object); provider.IsManaged(kind) {
+		return r.part(controlPlane.Object)
 	}
-	return r.part(plane.Cluster)
+	return r.part(controlPlane.Cluster)
 }
 
 func (r *specReader) part(o engine.Object, without ...string) Part {
 	p := r.store.part(o, without...)
-	if r.unpatched { // without its patches, the content says nothing
+	if r.unpatched { // without the patches, the settings would be wrong
 		p.settings = nil
 	}
 	return p
@@ -150,45 +152,45 @@ func (r *specReader) part(o engine.Object, without ...string) Part {
 // bootstrapRef is the key of the bootstrap configuration among the templates of a generated pool.
 var bootstrapRef = strings.Join(bootstrapPath, ".")
 
-// readNewMachines needs the generated objects of both sides.
+// readNewMachines fills in the machines of each pool. Both sides must have been generated.
 func (t *topology) readNewMachines() {
-	if t.stopped() {
+	if t.isRefused() {
 		return
 	}
 
-	way := t.stopovers()
+	intermediate := t.intermediateMachines()
 	before := t.specReader(&t.before)
 	after := t.specReader(&t.after)
 	for _, p := range t.pools {
-		if p.Rolls == Refused || t.waits[p.key] == Yes {
+		if p.Rolls == Refused || t.awaitsUpgrade[p.key] == Yes {
 			continue
 		}
-		p.machines = newMachines{before: before.machineSpec(p.key), after: append(way[p.key], after.machineSpec(p.key))}
+		p.machines = newMachines{before: before.machineSpec(p.key), after: append(intermediate[p.key], after.machineSpec(p.key))}
 	}
 }
 
-// stopovers are the machines that a chained upgrade makes on its way. Patches then see the
-// final version in the Cluster, and that of the step in the control plane or pool.
-func (t *topology) stopovers() map[madeKey][]*MachineSpec {
-	if t.Steps == nil || !t.updates() {
+// intermediateMachines returns the machines of the intermediate versions of a chained upgrade. Patches
+// then see the final version in the Cluster, and the step's version in the control plane or pool.
+func (t *topology) intermediateMachines() map[poolKey][]*MachineSpec {
+	if t.Steps == nil || !t.isUpdate() {
 		return nil
 	}
 
-	out := map[madeKey][]*MachineSpec{}
+	out := map[poolKey][]*MachineSpec{}
 	for _, step := range t.Steps(t.new) {
-		keys := slices.DeleteFunc(keysOf(step), func(key madeKey) bool { return t.after.version(key) == engine.WithV(step.To) })
+		keys := slices.DeleteFunc(upgradedPools(step), func(key poolKey) bool { return t.after.version(key) == engine.WithV(step.To) })
 		if len(keys) == 0 {
 			continue
 		}
 
-		at := t.after
-		at.versions = maps.Clone(at.versions)
+		atStep := t.after
+		atStep.versions = maps.Clone(atStep.versions)
 		for _, key := range keys {
-			at.versions[key.String()] = engine.WithV(step.To)
+			atStep.versions[key.String()] = engine.WithV(step.To)
 		}
 
-		at.generate()
-		reader := t.specReader(&at)
+		atStep.generate()
+		reader := t.specReader(&atStep)
 		for _, key := range keys {
 			out[key] = append(out[key], reader.machineSpec(key))
 		}
@@ -196,101 +198,101 @@ func (t *topology) stopovers() map[madeKey][]*MachineSpec {
 	return out
 }
 
-// keysOf lists what a step upgrades.
-func keysOf(step plan.Step) []madeKey {
+// upgradedPools returns the pools that a step of the upgrade plan upgrades.
+func upgradedPools(step plan.Step) []poolKey {
 	switch {
 	case step.Create, step.Target == plan.Delete:
 		return nil
 	case step.Target == plan.ControlPlane:
-		return []madeKey{{}}
+		return []poolKey{{}} // the zero key is the control plane
 	}
 
-	var out []madeKey
+	var out []poolKey
 	for _, name := range slices.Concat(step.MachineDeployments...) {
-		out = append(out, madeKey{DeploymentKind.Kind, name})
+		out = append(out, poolKey{MachineDeploymentKind.Kind, name})
 	}
 
 	for _, name := range slices.Concat(step.MachinePools...) {
-		out = append(out, madeKey{MachinePoolKind.Kind, name})
+		out = append(out, poolKey{MachinePoolKind.Kind, name})
 	}
 	return out
 }
 
-// addUnjudged finds the pools of the base whose new machines the input changes, although it
-// does not have the pools.
-func (m *assessment) addUnjudged() {
-	all := m.dropsKubernetesVersions()
-	judged := map[*model.Object]bool{}
+// addPoolsWithoutVerdict adds the pools that are only in the base, if the input changes their templates
+// or installs a controller that affects all pools.
+func (m *assessment) addPoolsWithoutVerdict() {
+	affectsAllPools := m.dropsKubernetesVersions()
+	evaluated := map[*model.Object]bool{}
 	for _, p := range m.pools {
-		judged[p.new] = true
+		evaluated[p.new] = true
 	}
 
 	inInput := func(o *model.Object) bool {
 		if o == nil {
 			return false
 		}
-		_, given := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
-		return given
+		_, exists := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
+		return exists
 	}
-	for _, gk := range []model.GroupKind{KubeadmPlaneKind, DeploymentKind, MachinePoolKind} {
+	for _, gk := range []model.GroupKind{KubeadmControlPlaneKind, MachineDeploymentKind, MachinePoolKind} {
 		for _, o := range m.Base.List(gk, "") {
-			if judged[o] || inInput(o) {
+			if evaluated[o] || inInput(o) {
 				continue
 			}
-			if m.generated(o) || !m.Selects(o) {
+			if m.isGenerated(o) || !m.Selects(o) {
 				continue
 			}
 
-			partInInput := inInput(m.after.configOf(o)) || inInput(m.after.infrastructureOf(o))
-			if all || partInInput {
-				p := m.poolOf(o)
+			partInInput := inInput(m.after.bootstrapConfigOf(o)) || inInput(m.after.infrastructureOf(o))
+			if affectsAllPools || partInInput {
+				p := m.newStandalonePool(o)
 				m.readNewMachines(p)
-				m.unjudged = append(m.unjudged, p)
+				m.poolsWithoutVerdict = append(m.poolsWithoutVerdict, p)
 			}
 		}
 	}
 
-	if !all {
+	if !affectsAllPools {
 		return
 	}
 
 	for _, c := range m.Base.List(ClusterKind, "") {
-		if judged[c] || inInput(c) {
+		if evaluated[c] || inInput(c) {
 			continue
 		}
-		if managed(c) && m.Selects(c) {
+		if hasTopology(c) && m.Selects(c) {
 			t := m.newTopology(c, c)
-			t.hold()
-			t.judge()
-			m.unjudged = append(m.unjudged, t.pools...)
+			t.resolveVersions()
+			t.evaluate()
+			m.poolsWithoutVerdict = append(m.poolsWithoutVerdict, t.pools...)
 		}
 	}
 }
 
-// creates reports whether the change is known to create the pool. Without a base nothing is.
-func (m *assessment) creates(p *pool) bool {
+// isCreated reports whether the change is known to create the pool. It is false if there is no base.
+func (m *assessment) isCreated(p *pool) bool {
 	switch {
 	case m.noBase:
 		return false
 	case p.topology == nil && p.old != nil:
 		return false
 	case p.topology == nil:
-		return m.Whole || m.holdsKind(p.new, p.Cluster)
+		return m.Whole || m.baseHasAllOfKind(p.new, p.Cluster)
 	case p.topology.old == nil:
 		return p.topology.base == nil
 	}
 
-	_, existed := entries(p.topology.old)[p.key]
-	return p.Pool != "" && !existed
+	_, existed := workerEntries(p.topology.old)[p.key]
+	return p.isWorkerEntry() && !existed
 }
 
-// configTemplate is the template of its class from which a pool gets its kubeadm configuration.
+// configTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
 func (p *pool) configTemplate() *model.Object {
 	class := p.topology.after.blueprint.class
 	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
-	for _, lane := range lanes {
-		for _, worker := range class.Find("spec", "workers", lane.list).Items() {
-			if lane.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
+	for _, workerKind := range workerKinds {
+		for _, worker := range class.Find("spec", "workers", workerKind.listField).Items() {
+			if workerKind.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
 				refs = []model.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
 			}
 		}
@@ -308,8 +310,8 @@ func (m *assessment) controllerRelease(name string) (before, after install.Provi
 	return install.ReleaseOf(name, m.Base), install.ReleaseOf(name, m.New, m.Base)
 }
 
-// dropsKubernetesVersions reports whether the change installs a controller that creates
-// machines of fewer versions. That concerns every pool.
+// dropsKubernetesVersions reports whether the change installs a controller release that no longer
+// supports some Kubernetes versions.
 func (m *assessment) dropsKubernetesVersions() bool {
 	for _, row := range provider.Incompatibilities() {
 		if row.Controller == "" || row.Stops != provider.EveryMachine {

@@ -5,10 +5,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// NodePoolKind is that of HyperShift's NodePools.
+// NodePoolKind is the kind of HyperShift's NodePools.
 var NodePoolKind = model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
 
-// nodePool has the types of what people write of HyperShift's NodePools.
+// nodePool has the commonly written fields of a NodePool, for checking their types.
 type nodePool struct {
 	Spec struct {
 		ClusterName string `json:"clusterName"`
@@ -36,8 +36,8 @@ type nodePool struct {
 	} `json:"spec"`
 }
 
-// admitNodePools takes over what the API server rejects. For callers that did not ask it,
-// it checks the types of NodePools.
+// admitNodePools records the API server's rejections in Input.Rejected as refusals. It then checks the
+// field types of the other NodePools, in case the caller did not validate them.
 func (m *assessment) admitNodePools() {
 	rejected := map[*model.Object]bool{}
 	for _, f := range m.Rejected {
@@ -49,12 +49,12 @@ func (m *assessment) admitNodePools() {
 	}
 
 	for _, o := range m.New.List(NodePoolKind, "") {
-		if rejected[o] || !m.examines(o) {
+		if rejected[o] || !m.shouldCheck(o) {
 			continue
 		}
 
 		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
-		if _, blank := model.Incomparable(old, o); blank {
+		if _, incomparable := model.Incomparable(old, o); incomparable {
 			continue
 		}
 

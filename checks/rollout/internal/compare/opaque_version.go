@@ -11,25 +11,26 @@ import (
 // because it is equal on both sides.
 const anyVersion = "v1.33.0"
 
-// withOpaqueVersions makes two sides comparable that have the same unresolved variable as
-// a version, such as ${KUBERNETES_VERSION}: whatever its value, this change keeps it.
-func withOpaqueVersions(old, changed *model.Object) (before, after *model.Object) {
+// withPlaceholderVersions makes two objects comparable whose version is the same unresolved variable,
+// such as ${KUBERNETES_VERSION}. Whatever its value is, the change keeps it.
+func withPlaceholderVersions(old, changed *model.Object) (before, after *model.Object) {
 	if old == nil || changed == nil {
 		return old, changed
 	}
 	return fillSharedVersions(old, changed), fillSharedVersions(changed, old)
 }
 
+// fillSharedVersions returns o with anyVersion in place of each unresolved version that other has too.
 func fillSharedVersions(o, other *model.Object) *model.Object {
 	var filled []model.Replacement
-	var rest []model.Placeholder
+	var unresolved []model.Placeholder
 	for _, p := range o.Placeholders {
 		v := o.Follow(p.Field)
-		// Another variable in the value may be resolved.
+		// The value may also contain a resolved variable, which may differ.
 		sameValue := v.IsScalar() && v.Text() == other.Follow(p.Field).Text()
 		switch {
 		case !isSharedVersion(p, other), !sameValue:
-			rest = append(rest, p)
+			unresolved = append(unresolved, p)
 		case !slices.ContainsFunc(filled, func(r model.Replacement) bool { return r.Value.Path() == v.Path() }):
 			filled = append(filled, model.Replacement{Value: v, By: anyVersion})
 		}
@@ -41,12 +42,12 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 
 	out := *o
 	out.Value = o.Trim(nil, filled, nil)
-	out.Placeholders = rest
+	out.Placeholders = unresolved
 	return &out
 }
 
-// isSharedVersion reports whether a variable without a value stands for a version, and does so
-// in the same field of the other side.
+// isSharedVersion reports whether an unresolved variable is a version, in the same field on the other
+// side too.
 func isSharedVersion(p model.Placeholder, other *model.Object) bool {
 	if p.Use != model.Open || !strings.HasSuffix(p.Field, ".version") {
 		return false

@@ -12,33 +12,40 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// pool is one object that owns machines, on both sides, with the verdict.
+// pool is a control plane or worker pool before and after a change, with its verdict.
 type pool struct {
 	Rollout
-	// new and old are the object as written, or the Cluster that asks for it; old is
-	// nil when it does not exist yet.
+	// new and old are the pool's own object, or its Cluster if a topology generates it. old is nil if
+	// the base (the old state) lacks the object.
 	new, old *model.Object
-	refused  []engine.Refusal
-	missing  []model.NotEvaluated
-	// image is the field by which the infrastructure names the image of the instances
-	// although the version changes.
-	image string
-	// renamed counts the causes that are nothing but another name of a template.
-	renamed int
-	// reordered is set if only the order of kubeadm's arguments replaces the machines.
-	reordered OrderRemedy
-	machines  newMachines
+	refusals []engine.Refusal
+	notes    []model.NotEvaluated
+	// fixedImageField is the field that keeps a MachinePool's image although its version changes.
+	fixedImageField string
+	// renamedTemplates counts the causes that only give a template another name.
+	renamedTemplates int
+	// orderRemedy is set if only the order of kubeadm's arguments replaces the machines.
+	orderRemedy OrderRemedy
+	machines    newMachines
 
-	// For what a topology makes: the entry, and the observed object.
+	// The following fields are set only for a pool that a topology generates.
 	topology *topology
-	key      madeKey
-	entry    model.Value
-	seen     *model.Object
-	order    int
+	key      poolKey
+	entry    model.Value   // in spec.topology
+	observed *model.Object // the pool's existing object, if known
+	index    int           // among the topology's pools
 }
 
-// poolOf is an object of the new state without a verdict.
-func (m *assessment) poolOf(o *model.Object) *pool {
+// isWorkerEntry reports whether the pool is generated from an entry of spec.topology.workers.
+func (p *pool) isWorkerEntry() bool { return p.Pool != "" }
+
+// isControlPlaneEntry reports whether a pool that a topology generates is its control plane.
+func (p *pool) isControlPlaneEntry() bool {
+	return !p.isWorkerEntry()
+}
+
+// newStandalonePool returns the pool for an object, without a verdict.
+func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	p := &pool{new: o, Rollout: Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusters.Of(o), Because: []Cause{},
 	}}
@@ -50,136 +57,138 @@ func (m *assessment) poolOf(o *model.Object) *pool {
 	return p
 }
 
-// judge decides about one object of the new state.
-func (m *assessment) judge(o *model.Object) *pool {
-	p := m.poolOf(o)
-	if n, split := m.ambiguous(o); split {
-		p.lack(n)
+// evaluateStandalone returns the pool for an object, with its verdict.
+func (m *assessment) evaluateStandalone(o *model.Object) *pool {
+	p := m.newStandalonePool(o)
+	if note, ambiguous := m.ambiguityNote(o); ambiguous {
+		p.markUnknown(note)
 		return p
 	}
 
 	old := p.old
-	p.old, p.new = withOpaqueVersions(old, o)
-	m.decide(p)
-	// The rules must not see a substitute version.
+	p.old, p.new = withPlaceholderVersions(old, o)
+	m.decideStandalone(p)
+	// The rules must not see the placeholder version.
 	p.old = old
 	p.new = o
 	return p
 }
 
-// decide fills in the verdict about a plain object.
-func (m *assessment) decide(p *pool) {
+// decideStandalone fills in the verdict of a pool that no topology generates.
+func (m *assessment) decideStandalone(p *pool) {
 	o := p.new
-	if n, blank := model.Incomparable(p.old, o); blank {
-		p.lack(n)
+	if note, incomparable := model.Incomparable(p.old, o); incomparable {
+		p.markUnknown(note)
 		return
 	}
-	if legacy(p.old, o) {
+	if targetsOlderClusterAPI(p.old, o) {
 		p.Rolls = No
-		keepsTemplate := p.old != nil && onlyScaled(p.old, o)
-		if !keepsTemplate || m.resumed(p) != "" {
-			p.lack(unconvertible(o))
+		keepsTemplate := p.old != nil && onlyReplicasDiffer(p.old, o)
+		if !keepsTemplate || m.standaloneResumeReason(p) != "" {
+			p.markUnknown(retiredVersionNote(o))
 		}
 		return
 	}
 
-	judge, builtin := judgeOf(o.Kind)
-	q := question{judge: judge, new: o, old: p.old, seen: m.observed(o), now: m.Now}
+	judge, hasBuiltinJudge := judgeOf(o.Kind)
+	change := standaloneChange{judge: judge, new: o, old: p.old, observed: m.observedMachines(o), now: m.Now}
 	switch {
-	case !m.admitUpdate(p, &q):
+	case !m.admitUpdate(p, &change):
 		return
-	case builtin:
-		p.compare(&q)
-		p.reordered = q.orderRemedy(p)
+	case hasBuiltinJudge:
+		p.compareWithController(&change)
+		p.orderRemedy = change.orderRemedy(p)
 	case o.GroupKind() == MachinePoolKind:
 		m.compareMachinePool(p)
 	default:
 		m.compareControlPlane(p)
 	}
 
-	m.lookInside(p)
+	m.addTemplateCauses(p)
+
+	// A pool that does not seem to roll may still do so for reasons that the comparison misses.
 	if p.Rolls == No {
-		if n, edited := m.unknownEdit(p); edited {
-			p.lack(n)
+		if note, edited := m.unknownFieldNote(p); edited {
+			p.markUnknown(note)
 		}
 	}
 
-	if n, gone := m.withoutTemplate(o); gone && p.Rolls == No {
-		p.lack(n)
+	if note, gone := m.removedTemplateNote(o); gone && p.Rolls == No {
+		p.markUnknown(note)
 	}
-	if why := m.remediation(p); why != "" && p.Rolls == No {
-		p.lack(remediated(p.title(), why))
+	if reason := m.remediationReason(p); reason != "" && p.Rolls == No {
+		p.markUnknown(remediationNote(p.title(), reason))
 	}
 
-	why := m.resumed(p)
-	resumes := p.Rolls == No && why != ""
-	machinesUnseen := hasMachines(o) && len(q.seen.MachineSets)+len(q.seen.Machines) == 0
+	resumeReason := m.standaloneResumeReason(p)
+	resumes := p.Rolls == No && resumeReason != ""
+	machinesUnseen := hasMachines(o) && len(change.observed.MachineSets)+len(change.observed.Machines) == 0
 	switch {
 	case resumes && machinesUnseen:
-		p.lack(waiting(why))
+		p.markUnknown(pendingChangesNote(resumeReason))
 	case p.Rolls == Yes && len(p.Because) == 0:
-		p.Why = cmp.Or(why, underWay)
-		p.UnderWay = why == ""
+		// No edit causes the rollout, so it was pending in the base.
+		p.Why = cmp.Or(resumeReason, underWayReason)
+		p.UnderWay = resumeReason == ""
 	}
 }
 
-// resumed says what in an object or its Cluster kept earlier changes from machines and
-// does no longer.
-func (m *assessment) resumed(p *pool) string {
-	if ends(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
-		return unpaused(p.new)
+// standaloneResumeReason says how the change ends a pause or OnDelete for a pool, or returns "".
+func (m *assessment) standaloneResumeReason(p *pool) string {
+	if endsPause(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
+		return unpausedReason(p.new)
 	}
 	if endsOnDelete(poolspec.OwnStrategy(p.old), poolspec.OwnStrategy(p.new)) {
-		return leftOnDelete
+		return onDeleteEndedReason
 	}
 
-	was := m.before.find(ClusterKind, p.Namespace, p.Cluster)
-	is := m.after.find(ClusterKind, p.Namespace, p.Cluster)
-	if is != nil && ends(poolspec.ClusterPause(was), poolspec.ClusterPause(is)) {
-		return unpaused(is)
+	oldCluster := m.before.find(ClusterKind, p.Namespace, p.Cluster)
+	newCluster := m.after.find(ClusterKind, p.Namespace, p.Cluster)
+	if newCluster != nil && endsPause(poolspec.ClusterPause(oldCluster), poolspec.ClusterPause(newCluster)) {
+		return unpausedReason(newCluster)
 	}
 	return ""
 }
 
-// admitUpdate reports whether the change is an accepted update. Otherwise it fills in the
-// verdict. An object that the base lacks is new only if the base is known to be whole.
-func (m *assessment) admitUpdate(p *pool, q *question) bool {
-	refused, err := q.admit()
+// admitUpdate reports whether the change is an accepted update of an existing pool. Otherwise it fills
+// in the verdict. A pool that the base lacks counts as new only if the base is known to be complete.
+func (m *assessment) admitUpdate(p *pool, change *standaloneChange) bool {
+	refused, err := change.admit()
 	if err != nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
 	}
 
 	switch {
-	case len(refused) > 0 || m.refuses(p.new):
+	case len(refused) > 0 || m.isObjectRefused(p.new):
 		p.Rolls = Refused
-		p.refused = refused
+		p.refusals = refused
 	case p.old != nil:
 		return true
-	case m.Whole || m.holdsKind(p.new, p.Cluster):
+	case m.Whole || m.baseHasAllOfKind(p.new, p.Cluster):
 		p.Rolls = No
 	default:
-		p.lack(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: "add it to --base, or use --base none if nothing exists yet"})
+		p.markUnknown(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: "add it to --base, or use --base none if nothing exists yet"})
 	}
 	return false
 }
 
-// compare asks Cluster API's own controller.
-func (p *pool) compare(q *question) {
-	reasons, causes, err := q.answer()
+// compareWithController fills in the verdict from Cluster API's own rollout logic.
+func (p *pool) compareWithController(change *standaloneChange) {
+	reasons, causes, err := change.reasonsAndCauses()
 	switch {
-	case err != nil && q.unedited():
+	case err != nil && change.isUnchanged():
 		p.Rolls = No // unreadable, but not edited
 	case err != nil:
-		p.lack(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(), How: "correct the object in --base"})
+		p.markUnknown(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(), How: "correct the object in --base"})
 	case reasons.Replace != "":
 		p.Rolls = Yes
-		p.How = strategy(q.changed())
+		p.How = rolloutStrategy(change.newData())
 		p.Because = causes
 		if reasons.Machines > 0 {
 			p.Machines = &reasons.Machines
 		}
 	case reasons.Unsure != "":
-		p.lack(model.NotEvaluated{ID: "machines", Because: "it is unknown " + reasons.Unsure, How: "add the Machines and KubeadmConfigs of the control plane to --base"})
+		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "it is unknown " + reasons.Unsure, How: "add the Machines and KubeadmConfigs of the control plane to --base"})
 		p.Because = causes
 	default:
 		p.Rolls = No
@@ -187,26 +196,27 @@ func (p *pool) compare(q *question) {
 
 	p.Due = reasons.Due
 	if !p.Due.IsZero() {
-		p.How = strategy(q.changed())
+		p.How = rolloutStrategy(change.newData())
 		p.Because = causes
 	}
 }
 
-// unedited reports whether both sides are written alike, in the same API version.
-func (q *question) unedited() bool { return q.old.APIVersion == q.new.APIVersion && Same(q.old, q.new) }
-
-// lack makes the verdict unknown and says what is missing.
-func (p *pool) lack(n model.NotEvaluated) {
-	if n.Object == nil {
-		n.Object = p.new.Ref()
-	}
-	p.Rolls = Unknown
-	p.missing = append(p.missing, n)
+func (change *standaloneChange) isUnchanged() bool {
+	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
 }
 
-// generated reports whether a topology makes the object, so that an edit of it does not
-// last. Anybody can write the label into a manifest, so it proves nothing by itself.
-func (m *assessment) generated(o *model.Object) bool {
+// markUnknown makes the verdict unknown and says what is missing.
+func (p *pool) markUnknown(note model.NotEvaluated) {
+	if note.Object == nil {
+		note.Object = p.new.Ref()
+	}
+	p.Rolls = Unknown
+	p.notes = append(p.notes, note)
+}
+
+// isGenerated reports whether a topology generates the object, so that an edit of it is reverted. The
+// owned label is not enough, because anybody can write it into a manifest.
+func (m *assessment) isGenerated(o *model.Object) bool {
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !exists {
 		old = o
@@ -215,40 +225,41 @@ func (m *assessment) generated(o *model.Object) bool {
 	_, owned := old.Label(OwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusters.Of(o)); ok {
-			// People may add pools of their own to any Cluster, but no control plane.
-			ofTopology := owned || m.controls(o.GroupKind())
+			// Users may add their own worker pools to any Cluster, but not a control plane.
+			ofTopology := owned || m.isControlPlaneKind(o.GroupKind())
 			return ofTopology && c.Get("spec", "topology").Exists()
 		}
 	}
 	return false
 }
 
-// holdsKind reports whether the base has another object of the kind for the same
-// cluster: then it is taken to have them all.
-func (m *assessment) holdsKind(o *model.Object, cluster string) bool {
+// baseHasAllOfKind reports whether the base lists all objects of o's kind for a cluster. That is
+// assumed if it has at least one.
+func (m *assessment) baseHasAllOfKind(o *model.Object, cluster string) bool {
 	if m.Base.Complete(o.GroupKind(), o.Namespace) {
 		return true
 	}
 	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *model.Object) bool { return m.clusters.Of(other) == cluster })
 }
 
-// observed collects the machines that exist for an object.
-func (m *assessment) observed(o *model.Object) engine.Observed {
+// observedMachines returns the pool's existing MachineSets, or its Machines with the objects that they
+// refer to.
+func (m *assessment) observedMachines(o *model.Object) engine.Observed {
 	owned := m.children[o.Reference()]
-	if o.GroupKind() == DeploymentKind {
-		return engine.Observed{MachineSets: data(owned)}
+	if o.GroupKind() == MachineDeploymentKind {
+		return engine.Observed{MachineSets: readableData(owned)}
 	}
 
 	var configs, infras []*model.Object
 	for _, machine := range owned {
-		configs = append(configs, m.before.referred(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
-		infras = append(infras, m.before.referred(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
+		configs = append(configs, m.before.findReferenced(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
+		infras = append(infras, m.before.findReferenced(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
 	}
-	return engine.Observed{Machines: data(owned), KubeadmConfigs: data(configs), InfraMachines: data(infras)}
+	return engine.Observed{Machines: readableData(owned), KubeadmConfigs: readableData(configs), InfraMachines: readableData(infras)}
 }
 
-// children are the MachineSets and Machines of a snapshot by their owners.
-func children(s *model.Snapshot) map[model.Reference][]*model.Object {
+// childrenByOwner indexes the MachineSets and Machines of a snapshot.
+func childrenByOwner(s *model.Snapshot) map[model.Reference][]*model.Object {
 	out := map[model.Reference][]*model.Object{}
 	for _, o := range slices.Concat(s.List(machineSetKind, ""), s.List(machineKind, "")) {
 		for _, ref := range o.Get("metadata", "ownerReferences").Items() {
@@ -264,8 +275,8 @@ func hasMachines(o *model.Object) bool {
 	return o.Group() == ClusterGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
 }
 
-// WantedMachines is how many an object asks for; where an autoscaler decides, or the
-// manifest leaves it open, as many as there are.
+// WantedMachines returns a pool's desired size, or nil if it is unknown. If an autoscaler decides or
+// the manifest has no replicas, it returns the size of old.
 func WantedMachines(o, old *model.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
@@ -276,28 +287,27 @@ func WantedMachines(o, old *model.Object) *int {
 		return nil
 	}
 
-	n, asked := size.Replicas.Int()
-	scaled := size.Min.Present()
-	leftOpen := scaled || !asked
-	if old != nil && leftOpen {
+	replicas, hasReplicas := size.Replicas.Int()
+	autoscaled := size.Min.Present()
+	sizeNotManaged := autoscaled || !hasReplicas
+	if old != nil && sizeNotManaged {
 		if observed, ok := poolspec.SizeOf(old).Replicas.Int(); ok {
 			return &observed
 		}
 	}
 
 	switch {
-	case asked:
-		return &n
-	case scaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped }):
+	case hasReplicas:
+		return &replicas
+	case autoscaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped }):
 		return nil
 	}
 
-	one := 1
-	return &one
+	return new(1) // the webhooks' default
 }
 
-// strategy is how machines are replaced.
-func strategy(o engine.Object) string {
+// rolloutStrategy returns OnDelete or Replace.
+func rolloutStrategy(o engine.Object) string {
 	read := func(path ...string) any {
 		field, _, _ := unstructured.NestedFieldNoCopy(o, path...)
 		return field

@@ -15,35 +15,36 @@ const (
 	preflightGate = "MachineSetPreflightChecks"
 )
 
-// stuck reports whether the preflight checks of MachineSets let a rollout make no Machine
-// as long as the versions are as the change leaves them.
-func (m *assessment) stuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
+// isStuck reports whether a pool rolls, but the preflight checks of its MachineSet block every new
+// Machine.
+func (m *assessment) isStuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
 
-// failingPreflight names the check that blocks every new Machine of a pool, "" for none. Pools
-// of a topology are not touched before their version comes, and of pins other rules speak.
+// failingPreflight names the check that blocks every new Machine of a standalone MachineDeployment, or
+// returns "". A topology upgrades its pools in a valid order, and other rules check their pinned
+// versions.
 func (m *assessment) failingPreflight(p *pool) string {
-	if on, said := m.Gates[preflightGate]; said && !on {
+	if on, isSet := m.Gates[preflightGate]; isSet && !on {
 		return ""
 	}
-	if p.Kind != DeploymentKind.Kind || p.topology != nil {
-		return ""
-	}
-
-	pool, server := m.sides(p)
-	bothKnown := !pool.IsZero() && !server.IsZero()
-	if !bothKnown || version.SameString(pool, server) {
+	if p.Kind != MachineDeploymentKind.Kind || p.topology != nil {
 		return ""
 	}
 
-	skipped := m.skipped(p)
-	byKubeadm := model.RefKind(bootstrapOf(p)) == model.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
+	pool, controlPlane := m.skewVersions(p)
+	bothKnown := !pool.IsZero() && !controlPlane.IsZero()
+	if !bothKnown || version.SameString(pool, controlPlane) {
+		return ""
+	}
+
+	skipped := m.skippedPreflightChecks(p)
+	byKubeadm := model.RefKind(bootstrapRefOf(p)) == model.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
 	for _, check := range []struct {
 		name  string
 		fails bool
 	}{
-		{"KubernetesVersionSkew", TooFar(pool, server)},
-		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != server.Minor()},
-		{"ControlPlaneVersionSkew", managed(m.after.find(ClusterKind, p.Namespace, p.Cluster))},
+		{"KubernetesVersionSkew", ExceedsSkewPolicy(pool, controlPlane)},
+		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != controlPlane.Minor()},
+		{"ControlPlaneVersionSkew", hasTopology(m.after.find(ClusterKind, p.Namespace, p.Cluster))},
 	} {
 		isSkipped := slices.Contains(skipped, check.name) || slices.Contains(skipped, "All")
 		if check.fails && !isSkipped {
@@ -53,17 +54,16 @@ func (m *assessment) failingPreflight(p *pool) string {
 	return ""
 }
 
-// skipped are the preflight checks that an annotation switches off: that of the pool, or
-// else that of its bootstrap template.
-func (m *assessment) skipped(p *pool) []string {
+// skippedPreflightChecks reads the annotation of the pool, or else of its bootstrap template.
+func (m *assessment) skippedPreflightChecks(p *pool) []string {
 	text, _ := p.new.Annotation(SkipPreflight)
-	for _, template := range m.after.referred(bootstrapOf(p), p.Namespace) {
-		own, _ := template.Annotation(SkipPreflight)
-		text = cmp.Or(text, own)
+	for _, template := range m.after.findReferenced(bootstrapRefOf(p), p.Namespace) {
+		onTemplate, _ := template.Annotation(SkipPreflight)
+		text = cmp.Or(text, onTemplate)
 	}
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-func bootstrapOf(p *pool) model.Value {
+func bootstrapRefOf(p *pool) model.Value {
 	return p.new.Get("spec", "template", "spec", "bootstrap", "configRef")
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// providerChange is a change to plain objects that a provider's description evaluates:
-// a control plane, or a MachinePool with the objects around it.
+// providerChange is a change to a standalone control plane, or to a MachinePool and its related
+// objects. It is evaluated by the provider's description, because the controller is not linked in.
 type providerChange struct {
 	*provider.Kind
 	old, new provider.State
@@ -19,23 +19,23 @@ type providerChange struct {
 
 // providerInput is an object that both sides have, with the new side's content.
 type providerInput struct {
-	source
+	editedObject
 	content engine.Object
 }
 
-// include returns the content of an object on both sides. An object that only one side
-// has, or whose change is refused, counts as unchanged.
-func (m *assessment) include(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
+// addInput returns an object's old and new content, and records it in c as a possible cause. An object
+// that only one side has, or whose change is refused, counts as unchanged.
+func (m *assessment) addInput(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
 	onBothSides := old != nil && changed != nil
 	mayChange := onBothSides && old != changed
-	if !mayChange || m.refuses(changed) {
+	if !mayChange || m.isObjectRefused(changed) {
 		content := m.before.data(cmp.Or(old, changed))
 		return content, content
 	}
 
 	after = m.after.data(changed)
 	if after != nil {
-		c.inputs = append(c.inputs, providerInput{source{old: old, new: changed}, after})
+		c.inputs = append(c.inputs, providerInput{editedObject{old: old, new: changed}, after})
 	}
 	return m.before.data(old), after
 }
@@ -43,19 +43,19 @@ func (m *assessment) include(c *providerChange, old, changed *model.Object) (bef
 // compareControlPlane evaluates a control plane other than kubeadm's.
 func (m *assessment) compareControlPlane(p *pool) {
 	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
-	c.old.Object, c.new.Object = m.include(c, p.old, p.new)
-	m.evaluate(p, c)
-	why := m.resumed(p)
-	resumes := p.Rolls == No && why != ""
+	c.old.Object, c.new.Object = m.addInput(c, p.old, p.new)
+	m.applyProviderVerdict(p, c)
+	resumeReason := m.standaloneResumeReason(p)
+	resumes := p.Rolls == No && resumeReason != ""
 	if resumes && c.HasMachines() {
-		m.comparePending(p, c, why)
+		m.comparePending(p, c, resumeReason)
 	}
 }
 
-// comparePending looks for earlier changes that a resumed control plane now rolls out.
-func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
+// comparePending checks whether a resumed control plane has outdated Machines, which it now replaces.
+func (m *assessment) comparePending(p *pool, c *providerChange, resumeReason string) {
 	machines := m.children[p.new.Reference()]
-	known := len(machines) > 0
+	allKnown := len(machines) > 0
 	outdated := 0
 	how := InPlace
 	for _, o := range machines {
@@ -64,71 +64,72 @@ func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
 			Config:  m.before.data(m.before.resolve(o, "spec", "bootstrap", "configRef")),
 			Infra:   m.before.data(m.before.resolve(o, "spec", "infrastructureRef")),
 		}, m.Now)
-		known = known && complete
+		allKnown = allKnown && complete
 		outdated += min(1, len(changes))
 		if slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace }) {
-			how = howOf(provider.Verdict{OnDelete: c.OnDelete(c.new.Object)})
+			how = strategyOf(provider.Verdict{OnDelete: c.OnDelete(c.new.Object)})
 		}
 	}
 
 	switch {
-	case outdated > 0 && known:
+	case outdated > 0 && allKnown:
 		p.Rolls = Yes
 		p.How = how
 		p.Machines = &outdated
 	case outdated > 0:
 		p.Rolls = Yes
 		p.How = how
-	case !known:
-		p.lack(waiting(why))
+	case !allKnown:
+		p.markUnknown(pendingChangesNote(resumeReason))
 	}
 }
 
-// evaluate fills in the verdict and its causes.
-func (m *assessment) evaluate(p *pool, c *providerChange) {
-	v := c.Compare(c.old, c.new, m.Now)
+// applyProviderVerdict fills in the pool's verdict and its causes.
+func (m *assessment) applyProviderVerdict(p *pool, c *providerChange) {
+	verdict := c.Compare(c.old, c.new, m.Now)
 	p.Rolls = No
-	p.Due = v.Due
-	if len(v.Changes) == 0 {
+	p.Due = verdict.Due
+	if len(verdict.Changes) == 0 {
 		return
 	}
 
-	p.Because = append(p.Because, m.providerCauses(p, c, v)...)
+	p.Because = append(p.Because, m.providerCauses(p, c, verdict)...)
 	switch {
-	case v.Manual != "":
-		p.lack(manualRollout(p.title(), v.Manual))
-	case v.Effect == provider.Unknown:
-		field := v.Changes[0].Path
+	case verdict.Manual != "":
+		p.markUnknown(manualRolloutNote(p.title(), verdict.Manual))
+	case verdict.Effect == provider.Unknown:
+		field := verdict.Changes[0].Path
 		if len(p.Because) > 0 {
 			field = p.Because[0].Path
 		}
-		p.lack(unknownEffect(p.title(), field))
-	case v.Rolls():
+		p.markUnknown(unknownEffectNote(p.title(), field))
+	case verdict.Rolls():
 		p.Rolls = Yes
 	}
 
 	if p.Replaces() {
-		p.How = howOf(v)
+		p.How = strategyOf(verdict)
 	}
 }
 
-// providerCauses finds the edits whose revert removes a change from the verdict. If
-// none does so alone, all edits count.
-func (m *assessment) providerCauses(p *pool, c *providerChange, v provider.Verdict) []Cause {
+// providerCauses reverts each edit in turn, and returns those whose revert removes a change from the
+// verdict. If there is none, it returns all edits.
+func (m *assessment) providerCauses(p *pool, c *providerChange, verdict provider.Verdict) []Cause {
 	var decisive, all []Cause
 	for _, in := range c.inputs {
 		from := in.old.Get("spec")
 		to := in.new.Get("spec")
 		spec := in.content["spec"]
-		list, _ := edits(from, to) // both sides were read before
+		list, _ := findEdits(from, to) // both sides were read before
 		for i, e := range list {
 			cause := in.cause(e)
 			if in.new != p.new {
 				cause.Via = []string{in.new.Kind + " " + in.new.Namespace + "/" + in.new.Name}
 			}
 			all = append(all, cause)
-			in.content["spec"], _ = without(from, to, i)
-			if !c.Compare(c.old, c.new, m.Now).Covers(v) {
+			// in.content is part of c.new, so this reverts the edit for Compare.
+			in.content["spec"], _ = withoutEdit(from, to, i)
+			if !c.Compare(c.old, c.new, m.Now).Covers(verdict) {
 				decisive = append(decisive, cause)
 			}
 		}
@@ -141,24 +142,24 @@ func (m *assessment) providerCauses(p *pool, c *providerChange, v provider.Verdi
 	return decisive
 }
 
-func howOf(v provider.Verdict) string {
+func strategyOf(verdict provider.Verdict) string {
 	switch {
-	case v.OnDelete:
+	case verdict.OnDelete:
 		return OnDelete
-	case v.Effect == provider.InPlace:
+	case verdict.Effect == provider.InPlace:
 		return InPlace
 	}
 	return Replace
 }
 
-func manualRollout(pool, why string) model.NotEvaluated {
+func manualRolloutNote(pool, reason string) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID: "provider", Because: "the instances of " + pool + " are not replaced automatically: " + why,
+		ID: "provider", Because: "the instances of " + pool + " are not replaced automatically: " + reason,
 		How: "replace the instances yourself, or enable automatic replacement",
 	}
 }
 
-func unknownEffect(pool, field string) model.NotEvaluated {
+func unknownEffectNote(pool, field string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "provider", Because: "it is unknown whether changing " + field + " replaces the machines of " + pool,
 		How: "check the provider's documentation",

@@ -8,37 +8,38 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// admitProviderObjects validates the objects of the input whose provider is described.
+// admitProviderObjects validates the providers' objects in the input against the descriptions in
+// package provider, since their webhooks are not linked in.
 func (m *assessment) admitProviderObjects() {
 	for _, gk := range m.New.Kinds() {
-		k, described := provider.Lookup(gk.Group, gk.Kind)
+		description, described := provider.Lookup(gk.Group, gk.Kind)
 		if !described {
 			continue
 		}
 
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if old == o || !m.examines(o) {
+			if old == o || !m.shouldCheck(o) {
 				continue
 			}
-			if _, blank := model.Incomparable(withOpaqueVersions(old, o)); blank {
+			if _, incomparable := model.Incomparable(withPlaceholderVersions(old, o)); incomparable {
 				continue
 			}
 
-			admission := k.Admit(m.before.data(m.updated(old, o)), m.after.data(o))
+			admission := description.Admit(m.before.data(m.oldForAdmission(old, o)), m.after.data(o))
 			for _, r := range admission.Refusals {
 				m.refusals = append(m.refusals, Refusal{o, engine.Refusal(r)})
 			}
 
-			if admission.Uncertain && k.Frozen() {
-				m.doubtful = append(m.doubtful, o)
+			if admission.Uncertain && description.Frozen() {
+				m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
 			}
 		}
 	}
 }
 
-// RefusalRisk says why a template edit that was not refused here may still be. It is
-// empty if the provider accepts the edit.
+// RefusalRisk says why the provider may still refuse a template edit that this package did not refuse.
+// It is empty if the provider accepts edits.
 func RefusalRisk(gk model.GroupKind) string {
 	switch k, described := provider.Lookup(gk.Group, gk.Kind); {
 	case described && k.Frozen():

@@ -13,7 +13,7 @@ var (
 	bootstrapPath      = []string{"spec", "template", "spec", "bootstrap", "configRef"}
 )
 
-// TemplateRefs lists where pools and control planes name what their machines are created from.
+// TemplateRefs lists the paths at which pools and control planes refer to their templates.
 func TemplateRefs() [][]string {
 	return append([][]string{InfrastructurePath, bootstrapPath}, provider.TemplateRefs()...)
 }
@@ -23,54 +23,56 @@ func providerOf(machinePool *model.Object) *provider.Kind {
 	return provider.MachinePool(gk.Group, gk.Kind)
 }
 
-// compareMachinePool evaluates a plain MachinePool together with its infrastructure, its
-// bootstrap configuration and the cluster settings that it inherits.
+// compareMachinePool evaluates a standalone MachinePool together with its infrastructure, its bootstrap
+// configuration and the cluster settings that it inherits.
 func (m *assessment) compareMachinePool(p *pool) {
 	c := &providerChange{Kind: providerOf(p.new)}
 	oldInfra := m.before.resolve(p.new, InfrastructurePath...)
 	infra := m.after.resolve(p.new, InfrastructurePath...)
-	c.old.MachinePool, c.new.MachinePool = m.include(c, p.old, p.new)
-	was := p.old.Get(InfrastructurePath...)
-	is := p.new.Get(InfrastructurePath...)
-	if model.RefKind(was) != model.RefKind(is) || was.Get("name").Text() != is.Get("name").Text() {
-		c.Kind = provider.MachinePool("", "") // another group of instances, whoever provides it
-		m.evaluate(p, c)
+	c.old.MachinePool, c.new.MachinePool = m.addInput(c, p.old, p.new)
+	oldRef := p.old.Get(InfrastructurePath...)
+	newRef := p.new.Get(InfrastructurePath...)
+	if model.RefKind(oldRef) != model.RefKind(newRef) || oldRef.Get("name").Text() != newRef.Get("name").Text() {
+		c.Kind = provider.MachinePool("", "") // a new instance group: the generic contract decides
+		m.applyProviderVerdict(p, c)
 		return
 	}
 
-	c.old.Cluster, c.new.Cluster = m.include(c, m.clusterSettings(m.before, p.new), m.clusterSettings(m.after, p.new))
-	c.old.BootstrapConfig, c.new.BootstrapConfig = m.include(c, m.before.resolve(p.new, bootstrapPath...), m.after.resolve(p.new, bootstrapPath...))
-	c.old.Object, c.new.Object = m.include(c, oldInfra, infra)
+	c.old.Cluster, c.new.Cluster = m.addInput(c, m.clusterSettings(m.before, p.new), m.clusterSettings(m.after, p.new))
+	c.old.BootstrapConfig, c.new.BootstrapConfig = m.addInput(c, m.before.resolve(p.new, bootstrapPath...), m.after.resolve(p.new, bootstrapPath...))
+	c.old.Object, c.new.Object = m.addInput(c, oldInfra, infra)
 	if infra == nil && c.Image != "" {
-		c.Kind = provider.MachinePool("", "") // its conditions would take the missing object for an empty one
+		c.Kind = provider.MachinePool("", "") // the provider's rules would treat the missing object as empty
 	}
-	m.evaluate(p, c)
+	m.applyProviderVerdict(p, c)
 	if versionsDiffer(c.old.MachinePool, c.new.MachinePool) {
-		p.image = c.FixedImage(c.old.Object, c.new.Object)
+		p.fixedImageField = c.FixedImage(c.old.Object, c.new.Object)
 	}
 
-	name := is.Get("kind").Text() + " " + is.Get("name").Text()
-	given, _ := m.New.Get(model.RefKind(is), p.Namespace, is.Get("name").Text())
+	// Correct the verdict if the infrastructure object is ambiguous, missing, refused or unresolved.
+	name := newRef.Get("kind").Text() + " " + newRef.Get("name").Text()
+	inputInfra, _ := m.New.Get(model.RefKind(newRef), p.Namespace, newRef.Get("name").Text())
 	lacksImage := infra == nil && providerOf(p.new).Image != ""
-	switch n, ambiguous := m.ambiguous(given); {
+	switch note, ambiguous := m.ambiguityNote(inputInfra); {
 	case ambiguous:
-		p.lack(n)
+		p.markUnknown(note)
 	case lacksImage && p.Rolls == Yes:
-		p.lack(model.NotEvaluated{ID: "provider", Because: "the result depends on the image in " + name + ", which is in neither the input nor the base", How: "add it to --base"})
-	case infra == nil:
-	case m.refuses(infra) && p.Rolls == No:
+		p.markUnknown(model.NotEvaluated{ID: "provider", Because: "the result depends on the image in " + name + ", which is in neither the input nor the base", How: "add it to --base"})
+	case infra == nil: // nothing more to check
+	case m.isObjectRefused(infra) && p.Rolls == No:
 		p.Rolls = Refused
 	case oldInfra == nil:
-		p.lack(model.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add it to --base"})
-	case p.Rolls == Yes && !versionsDiffer(c.old.MachinePool, c.new.MachinePool):
-		if n, blank := model.Incomparable(withOpaqueVersions(oldInfra, infra)); blank {
-			p.lack(n)
+		p.markUnknown(model.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add it to --base"})
+	case p.Rolls == Yes && !versionsDiffer(c.old.MachinePool, c.new.MachinePool): // the infrastructure alone causes the rollout
+		if note, incomparable := model.Incomparable(withPlaceholderVersions(oldInfra, infra)); incomparable {
+			p.markUnknown(note)
 		}
 	}
 }
 
-// clusterSettings finds the object that a pool inherits from: see provider.State.
-func (m *assessment) clusterSettings(side *world, pool *model.Object) *model.Object {
+// clusterSettings returns the object that a pool inherits settings from: the managed control plane, or
+// else the Cluster's infrastructure.
+func (m *assessment) clusterSettings(side *objectStore, pool *model.Object) *model.Object {
 	cluster := m.after.find(ClusterKind, pool.Namespace, m.clusters.Of(pool))
 	if cluster == nil {
 		return nil
@@ -81,28 +83,28 @@ func (m *assessment) clusterSettings(side *world, pool *model.Object) *model.Obj
 	return side.resolve(cluster, "spec", "infrastructureRef")
 }
 
-// addAffectedMachinePools evaluates the MachinePools that only the base has, if the input
-// has an object that they depend on.
+// addAffectedMachinePools evaluates the MachinePools that are only in the base (the old state), if the
+// input has an object that they depend on.
 func (m *assessment) addAffectedMachinePools() {
 	for _, o := range m.Base.List(MachinePoolKind, "") {
-		if _, given := m.New.Get(MachinePoolKind, o.Namespace, o.Name); given || m.generated(o) {
+		if _, poolInInput := m.New.Get(MachinePoolKind, o.Namespace, o.Name); poolInInput || m.isGenerated(o) {
 			continue
 		}
 
 		ref := o.Get(InfrastructurePath...)
-		infra, given := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
+		infra, infraInInput := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
 		if !m.Selects(o) && !m.Selects(cmp.Or(infra, o)) {
 			continue
 		}
-		if given || m.editsWhatPoolFollows(o) {
-			m.addPool(m.judge(o))
+		if infraInInput || m.editsPoolDependency(o) {
+			m.addPool(m.evaluateStandalone(o))
 		}
 	}
 }
 
-// editsWhatPoolFollows reports whether the change edits the cluster settings that a MachinePool
-// inherits, or a bootstrap configuration that it follows.
-func (m *assessment) editsWhatPoolFollows(o *model.Object) bool {
+// editsPoolDependency reports whether the change edits the cluster settings that a MachinePool
+// inherits, or a bootstrap configuration whose edits replace its machines.
+func (m *assessment) editsPoolDependency(o *model.Object) bool {
 	if isEdited(m.clusterSettings(m.before, o), m.clusterSettings(m.after, o)) {
 		return true
 	}

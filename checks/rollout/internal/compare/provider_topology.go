@@ -11,69 +11,71 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// comparison is the result for two objects that a topology generates.
+// comparison is the result of comparing the old and new generated objects of a pool.
 type comparison struct {
 	engine.Reasons
-	how string
-	// manual says why the provider does not start the rollout by itself.
-	manual string
+	strategy string
+	// manualReason says why the provider does not start the rollout by itself.
+	manualReason string
 }
 
-// replaces compares what the two sides of a topology generate for a pool.
-func (p *pool) replaces(before, after engine.Made) (comparison, error) {
-	old, changed, edited := engine.AlignedView(before, after)
+// compareGenerated returns why the machines of a pool are replaced when its generated objects change.
+func (p *pool) compareGenerated(before, after engine.Made) (comparison, error) {
+	old, changed, editedInPlace := engine.AlignedView(before, after)
 	if judge, builtin := judgeOf(p.Kind); builtin {
 		if engine.Equal(old, changed) {
 			return comparison{}, nil
 		}
 		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.Now)
-		return comparison{Reasons: reasons, how: strategy(after.Object)}, err
+		return comparison{Reasons: reasons, strategy: rolloutStrategy(after.Object)}, err
 	}
 
-	k := p.provider(after)
-	v := k.Compare(p.state(before, old), p.state(after, changed), p.topology.Now)
-	out := comparison{Reasons: engine.Reasons{Due: v.Due}, how: howOf(v), manual: v.Manual}
+	description := p.providerDescription(after)
+	verdict := description.Compare(p.providerState(before, old), p.providerState(after, changed), p.topology.Now)
+	out := comparison{Reasons: engine.Reasons{Due: verdict.Due}, strategy: strategyOf(verdict), manualReason: verdict.Manual}
 	switch {
-	case v.Rolls():
-		out.Replace = v.Changes[0].Path
-	case v.Effect == provider.Unknown:
-		out.Unsure = v.Changes[0].Path
-	case edited && !k.Described():
+	case verdict.Rolls():
+		out.Replace = verdict.Changes[0].Path
+	case verdict.Effect == provider.Unknown:
+		out.Unsure = verdict.Changes[0].Path
+	case editedInPlace && !description.Described():
 		out.Unsure = "the bootstrap configuration"
 	}
 	return out, nil
 }
 
-// provider describes a generated control plane or MachinePool.
-func (p *pool) provider(made engine.Made) *provider.Kind {
-	if p.Pool == "" {
-		return provider.ControlPlane(provider.GroupKind(made.Object))
+// providerDescription returns the description of a generated control plane or MachinePool. An empty
+// Pool name means the control plane.
+func (p *pool) providerDescription(generated engine.Made) *provider.Kind {
+	if p.isControlPlaneEntry() {
+		return provider.ControlPlane(provider.GroupKind(generated.Object))
 	}
-	return provider.MachinePool(provider.GroupKind(infrastructureOf(made)))
+	return provider.MachinePool(provider.GroupKind(infrastructureOf(generated)))
 }
 
-// state arranges generated objects for a provider; owner stands for made.Object.
-func (p *pool) state(made engine.Made, owner engine.Object) provider.State {
-	if p.Pool == "" {
+// providerState arranges generated objects for a provider's description. owner is used in place of
+// generated.Object.
+func (p *pool) providerState(generated engine.Made, owner engine.Object) provider.State {
+	if p.isControlPlaneEntry() {
 		return provider.State{Object: owner}
 	}
 	return provider.State{
-		Object: infrastructureOf(made), MachinePool: owner, Cluster: made.Cluster, BootstrapConfig: made.Templates[strings.Join(bootstrapPath, ".")],
+		Object: infrastructureOf(generated), MachinePool: owner, Cluster: generated.Cluster, BootstrapConfig: generated.Templates[strings.Join(bootstrapPath, ".")],
 	}
 }
 
-func infrastructureOf(made engine.Made) engine.Object {
-	return made.Templates[strings.Join(InfrastructurePath, ".")]
+func infrastructureOf(generated engine.Made) engine.Object {
+	return generated.Templates[strings.Join(InfrastructurePath, ".")]
 }
 
 // providerRefusals validates the generated objects that the topology controller edits in
 // place: the control plane with the Cluster's infrastructure, or the infrastructure of a MachinePool.
 func (p *pool) providerRefusals(before, after engine.Made) []engine.Refusal {
-	if !p.topology.before.complete() || !p.topology.after.complete() {
+	if !p.topology.before.isFullyGenerated() || !p.topology.after.isFullyGenerated() {
 		return nil
 	}
-	out := generatedRefusals(p.state(before, before.Object).Object, p.state(after, after.Object).Object)
-	if p.Pool == "" {
+	out := generatedRefusals(p.providerState(before, before.Object).Object, p.providerState(after, after.Object).Object)
+	if p.isControlPlaneEntry() {
 		out = append(out, generatedRefusals(before.Cluster, after.Cluster)...)
 	}
 	return out
@@ -89,17 +91,18 @@ func generatedRefusals(old, changed engine.Object) []engine.Refusal {
 	})
 }
 
-// complete reports whether a side that exists was generated from all its templates and patches.
-func (v *view) complete() bool {
-	if v.cluster == nil {
+// isFullyGenerated reports whether all templates and patches were applied. It is true for a side
+// without a Cluster.
+func (side *topologySide) isFullyGenerated() bool {
+	if side.cluster == nil {
 		return true
 	}
 
-	b := v.blueprint
-	if !b.readable() || len(b.Missing) > 0 {
+	b := side.blueprint
+	if !b.isReadable() || len(b.Missing) > 0 {
 		return false
 	}
-	return !b.External && !v.unpatched
+	return !b.External && !side.unpatched
 }
 
 // versionsDiffer compares the versions of two worker pools.

@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Removed finds what owns machines in the base and is no longer in the input, where
-// both are the same files.
+// Removed lists the owners of machines that are in base but not in desired. Both snapshots must come
+// from the same files.
 func Removed(desired, base *model.Snapshot) []*model.Object {
 	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
@@ -16,32 +16,32 @@ func Removed(desired, base *model.Snapshot) []*model.Object {
 	})
 }
 
-// ownsMachines is false for what a topology makes, which goes with its Cluster or its entry.
+// ownsMachines is false for generated objects, which are deleted through their Cluster's topology.
 func ownsMachines(o *model.Object) bool {
-	if _, made := o.Label(OwnedLabel); made {
+	if _, generated := o.Label(OwnedLabel); generated {
 		return false
 	}
-	isPlane := strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
-	return isPlane || slices.Contains([]model.GroupKind{ClusterKind, DeploymentKind, MachinePoolKind}, o.GroupKind())
+	isControlPlane := strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
+	return isControlPlane || slices.Contains([]model.GroupKind{ClusterKind, MachineDeploymentKind, MachinePoolKind}, o.GroupKind())
 }
 
-// pruned is the verdict about a removed object. Whether somebody prunes it cannot be
-// seen in manifests, so nobody can say that nothing happens.
-func (m *assessment) pruned(o *model.Object) *pool {
-	p := m.poolOf(o)
+// removedPool returns the verdict for a removed object. It is unknown, because manifests do not show
+// whether the deploy tool prunes it.
+func (m *assessment) removedPool(o *model.Object) *pool {
+	p := m.newStandalonePool(o)
 	if o.Kind == ClusterKind.Kind {
-		p.Machines = allMachines(o)
+		p.Machines = totalReplicas(o)
 	}
-	p.lack(model.Pruned("it", "its machines"))
+	p.markUnknown(model.Pruned("it", "its machines"))
 	return p
 }
 
-// allMachines counts what a topology asks for, nil where that cannot be told.
-func allMachines(cluster *model.Object) *int {
+// totalReplicas sums the replicas in a Cluster's topology. It returns nil if any is unset.
+func totalReplicas(cluster *model.Object) *int {
 	topology := cluster.Get("spec", "topology")
 	parts := []model.Value{topology.Get("controlPlane")}
-	for _, lane := range lanes {
-		parts = append(parts, topology.Get("workers", lane.list).Items()...)
+	for _, workerKind := range workerKinds {
+		parts = append(parts, topology.Get("workers", workerKind.listField).Items()...)
 	}
 
 	sum := 0

@@ -9,67 +9,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// References are the objects that verdicts about the input rest on beside Clusters,
-// classes, pools and Machines, which the base has: the other side of what the input
-// holds, the templates of the classes that it reaches, what MachinePools run on, and
-// what the Machines of control planes were made from.
+// References lists the objects that the verdicts need and the base (the old state) lacks:
+//
+//   - the old versions of the desired objects, and what they newly refer to;
+//   - the templates of the affected ClusterClasses;
+//   - the infrastructure of MachinePools;
+//   - the bootstrap configurations and infrastructure of control plane Machines.
 func References(desired, base *model.Snapshot) []model.Reference {
-	f := follower{base: base, seen: map[model.Reference]bool{}}
-	required := kinds.NewRequired(kinds.Referrers(desired, base))
+	refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
+	requiredObjects := kinds.NewRequired(kinds.Referrers(desired, base))
 	for _, o := range desired.All() {
-		if Reads(o.GroupKind()) || required.RoleOf(o.Reference()) != kinds.Unrelated {
-			f.add(o.Reference())
+		if Reads(o.GroupKind()) || requiredObjects.RoleOf(o.Reference()) != kinds.Unrelated {
+			refs.add(o.Reference())
 		}
 		old, _ := base.Get(o.GroupKind(), o.Namespace, o.Name)
-		for _, ref := range newlyNamed(old, o) {
-			f.add(ref)
+		for _, ref := range addedReferences(old, o) {
+			refs.add(ref)
 		}
 	}
 
 	both := []*model.Snapshot{desired, base}
-	for _, name := range reached(desired, base) {
+	for _, name := range affectedClasses(desired, base) {
 		for _, s := range both {
 			if class, ok := s.Get(ClassKind, name.namespace, name.name); ok {
-				f.templates(class.Get("spec"), name.namespace)
+				refs.addClassTemplates(class.Get("spec"), name.namespace)
 			}
 		}
 	}
 
 	for _, pool := range desired.List(MachinePoolKind, "") {
-		f.ref(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
+		refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
 
 	if slices.ContainsFunc(desired.Kinds(), reachesMachinePools) {
 		for _, pool := range base.List(MachinePoolKind, "") {
-			f.ref(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
+			refs.addRef(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 		}
 	}
 
-	machines := children(base)
-	for _, plane := range desired.List(KubeadmPlaneKind, "") {
-		for _, machine := range machines[model.Reference{GroupKind: KubeadmPlaneKind, Namespace: plane.Namespace, Name: plane.Name}] {
-			f.ref(machine.Get("spec", "bootstrap", "configRef"), plane.Namespace)
-			f.ref(machine.Get("spec", "infrastructureRef"), plane.Namespace)
+	machines := childrenByOwner(base)
+	for _, controlPlane := range desired.List(KubeadmControlPlaneKind, "") {
+		for _, machine := range machines[model.Reference{GroupKind: KubeadmControlPlaneKind, Namespace: controlPlane.Namespace, Name: controlPlane.Name}] {
+			refs.addRef(machine.Get("spec", "bootstrap", "configRef"), controlPlane.Namespace)
+			refs.addRef(machine.Get("spec", "infrastructureRef"), controlPlane.Namespace)
 		}
 	}
-	return f.found
+	return refs.found
 }
 
 // reachesMachinePools reports whether an edit of an object of the kind can change MachinePools
 // that the input does not have.
 func reachesMachinePools(gk model.GroupKind) bool {
 	isBootstrapConfig := strings.HasPrefix(gk.Group, "bootstrap.") && strings.HasSuffix(gk.Kind, "Config")
-	return isBootstrapConfig || sharesInfrastructure(gk)
+	return isBootstrapConfig || isClusterInfrastructure(gk)
 }
 
-// sharesInfrastructure reports whether a kind is what whole Clusters run on.
-func sharesInfrastructure(gk model.GroupKind) bool {
+// isClusterInfrastructure reports whether a kind is an infrastructure cluster or a managed control
+// plane.
+func isClusterInfrastructure(gk model.GroupKind) bool {
 	isInfraCluster := strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster")
 	return isInfraCluster || provider.IsManaged(gk.Kind)
 }
 
-// reached are the classes that the input changes, or that a Cluster of it uses.
-func reached(desired, base *model.Snapshot) []className {
+// affectedClasses returns the classes that the input changes, or that one of its Clusters uses.
+func affectedClasses(desired, base *model.Snapshot) []className {
 	var out []className
 	for _, class := range desired.List(ClassKind, "") {
 		out = append(out, className{class.Namespace, class.Name})
@@ -83,9 +86,9 @@ func reached(desired, base *model.Snapshot) []className {
 	}
 
 	for _, class := range base.List(ClassKind, "") {
-		f := follower{base: base, seen: map[model.Reference]bool{}}
-		f.templates(class.Get("spec"), class.Namespace)
-		for _, ref := range f.found {
+		refs := referenceCollector{base: base, seen: map[model.Reference]bool{}}
+		refs.addClassTemplates(class.Get("spec"), class.Namespace)
+		for _, ref := range refs.found {
 			if _, changed := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); changed {
 				out = append(out, className{class.Namespace, class.Name})
 				break
@@ -95,14 +98,14 @@ func reached(desired, base *model.Snapshot) []className {
 	return out
 }
 
-// follower collects references to what the base lacks, each once.
-type follower struct {
+// referenceCollector collects distinct references to objects that the base lacks and that may exist.
+type referenceCollector struct {
 	base  *model.Snapshot
 	seen  map[model.Reference]bool
 	found []model.Reference
 }
 
-func (f *follower) add(ref model.Reference) {
+func (f *referenceCollector) add(ref model.Reference) {
 	if ref.Kind == "" || ref.Name == "" {
 		return
 	}
@@ -117,21 +120,21 @@ func (f *follower) add(ref model.Reference) {
 	f.found = append(f.found, ref)
 }
 
-func (f *follower) ref(ref model.Value, namespace string) {
+func (f *referenceCollector) addRef(ref model.Value, namespace string) {
 	f.add(model.Reference{GroupKind: model.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()})
 }
 
-// templates adds the references of a class, which each API version calls otherwise.
-func (f *follower) templates(v model.Value, namespace string) {
+// addClassTemplates adds the template references in the spec of a class, in either API version.
+func (f *referenceCollector) addClassTemplates(v model.Value, namespace string) {
 	for key, field := range v.Fields() {
 		if key == "templateRef" || key == "ref" {
-			f.ref(field, namespace)
+			f.addRef(field, namespace)
 		} else if key != "patches" && key != "variables" {
-			f.templates(field, namespace)
+			f.addClassTemplates(field, namespace)
 		}
 	}
 
 	for _, item := range v.Items() {
-		f.templates(item, namespace)
+		f.addClassTemplates(item, namespace)
 	}
 }

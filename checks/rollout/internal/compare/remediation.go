@@ -19,8 +19,8 @@ const (
 
 var healthCheckKind = model.GroupKind{Group: ClusterGroup, Kind: "MachineHealthCheck"}
 
-// healthyStatus is the status that a condition has when all is well: those of the kubelet,
-// of node-problem-detector, and of a Machine.
+// healthyStatus is the normal status of the conditions of the kubelet, node-problem-detector and a
+// Machine.
 var healthyStatus = map[string]string{
 	"Ready": "True", "MemoryPressure": "False", "DiskPressure": "False", "PIDPressure": "False", "NetworkUnavailable": "False",
 
@@ -38,20 +38,20 @@ func isHealthy(c engine.Condition) bool {
 	return known && c.Status == status
 }
 
-// Trigger is a value that marks healthy machines for remediation.
-type Trigger struct {
+// RemediationTrigger is a value in a manifest that makes a MachineHealthCheck replace healthy machines.
+type RemediationTrigger struct {
 	model.Value
 	Why string
 }
 
-const annotatedWhy = "the annotation " + RemediateAnnotation + " reaches every Machine"
+const annotationReason = "the annotation " + RemediateAnnotation + " reaches every Machine"
 
-func conditionWhy(c engine.Condition) string {
+func conditionReason(c engine.Condition) string {
 	return "the condition " + c.Type + "=" + c.Status + " is that of a healthy machine"
 }
 
-// newTriggers are those of an object, unless the base has as many.
-func (m *assessment) newTriggers(o *model.Object) []Trigger {
+// newTriggers returns the triggers that the change adds to an object.
+func (m *assessment) newTriggers(o *model.Object) []RemediationTrigger {
 	found := triggersOf(o)
 	if len(found) == 0 {
 		return nil
@@ -62,16 +62,17 @@ func (m *assessment) newTriggers(o *model.Object) []Trigger {
 		return found
 	}
 
-	// Paths differ between API versions, so each trigger of the base excuses one of its kind.
+	// Paths differ between API versions, so each old trigger cancels one new trigger with the same
+	// reason.
 	for _, known := range triggersOf(old) {
-		if i := slices.IndexFunc(found, func(t Trigger) bool { return t.Why == known.Why }); i >= 0 {
+		if i := slices.IndexFunc(found, func(t RemediationTrigger) bool { return t.Why == known.Why }); i >= 0 {
 			found = slices.Delete(found, i, i+1)
 		}
 	}
 	return found
 }
 
-func triggersOf(o *model.Object) []Trigger {
+func triggersOf(o *model.Object) []RemediationTrigger {
 	// A bootstrap or infrastructure template annotates its own clones, not Machines.
 	reachesMachines := o.Group() == ClusterGroup || strings.Contains(o.Kind, "ControlPlane")
 	if !reachesMachines || o.GroupKind() == machineKind {
@@ -82,15 +83,15 @@ func triggersOf(o *model.Object) []Trigger {
 	if !spec.Mentions("unhealthy") && !spec.Mentions(RemediateAnnotation) {
 		return nil
 	}
-	return triggers(spec)
+	return findTriggers(spec)
 }
 
-// triggers searches a spec. Health checks and machine metadata are in many places, which
+// findTriggers searches a spec. Health checks and machine metadata are in many places, which
 // also differ between API versions.
-func triggers(v model.Value) []Trigger {
-	var out []Trigger
+func findTriggers(v model.Value) []RemediationTrigger {
+	var out []RemediationTrigger
 	for _, item := range v.Items() {
-		out = append(out, triggers(item)...)
+		out = append(out, findTriggers(item)...)
 	}
 
 	for key, field := range v.Fields() {
@@ -98,23 +99,24 @@ func triggers(v model.Value) []Trigger {
 		case "variables", "patches": // their effect shows in the generated objects
 		case "annotations":
 			if annotation := field.Get(RemediateAnnotation); annotation.Exists() {
-				out = append(out, Trigger{annotation, annotatedWhy})
+				out = append(out, RemediationTrigger{annotation, annotationReason})
 			}
 		case "unhealthyConditions", "unhealthyNodeConditions", "unhealthyMachineConditions":
 			for _, item := range field.Items() {
 				if c := (engine.Condition{Type: item.Get("type").Text(), Status: item.Get("status").Text()}); isHealthy(c) {
-					out = append(out, Trigger{item, conditionWhy(c)})
+					out = append(out, RemediationTrigger{item, conditionReason(c)})
 				}
 			}
 		default:
-			out = append(out, triggers(field)...)
+			out = append(out, findTriggers(field)...)
 		}
 	}
 	return out
 }
 
-// remediation says why the change marks the healthy machines of a plain pool, if it does.
-func (m *assessment) remediation(p *pool) string {
+// remediationReason says why the change makes a health check replace a standalone pool's healthy
+// machines, or returns "".
+func (m *assessment) remediationReason(p *pool) string {
 	if !hasMachines(p.new) {
 		return ""
 	}
@@ -136,41 +138,41 @@ func (m *assessment) remediation(p *pool) string {
 // maySelect is false if a health check names another pool, or a label that the pool sets differently.
 func maySelect(check *model.Object, p *pool) bool {
 	for key, wanted := range check.Get("spec", "selector", "matchLabels").Fields() {
-		own := p.new.Get("spec", "template", "metadata", "labels", key)
-		namesThisDeployment := p.Kind == DeploymentKind.Kind && wanted.Text() == p.Name
+		poolLabel := p.new.Get("spec", "template", "metadata", "labels", key)
+		namesThisDeployment := p.Kind == MachineDeploymentKind.Kind && wanted.Text() == p.Name
 		switch {
 		case key == controlPlaneLabel && p.Group == ClusterGroup:
 			return false
 		case key == DeploymentLabel && !namesThisDeployment:
 			return false
-		case own.Exists() && own.Text() != wanted.Text():
+		case poolLabel.Exists() && poolLabel.Text() != wanted.Text():
 			return false
 		}
 	}
 	return true
 }
 
-// generatedRemediation is remediation for a pool that a topology generates.
-func generatedRemediation(before, after engine.Made) string {
-	if marksMachines(after.Object) && !marksMachines(before.Object) {
-		return annotatedWhy
+// generatedRemediationReason is remediationReason for a pool that a topology generates.
+func generatedRemediationReason(before, after engine.Made) string {
+	if hasRemediateAnnotation(after.Object) && !hasRemediateAnnotation(before.Object) {
+		return annotationReason
 	}
 	for _, c := range after.Unhealthy {
 		if isHealthy(c) && !slices.Contains(before.Unhealthy, c) {
-			return conditionWhy(c)
+			return conditionReason(c)
 		}
 	}
 	return ""
 }
 
-func marksMachines(owner engine.Object) bool {
+func hasRemediateAnnotation(owner engine.Object) bool {
 	return slices.ContainsFunc([]string{"template", "machineTemplate"}, func(template string) bool {
 		_, found, _ := unstructured.NestedFieldNoCopy(owner, "spec", template, "metadata", "annotations", RemediateAnnotation)
 		return found
 	})
 }
 
-func remediated(pool, why string) model.NotEvaluated {
+func remediationNote(pool, why string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "machines", Because: "a MachineHealthCheck may replace all machines of " + pool + ": " + why,
 		How: "revert that edit",

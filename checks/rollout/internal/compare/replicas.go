@@ -10,12 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// deleteUnsized makes a deletion of a dropped size whose default removes machines. Unlike a
-// lower number, nobody asked for it.
-func (p *pool) deleteUnsized() {
+// applyDroppedReplicas turns the verdict into a deletion if the change removes replicas and the default
+// is lower. Unlike a lower number, that scale-down is probably unintended.
+func (p *pool) applyDroppedReplicas() {
 	if p.dropsHiddenSize() {
 		p.Machines = nil
-		p.lack(model.NotEvaluated{
+		p.markUnknown(model.NotEvaluated{
 			ID:      "opaque-value",
 			Because: "the hidden spec.replicas of " + p.Kind + " " + p.Name + " is removed, which can delete machines",
 			How:     "keep spec.replicas, or review the change and approve it",
@@ -23,90 +23,91 @@ func (p *pool) deleteUnsized() {
 		return
 	}
 
-	had, at := p.unsized()
+	oldSize, at := p.droppedReplicas()
 	if !at.Present() || p.sizeIsPlaceholder() {
 		return
 	}
 
-	left, _ := p.defaulted(had)
-	if left >= had {
+	newSize, _ := p.defaultReplicas(oldSize)
+	if newSize >= oldSize {
 		return
 	}
 
-	gone := had - left
+	deleted := oldSize - newSize
 	if p.Rolls != No {
-		gone = had // the rest is replaced
+		deleted = oldSize // the remaining machines are replaced too
 	}
 
-	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(had), Position: p.new.At(at)}
+	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(oldSize), Position: p.new.At(at)}
 	p.Rolls = Yes
 	p.How = Deleted
-	p.Machines = &gone
+	p.Machines = &deleted
 	p.UnderWay = false
 	p.Because = append([]Cause{cause}, p.Because...)
 }
 
-// sizeIsPlaceholder reports whether replicas is missing only for want of a variable's value.
+// sizeIsPlaceholder reports whether replicas may be missing only because a variable is unresolved.
 func (p *pool) sizeIsPlaceholder() bool {
 	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.Dropped })
 }
 
-// unsized is how many machines there are of what no longer says so, and where it did
-// not; absent when the change takes nothing away.
-func (p *pool) unsized() (int, model.Value) {
-	ours := []string{DeploymentKind.Kind, MachinePoolKind.Kind, KubeadmPlaneKind.Kind}
+// droppedReplicas returns the old size of a pool whose replicas field the change removes, and the value
+// that held the field. That value is absent if nothing is removed.
+func (p *pool) droppedReplicas() (int, model.Value) {
+	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
 	updated := p.old != nil && p.Rolls != Refused
-	if !updated || !slices.Contains(ours, p.Kind) {
+	if !updated || !slices.Contains(supportedKinds, p.Kind) {
 		return 0, model.Value{}
 	}
 
-	was := p.old.Get("spec")
-	is := p.new.Get("spec")
+	oldSpec := p.old.Get("spec")
+	newSpec := p.new.Get("spec")
 	observed := model.Value{}
 	switch t := p.topology; {
 	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
-		return 0, model.Value{} // what a cluster says may never have been in the manifest
+		return 0, model.Value{} // the live object's replicas may never have been in the manifest
 	case t != nil:
-		was = p.old.Get("spec", "topology", "controlPlane")
-		is = p.new.Get("spec", "topology", "controlPlane")
-		if p.Pool != "" {
-			if is = p.entry; is.Find("replicas").Exists() {
+		oldSpec = p.old.Get("spec", "topology", "controlPlane")
+		newSpec = p.new.Get("spec", "topology", "controlPlane")
+		if p.isWorkerEntry() {
+			newSpec = p.entry
+			if newSpec.Find("replicas").Exists() {
 				return 0, model.Value{}
 			}
-			was = entries(p.old)[p.key]
+			oldSpec = workerEntries(p.old)[p.key]
 		}
-		if p.seen != nil {
-			observed = poolspec.SizeOf(p.seen).Replicas
+		if p.observed != nil {
+			observed = poolspec.SizeOf(p.observed).Replicas
 		}
 	}
 
-	had, said := was.Get("replicas").Int()
-	if !said || is.Get("replicas").Exists() {
+	oldSize, hadReplicas := oldSpec.Get("replicas").Int()
+	if !hadReplicas || newSpec.Get("replicas").Exists() {
 		return 0, model.Value{}
 	}
 	if n, ok := observed.Int(); ok {
-		had = n
+		oldSize = n
 	}
-	if !is.Present() {
-		is = p.new.Get("spec", "topology")
+	if !newSpec.Present() {
+		newSpec = p.new.Get("spec", "topology")
 	}
-	return had, is
+	return oldSize, newSpec
 }
 
-// defaulted is the size that admission gives to what had another one, and what it comes
-// from.
-func (p *pool) defaulted(had int) (int, string) {
-	least, errLeast := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
-	most, errMost := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
-	hasLimits := errLeast == nil && errMost == nil
-	if p.Kind == KubeadmPlaneKind.Kind || !hasLimits {
+// defaultReplicas returns the size that admission defaults a pool of oldSize to, and its origin in
+// words.
+func (p *pool) defaultReplicas(oldSize int) (int, string) {
+	minSize, minErr := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
+	maxSize, maxErr := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
+	hasLimits := minErr == nil && maxErr == nil
+	if p.Kind == KubeadmControlPlaneKind.Kind || !hasLimits {
 		return 1, "1"
 	}
-	return max(least, min(had, most)), "the autoscaler's maximum"
+	return max(minSize, min(oldSize, maxSize)), "the autoscaler's maximum"
 }
 
-// annotation is one that the object of a pool has: its own, or for an entry of a topology
-// also that of its class.
+// annotation returns an annotation of the pool's object. For a generated pool, it reads the topology
+// entry, then the worker class.
 func (p *pool) annotation(key string) string {
 	path := []string{"metadata", "annotations", key}
 	if p.topology == nil {
@@ -117,13 +118,13 @@ func (p *pool) annotation(key string) string {
 }
 
 // workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.
-func (v *view) workerClass(kind string, entry model.Value) model.Value {
-	if v.blueprint == nil {
+func (side *topologySide) workerClass(kind string, entry model.Value) model.Value {
+	if side.blueprint == nil {
 		return model.Value{}
 	}
-	for _, lane := range lanes {
-		if lane.kind.Kind == kind {
-			return NamedItem(v.blueprint.class.Find("spec", "workers", lane.list), entry.Find("class").Text())
+	for _, workerKind := range workerKinds {
+		if workerKind.kind.Kind == kind {
+			return NamedItem(side.blueprint.class.Find("spec", "workers", workerKind.listField), entry.Find("class").Text())
 		}
 	}
 	return model.Value{}

@@ -12,7 +12,7 @@ import (
 )
 
 // Generated objects are large, and a fleet has very many. So a MachineSpec keeps only their
-// settings, and equal settings are kept once.
+// settings (spec, or spec.template.spec in a template), and equal settings are stored once.
 
 // settingsPath is where a kind has its settings.
 func settingsPath(kind string) []string {
@@ -24,16 +24,16 @@ func settingsPath(kind string) []string {
 
 var templateSettings = []string{"spec", "template", "spec"}
 
-// ownFields of a control plane or pool differ from one to the next, and the view has them elsewhere.
-var ownFields = []string{"clusterName", "replicas", "version", "selector", "template", "machineTemplate"}
+// perPoolFields are left out of the settings, because they differ between otherwise equal pools.
+var perPoolFields = []string{"clusterName", "replicas", "version", "selector", "template", "machineTemplate"}
 
-// settingsStore finds settings that were seen before. It is safe for concurrent use.
+// settingsStore deduplicates settings. It is safe for concurrent use.
 type settingsStore struct {
 	mutex  sync.Mutex
 	byHash map[uint64]engine.Object
 }
 
-// part keeps the settings of a generated object.
+// part returns a Part with the settings of a generated object, without the given fields.
 func (s *settingsStore) part(o engine.Object, without ...string) Part {
 	if o == nil {
 		return Part{}
@@ -50,10 +50,10 @@ func (s *settingsStore) part(o engine.Object, without ...string) Part {
 	for _, field := range without {
 		delete(kept, field)
 	}
-	return Part{GroupKind: model.GroupKind{Group: group, Kind: kind}, settings: s.shared(kept)}
+	return Part{GroupKind: model.GroupKind{Group: group, Kind: kind}, settings: s.deduplicate(kept)}
 }
 
-func (s *settingsStore) shared(settings engine.Object) engine.Object {
+func (s *settingsStore) deduplicate(settings engine.Object) engine.Object {
 	hash := hashOf(settings)
 
 	s.mutex.Lock()

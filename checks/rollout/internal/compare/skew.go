@@ -8,49 +8,50 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// TooFar reports whether two versions are further apart than Kubernetes supports.
-func TooFar(pool, server version.Version) bool {
-	bothKnown := !pool.IsZero() && !server.IsZero()
-	if !bothKnown || !version.SameMajor(pool, server) {
+// ExceedsSkewPolicy reports whether a pool's version is newer than its control plane's, or older than
+// Kubernetes supports.
+func ExceedsSkewPolicy(pool, controlPlaneVersion version.Version) bool {
+	bothKnown := !pool.IsZero() && !controlPlaneVersion.IsZero()
+	if !bothKnown || !version.SameMajor(pool, controlPlaneVersion) {
 		return false
 	}
 
-	skew := version.Skew(server, pool)
+	skew := version.Skew(controlPlaneVersion, pool)
 	return skew < 0 || skew > version.PolicySkew(pool)
 }
 
-// sides are the versions of a pool and of its control plane after the change, zero where
-// they are not known.
-func (m *assessment) sides(p *pool) (pool, server version.Version) {
-	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); managed(c) {
-		server = ParseVersion(c.Get("spec", "topology", "version"))
-	} else if plane := m.planeOf(p); plane != nil {
-		server = ParseVersion(VersionOf(plane))
-		if upgraded := m.autoUpgraded(plane); !upgraded.IsZero() { // the channel upgrades the pools too
-			return NotBelow(ParseVersion(VersionOf(p.new)), upgraded), NotBelow(server, upgraded)
+// skewVersions returns the versions of a standalone pool and of its control plane after the change.
+// Unknown versions are zero.
+func (m *assessment) skewVersions(p *pool) (pool, controlPlaneVersion version.Version) {
+	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); hasTopology(c) {
+		controlPlaneVersion = ParseVersion(c.Get("spec", "topology", "version"))
+	} else if controlPlane := m.effectiveControlPlane(p); controlPlane != nil {
+		controlPlaneVersion = ParseVersion(VersionOf(controlPlane))
+		if upgraded := m.autoUpgradedVersion(controlPlane); !upgraded.IsZero() { // AKS upgrades the pools too
+			return AtLeast(ParseVersion(VersionOf(p.new)), upgraded), AtLeast(controlPlaneVersion, upgraded)
 		}
 	}
-	return ParseVersion(VersionOf(p.new)), server
+	return ParseVersion(VersionOf(p.new)), controlPlaneVersion
 }
 
-// moved reports whether the version of an object changes.
-func (m *assessment) moved(o *model.Object) bool {
+func (m *assessment) changesVersion(o *model.Object) bool {
 	old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	return ok && engine.WithV(VersionOf(old).Text()) != engine.WithV(VersionOf(o).Text())
 }
 
-// planeOf is the control plane of a plain pool after the change, nil when not known. One
-// whose change is refused stays as it is.
-func (m *assessment) planeOf(p *pool) *model.Object {
-	plane := m.asked(p)
-	if plane != nil && m.refuses(plane) {
-		return m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
+// effectiveControlPlane returns a standalone pool's control plane after the change, or nil. If its
+// change is refused, that is the old object.
+func (m *assessment) effectiveControlPlane(p *pool) *model.Object {
+	controlPlane := m.desiredControlPlane(p)
+	if controlPlane != nil && m.isObjectRefused(controlPlane) {
+		return m.before.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	}
-	return plane
+	return controlPlane
 }
 
-// asked is the control plane as the change wants it.
-func (m *assessment) asked(p *pool) *model.Object {
+// desiredControlPlane finds a pool's control plane through its Cluster's reference, or else by the
+// Cluster's name.
+func (m *assessment) desiredControlPlane(p *pool) *model.Object {
 	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); c != nil {
 		ref := c.Get("spec", "controlPlaneRef")
 		if o := m.after.find(model.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
@@ -59,7 +60,7 @@ func (m *assessment) asked(p *pool) *model.Object {
 	}
 
 	for _, s := range m.after.layers {
-		for _, o := range s.List(KubeadmPlaneKind, p.Namespace) {
+		for _, o := range s.List(KubeadmControlPlaneKind, p.Namespace) {
 			if m.clusters.Of(o) == p.Cluster {
 				return o
 			}
@@ -68,23 +69,22 @@ func (m *assessment) asked(p *pool) *model.Object {
 	return nil
 }
 
-// refuses reports whether admission refuses the change of an object.
-func (m *assessment) refuses(o *model.Object) bool {
+func (m *assessment) isObjectRefused(o *model.Object) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool { return r.Object.Reference() == o.Reference() })
 }
 
-// autoUpgraded is the version to which an upgrade channel of AKS has taken a control plane,
-// zero if the base shows none.
-func (m *assessment) autoUpgraded(plane *model.Object) version.Version {
-	stored := m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
+// autoUpgradedVersion returns the version that an AKS upgrade channel has upgraded a control plane to,
+// or zero.
+func (m *assessment) autoUpgradedVersion(controlPlane *model.Object) version.Version {
+	stored := m.before.find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
 	if stored == nil {
 		return version.Version{}
 	}
 	return ParseVersion(stored.Find("status", "autoUpgradeVersion"))
 }
 
-// NotBelow raises a known version to a floor, which may be zero.
-func NotBelow(v, floor version.Version) version.Version {
+// AtLeast raises a known version to a floor, which may be zero.
+func AtLeast(v, floor version.Version) version.Version {
 	if !v.IsZero() && version.Newer(floor, v, version.CoreOnly) {
 		return floor
 	}

@@ -10,15 +10,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Cause and Cause.String are a part of stored fingerprints. This file words causes for people.
+// This file describes causes for people. Its wording may change, unlike that of Rollout.Cause
+// and Cause.String, which stored fingerprints contain.
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
 // entryKeys identify the entries of the lists in pools, templates and bootstrap configurations.
 var entryKeys = []string{"name", "path", "class", "key", "device"}
 
-// keyedPath names the entries in a path, as in files[/etc/audit.yaml].content. It is empty if
-// no entry has a key.
+// keyedPath replaces the list indexes in a path by the items' keys, as in
+// files[/etc/audit.yaml].content. It is empty if no item has a key.
 func keyedPath(o *model.Object, path string) string {
 	var out strings.Builder
 	from := 0
@@ -47,31 +48,31 @@ func entryKey(entry model.Value) string {
 	return ""
 }
 
-// Describe is String with the entries of lists named by their key.
+// Describe is like String, but names list items by their key instead of their index.
 func (c Cause) Describe() string {
 	c.Path = cmp.Or(c.Field, c.Path)
 	return c.String()
 }
 
-// Edits are the causes that the user wrote. Where a template is named after a hash of its
-// content, that is what differs inside it. A Kubernetes version comes first, unless the pool
-// is deleted.
+// Edits returns the causes that the user wrote. If a template's name is a hash of its content, the
+// differences inside the template replace the edit of the name. A Kubernetes version comes first,
+// unless the pool is deleted.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
-	hashed := false
+	underHashedName := false
 	for i, c := range r.Because {
 		if !c.Inside {
 			contentFollows := i+1 < len(r.Because) && r.Because[i+1].Inside
-			hashed = contentFollows && isHashedName(c)
+			underHashedName = contentFollows && isHashedName(c)
 		}
 
 		switch {
-		case hashed && c.Inside:
+		case underHashedName && c.Inside:
 			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ")
 			c.Field = kind + " " + cmp.Or(c.Field, c.Path)
 			c.Inside = false
 			edits = append(edits, c)
-		case !hashed && !c.Inside:
+		case !underHashedName && !c.Inside:
 			edits = append(edits, c)
 		}
 	}
@@ -82,10 +83,11 @@ func (r Rollout) Edits() []Cause {
 	return edits
 }
 
-// hashSuffix is how Helm charts, kustomize and scripts end a name that follows from content.
+// hashSuffix matches a name that ends in a content hash, as Helm charts, kustomize and scripts write
+// them.
 var hashSuffix = regexp.MustCompile(`^(.*[-.])([0-9a-f]{5,}|[2456789bcdfghkmt]{10})$`)
 
-// isHashedName reports whether a cause is a name of which only such an ending changes.
+// isHashedName reports whether a cause changes only the hash suffix of a name.
 func isHashedName(c Cause) bool {
 	from := hashSuffix.FindStringSubmatch(c.From)
 	to := hashSuffix.FindStringSubmatch(c.To)
@@ -99,7 +101,7 @@ func isVersion(c Cause) bool {
 	return slices.Contains([]string{"spec.version", "spec.template.spec.version", "spec.topology.version"}, c.Path)
 }
 
-// Summary is the first of the edits, with the number of further ones.
+// Summary describes the first edit, and counts the others.
 func (r Rollout) Summary() string {
 	edits := r.Edits()
 	if len(edits) == 0 {

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// TemplateChange is a field that differs in a template which a topology generates: what
-// the edited variable or patch does to the machines.
+// TemplateChange is a field that differs in a template that a topology generates. It shows what an
+// edited variable or patch does to the machines.
 type TemplateChange struct {
 	Kind string `json:"kind"`
 	Path string `json:"path"`
@@ -30,7 +30,7 @@ func (c TemplateChange) String() string {
 func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 	var out []TemplateChange
 	add := func(old, updated engine.Object, path string, from, to any) {
-		// Across API versions fields move without changing.
+		// Fields can move between API versions, so those are not compared.
 		if old["apiVersion"] != updated["apiVersion"] || old["kind"] != updated["kind"] {
 			return
 		}
@@ -38,7 +38,7 @@ func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 		kind, _ := updated["kind"].(string)
 		apiVersion, _ := updated["apiVersion"].(string)
 		for _, d := range engine.Differences(path, from, to) {
-			if t.masksField(apiVersion, d.Path) {
+			if t.isFieldMasked(apiVersion, d.Path) {
 				d.From = maskedText(d.From)
 				d.To = maskedText(d.To)
 			}
@@ -56,42 +56,44 @@ func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 	return out
 }
 
-// masksField reports whether the values of a generated field may hold a secret.
-func (t *topology) masksField(apiVersion, path string) bool {
+// isFieldMasked reports whether the values of a generated field may hold a secret.
+func (t *topology) isFieldMasked(apiVersion, path string) bool {
 	if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.Bootstrap(path) {
 		return true
 	}
-	return t.before.masks(path) || t.after.masks(path)
+	return t.before.mustMask(path) || t.after.mustMask(path)
 }
 
 func maskedText(text string) string {
 	if text == "" {
 		return ""
 	}
-	return changed
+	return maskedValue
 }
 
 var identifiers = regexp.MustCompile(`\w+`)
 
-// masks reports whether a patch may write a value to the field that must not be shown: a
-// variable with the name of a secret, or a name, since pools that differ only in their
-// names share one result.
-func (v *view) masks(field string) bool {
-	if v.blueprint == nil {
+// mustMask reports whether a patch may write a value to the field that must not be shown. That is a
+// variable with a secret's name, or the name of a pool or Cluster, which would be wrong for the
+// duplicates that share the result.
+func (side *topologySide) mustMask(field string) bool {
+	if side.blueprint == nil {
 		return false
 	}
-	masked, known := v.blueprint.masked.Load(field)
+	masked, known := side.blueprint.maskedFields.Load(field)
 	if !known {
-		masked = v.blueprint.writesPrivate(field)
-		v.blueprint.masked.Store(field, masked)
+		masked = side.blueprint.writesMaskedValue(field)
+		side.blueprint.maskedFields.Store(field, masked)
 	}
 	return masked.(bool)
 }
 
-func (b *blueprint) writesPrivate(field string) bool {
-	top := identifiers.FindString(strings.TrimPrefix(strings.TrimPrefix(field, "spec.template."), "spec."))
-	private := func(op model.Value) bool {
-		if path := op.Get("path").Text(); !strings.Contains(path, top) && !strings.HasPrefix("/spec/template/spec", path) { //nolint:gocritic // the patch may replace a parent
+// writesMaskedValue implements mustMask. A patch counts if its path mentions the field's top-level
+// name, or replaces a parent.
+func (b *blueprint) writesMaskedValue(field string) bool {
+	topField := identifiers.FindString(strings.TrimPrefix(strings.TrimPrefix(field, "spec.template."), "spec."))
+	isMaskedWrite := func(op model.Value) bool {
+		if path := op.Get("path").Text(); !strings.Contains(path, topField) && !strings.HasPrefix("/spec/template/spec", path) { //nolint:gocritic // the patch may replace a parent
 			return false
 		}
 		from := op.Get("valueFrom")
@@ -99,11 +101,11 @@ func (b *blueprint) writesPrivate(field string) bool {
 		if !mask.Printable(strings.Join(names, "."), "value") {
 			return true
 		}
-		return b.depends.written && dependsOn(from).written
+		return b.builtinUsage.writesName && builtinUsageOf(from).writesName
 	}
 	for _, patch := range b.class.Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {
-			if slices.ContainsFunc(definition.Get("jsonPatches").Items(), private) {
+			if slices.ContainsFunc(definition.Get("jsonPatches").Items(), isMaskedWrite) {
 				return true
 			}
 		}

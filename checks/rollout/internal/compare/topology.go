@@ -15,124 +15,131 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// topology is a Cluster with spec.topology on both sides of a change.
+// topology is a Cluster with spec.topology before and after a change. It generates the Cluster's
+// objects for both sides and compares them to give each pool a verdict.
 type topology struct {
 	*assessment
-	// new is what the input asks for, or the persisted Cluster where only its class
-	// changes. old is nil when there was no topology.
+	// new is the Cluster in the input, or the existing Cluster if only its class changes. old is nil if
+	// there was no topology.
 	new, old *model.Object
-	// base is the persisted Cluster, with or without a topology.
+	// base is the existing Cluster, with or without a topology.
 	base *model.Object
-	// leader is judged for this one, nil for one that is judged itself.
-	leader *topology
-	// before and after are what the controller makes of the two sides.
-	before, after view
-	// runs are the versions of the pools before the change; those that it releases
-	// from a deferral may run an older one, which nobody has observed.
-	runs     map[madeKey]string
-	released map[madeKey]bool
-	// waits tells of deferred pools whether they are left alone until their upgrade.
-	waits map[madeKey]Answer
-	pools []*pool
-	// refusals are what admission says about the Cluster, order whether it depends
-	// on its class being there first.
-	refusals []engine.Refusal
-	order    *Order
-	tries    []trial
-	tried    bool
-	// unknown caches the unknown fields of the Cluster on both sides.
-	unknown map[*model.Object]unknownValues
+	// representative, if set, is an equal Cluster whose verdicts this one copies.
+	representative *topology
+	before, after  topologySide
+	// runningVersions are the versions of the pools before the change.
+	runningVersions map[poolKey]string
+	// deferralEnded marks pools whose upgrade is no longer deferred, and whose real version is unknown.
+	deferralEnded map[poolKey]bool
+	// awaitsUpgrade says whether a deferred pool is behind. The controller applies no change to such a
+	// pool.
+	awaitsUpgrade map[poolKey]Answer
+	pools         []*pool
+	// refusals and applyOrder are the result of admission for the Cluster.
+	refusals          []engine.Refusal
+	applyOrder        *ApplyOrder
+	revertedEdits     []revertedEdit
+	revertedEditsDone bool
+	// unknownFields caches the unknown fields of the Cluster on both sides.
+	unknownFields map[*model.Object]unknownValues
 }
 
-// view is one side of a topology.
-type view struct {
-	*world
+// topologySide is the old or new side of a topology, with the objects that are generated for it.
+type topologySide struct {
+	*objectStore
 	cluster *model.Object
-	// blueprint is nil when the side does not have the class.
+	// blueprint is the ClusterClass with its templates, or nil if the side lacks the class.
 	blueprint *blueprint
-	// versions are those of pools that do not follow the topology's.
+	// versions holds the pools whose version differs from the topology's.
 	versions map[string]string
-	// twins are the entries that are made like another one.
-	twins map[madeKey]madeKey
-	// unpatched is true when patches could not be applied for want of templates.
+	// representatives maps a pool to the equal pool that is generated in its place.
+	representatives map[poolKey]poolKey
+	// unpatched is true if patches could not be applied because templates are missing.
 	unpatched bool
 
-	desired *engine.Desired
-	refused []engine.Refusal
-	err     error
+	desired  *engine.Desired
+	refusals []engine.Refusal
+	err      error
 }
 
-// managed reports whether a Cluster has a topology.
-func managed(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
+func hasTopology(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
+
+// isNewCluster reports whether the Cluster does not exist yet.
+func (t *topology) isNewCluster() bool { return t.base == nil }
+
+// hasNewManifest is false if the old Cluster object is used on both sides.
+func (t *topology) hasNewManifest() bool { return t.new != t.old }
 
 func (m *assessment) newTopology(c, old *model.Object) *topology {
 	t := &topology{assessment: m, new: c, base: old}
-	t.after = view{world: m.after, cluster: c, blueprint: m.after.blueprint(classOf(c)), versions: map[string]string{}}
-	if managed(old) {
+	t.after = topologySide{objectStore: m.after, cluster: c, blueprint: m.after.blueprint(classOf(c)), versions: map[string]string{}}
+	if hasTopology(old) {
 		t.old = old
-		t.before = view{world: m.before, cluster: old, blueprint: m.before.blueprint(classOf(old)), versions: map[string]string{}}
+		t.before = topologySide{objectStore: m.before, cluster: old, blueprint: m.before.blueprint(classOf(old)), versions: map[string]string{}}
 	}
 	return t
 }
 
-// judge decides about the control plane and each entry.
-func (t *topology) judge() {
-	if t.base == nil {
-		t.hold()
+// evaluate gives a verdict to the control plane and each worker pool.
+func (t *topology) evaluate() {
+	// For an existing Cluster, the caller has already resolved the versions.
+	if t.isNewCluster() {
+		t.resolveVersions()
 	}
-	if n, blank := t.blank(); blank {
-		t.leave(n)
+	if note, incomparable := t.incomparableNote(); incomparable {
+		t.markAllUnknown(note)
 		return
 	}
 	if t.movesToMissingClass() {
 		class := classOf(t.new)
-		t.leave(model.NotEvaluated{
+		t.markAllUnknown(model.NotEvaluated{
 			ID: "class-missing", Because: "ClusterClass " + class.namespace + "/" + class.name + ", to which the Cluster moves, is in neither the input nor the base",
 			How: "correct its name, or add the class with its templates, or use --base live",
 		})
 		return
 	}
 
-	if n, unsupported := t.unsupported(); unsupported {
-		t.compareInputs(n)
+	if note, unsupported := t.unsupportedNote(); unsupported {
+		t.compareInputs(note)
 		return
 	}
 
-	t.pairUp()
+	t.findDuplicatePools()
 	t.generate()
-	if t.old != nil && t.needsTemplates() {
+	// Patches fail on missing templates, so try again without patches.
+	if t.old != nil && t.failsForMissingTemplates() {
 		t.before.unpatched = true
 		t.after.unpatched = true
 		t.generate()
 	}
 
-	if t.new != t.old {
-		t.refusals, t.order = t.admitCluster(t.new, t.base)
-		t.refusals = lists.Distinct(append(t.refusals, t.after.refused...)) // both ask about variables
+	if t.hasNewManifest() {
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.base)
+		t.refusals = lists.Distinct(append(t.refusals, t.after.refusals...)) // both validate the variables
 	}
 
-	t.list()
-	decided := map[madeKey]*pool{}
+	t.addPools()
+	decided := map[poolKey]*pool{}
 	for _, p := range t.pools {
-		if key, twin := t.after.twins[p.key]; twin && t.speaksForTwins(decided[key]) {
+		if key, isDuplicate := t.after.representatives[p.key]; isDuplicate && t.canShareVerdict(decided[key]) {
 			p.copyVerdict(decided[key])
 			continue
 		}
-		t.decide(p)
+		t.decidePool(p)
 		decided[p.key] = p
 	}
 
 	t.readNewMachines()
-	t.remove()
+	t.addRemovedPools()
 
-	// These are large, and done with.
+	// Release the memory.
 	t.before.desired = nil
 	t.after.desired = nil
-	t.tries = nil
-	t.before.twins = nil
-	t.after.twins = nil
-	t.unknown = nil
-	t.runs = nil
+	t.revertedEdits = nil
+	t.before.representatives = nil
+	t.after.representatives = nil
+	t.unknownFields = nil
+	t.runningVersions = nil
 }
 
 // movesToMissingClass reports whether the Cluster leaves a known class for one that neither side has.
@@ -143,20 +150,21 @@ func (t *topology) movesToMissingClass() bool {
 	return t.after.blueprint == nil && classOf(t.old) != classOf(t.new)
 }
 
-// needsTemplates reports whether either side does.
-func (t *topology) needsTemplates() bool {
-	return t.before.needsTemplates() || t.after.needsTemplates()
+func (t *topology) failsForMissingTemplates() bool {
+	return t.before.failsForMissingTemplates() || t.after.failsForMissingTemplates()
 }
 
+// generate generates both sides. The old side reuses the work for the new side where their inputs are
+// equal.
 func (t *topology) generate() {
 	defaulted := t.after.generate()
 	switch {
 	case t.old == nil:
-	case !shortcut.Allowed():
+	case !shortcut.Allowed(): // tests turn the optimizations off
 		t.before.generate()
 	case t.before.sameSources(&t.after):
 		t.before.desired = t.after.desired
-		t.before.refused = t.after.refused
+		t.before.refusals = t.after.refusals
 		t.before.err = t.after.err
 	case defaulted != nil && t.before.sameVariables(&t.after):
 		t.before.generateFrom(t.before.blueprint, defaulted)
@@ -165,66 +173,69 @@ func (t *topology) generate() {
 	}
 }
 
-// needsTemplates reports whether a side failed although only templates are missing.
-func (v *view) needsTemplates() bool {
-	if v.err == nil || v.blueprint == nil {
+func (side *topologySide) failsForMissingTemplates() bool {
+	if side.err == nil || side.blueprint == nil {
 		return false
 	}
-	return v.blueprint.err == nil && len(v.blueprint.Missing) > 0
+	return side.blueprint.err == nil && len(side.blueprint.Missing) > 0
 }
 
-// blank finds what keeps the two sides from being compared, a placeholder or an object
-// that stands there twice: the Cluster, its class or one of the templates.
-func (t *topology) blank() (model.NotEvaluated, bool) {
-	if n, blank := model.Incomparable(withOpaqueVersions(t.old, t.new)); blank {
-		return n, true
+// incomparableNote returns a note if the Cluster, its class or a template has an unresolved value or an
+// ambiguous definition.
+func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
+	if note, incomparable := model.Incomparable(withPlaceholderVersions(t.old, t.new)); incomparable {
+		return note, true
 	}
-	if n, split := t.ambiguous(t.new); split {
-		return n, true
+	if note, ambiguous := t.ambiguityNote(t.new); ambiguous {
+		return note, true
 	}
 
-	for _, v := range []*view{&t.before, &t.after} {
+	for _, v := range []*topologySide{&t.before, &t.after} {
 		if v.blueprint == nil {
 			continue
 		}
-		if n, split := t.ambiguous(v.blueprint.uses...); split {
-			return n, true
+		if note, ambiguous := t.ambiguityNote(v.blueprint.classAndTemplates...); ambiguous {
+			return note, true
 		}
 
-		for _, o := range v.blueprint.uses {
+		for _, o := range v.blueprint.classAndTemplates {
 			old := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name)
 			changed := t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
-			if n, blank := model.Incomparable(withOpaqueVersions(old, changed)); blank {
-				return n, true
+			if note, incomparable := model.Incomparable(withPlaceholderVersions(old, changed)); incomparable {
+				return note, true
 			}
 		}
 	}
 	return model.NotEvaluated{}, false
 }
 
-// leave gives no verdict, except that what is not there yet cannot roll.
-func (t *topology) leave(n model.NotEvaluated) {
-	t.list()
+// markAllUnknown makes every verdict unknown, unless the topology is new and so cannot roll.
+func (t *topology) markAllUnknown(note model.NotEvaluated) {
+	t.addPools()
 	for _, p := range t.pools {
-		if p.Rolls = No; t.old != nil {
-			p.lack(n)
+		p.Rolls = No
+		if t.old != nil {
+			p.markUnknown(note)
 		}
 	}
 }
 
-// generate asks what the controller makes of the side. It returns the Cluster with its
-// defaults, if it got that far.
-func (v *view) generate() *engine.Defaulted {
-	cluster, err := v.content(v.cluster)
-	if v.err = err; cluster == nil {
+// generate runs the topology controller's generator for this side. It returns the defaulted Cluster, or
+// nil if defaulting fails.
+func (side *topologySide) generate() *engine.Defaulted {
+	cluster, err := side.content(side.cluster)
+	side.err = err
+	if cluster == nil {
 		return nil
 	}
 
-	b := v.blueprint
-	cluster = v.reduced(cluster)
+	b := side.blueprint
+	cluster = side.withoutDuplicatePools(cluster)
 	if b == nil {
+		// The class is unknown, so generate from a placeholder.
 		bare, class, err := engine.Bare(cluster)
-		if v.err = err; err != nil {
+		side.err = err
+		if err != nil {
 			return nil
 		}
 		b = &blueprint{}
@@ -232,125 +243,126 @@ func (v *view) generate() *engine.Defaulted {
 		cluster = bare
 	}
 
-	if v.err = b.err; v.err != nil {
+	side.err = b.err
+	if side.err != nil {
 		return nil
 	}
 
 	defaulted, refused, err := b.Default(cluster)
 	if defaulted == nil {
-		v.desired = nil
-		v.refused = refused
-		v.err = err
+		side.desired = nil
+		side.refusals = refused
+		side.err = err
 		return nil
 	}
 
-	v.generateFrom(b, defaulted)
+	side.generateFrom(b, defaulted)
 	return defaulted
 }
 
-func (v *view) generateFrom(b *blueprint, cluster *engine.Defaulted) {
+func (side *topologySide) generateFrom(b *blueprint, cluster *engine.Defaulted) {
 	class := b.Blueprint
-	if v.unpatched {
+	if side.unpatched {
 		class = class.Unpatched()
 	}
-	v.refused = nil
-	v.desired, v.err = class.Generate(cluster, v.versions)
+	side.refusals = nil
+	side.desired, side.err = class.Generate(cluster, side.versions)
 }
 
-// entries are the pools of a Cluster, by kind and name.
-func entries(c *model.Object) map[madeKey]model.Value {
-	out := map[madeKey]model.Value{}
-	for _, lane := range lanes {
-		for _, e := range c.Get("spec", "topology", "workers", lane.list).Items() {
-			out[madeKey{lane.kind.Kind, e.Get("name").Text()}] = e
+func workerEntries(c *model.Object) map[poolKey]model.Value {
+	out := map[poolKey]model.Value{}
+	for _, workerKind := range workerKinds {
+		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
+			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = e
 		}
 	}
 	return out
 }
 
-// madeKey names an entry of a topology.
-type madeKey struct{ kind, pool string }
+// poolKey identifies an entry of a topology. The zero value is the control plane.
+type poolKey struct{ kind, pool string }
 
-// lanes are the lists of a topology, with what is made of their entries.
-var lanes = []struct {
-	kind        model.GroupKind
-	list, label string
+func (k poolKey) isControlPlane() bool { return k.pool == "" }
+
+// workerKinds are the kinds of worker pools, with their field in spec.topology.workers and the label
+// that holds an entry's name.
+var workerKinds = []struct {
+	kind                 model.GroupKind
+	listField, nameLabel string
 }{
-	{DeploymentKind, "machineDeployments", "topology.cluster.x-k8s.io/deployment-name"},
+	{MachineDeploymentKind, "machineDeployments", "topology.cluster.x-k8s.io/deployment-name"},
 	{MachinePoolKind, "machinePools", "topology.cluster.x-k8s.io/pool-name"},
 }
 
-// made is what a side makes of an entry; the key without a pool is the control
-// plane.
-func (v *view) made(key madeKey) (engine.Made, bool) {
-	if v.desired == nil {
+func (side *topologySide) generatedPool(key poolKey) (engine.Made, bool) {
+	if side.desired == nil {
 		return engine.Made{}, false
 	}
-	if key.pool == "" {
-		return v.desired.ControlPlane, true
+	if key.isControlPlane() {
+		return side.desired.ControlPlane, true
 	}
-	if twin, ok := v.twins[key]; ok {
-		key = twin
-	}
-
-	lane := v.desired.MachinePools
-	if key.kind == DeploymentKind.Kind {
-		lane = v.desired.MachineDeployments
+	if representative, ok := side.representatives[key]; ok {
+		key = representative
 	}
 
-	made, ok := lane[key.pool]
-	return made, ok
+	pools := side.desired.MachinePools
+	if key.kind == MachineDeploymentKind.Kind {
+		pools = side.desired.MachineDeployments
+	}
+
+	generated, ok := pools[key.pool]
+	return generated, ok
 }
 
-// list makes the pools of the new side: the control plane first.
-func (t *topology) list() {
+// addPools adds the pools of the new Cluster without verdicts, the control plane first.
+func (t *topology) addPools() {
 	spec := t.new.Get("spec", "topology")
-	plane := t.pool(madeKey{}, spec.Get("controlPlane"), t.plane())
-	plane.Kind = KubeadmPlaneKind.Kind
-	if made, ok := t.after.made(madeKey{}); ok && t.after.blueprint != nil {
-		plane.Kind, _ = made.Object["kind"].(string)
-		if !plane.provider(made).HasMachines() {
-			plane.Machines = new(int)
-			plane.Hosted = true
+	controlPlane := t.addEntryPool(poolKey{}, spec.Get("controlPlane"), t.observedControlPlane())
+	controlPlane.Kind = KubeadmControlPlaneKind.Kind
+	if generated, ok := t.after.generatedPool(poolKey{}); ok && t.after.blueprint != nil {
+		controlPlane.Kind, _ = generated.Object["kind"].(string)
+		if !controlPlane.providerDescription(generated).HasMachines() {
+			controlPlane.Machines = new(int)
+			controlPlane.Hosted = true
 		}
-	} else if plane.seen != nil {
-		plane.Kind = plane.seen.Kind
-		plane.Hosted = !hasMachines(plane.seen)
+	} else if controlPlane.observed != nil {
+		controlPlane.Kind = controlPlane.observed.Kind
+		controlPlane.Hosted = !hasMachines(controlPlane.observed)
 	}
 
-	for _, lane := range lanes {
-		for _, e := range spec.Get("workers", lane.list).Items() {
-			key := madeKey{lane.kind.Kind, e.Get("name").Text()}
-			t.pool(key, e, t.madeObjects[ownedKey{t.new.Namespace, t.new.Name, key}])
+	for _, workerKind := range workerKinds {
+		for _, e := range spec.Get("workers", workerKind.listField).Items() {
+			key := poolKey{workerKind.kind.Kind, e.Get("name").Text()}
+			t.addEntryPool(key, e, t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}])
 		}
 	}
 }
 
-func (t *topology) pool(key madeKey, entry model.Value, seen *model.Object) *pool {
-	p := &pool{new: t.new, old: t.old, topology: t, key: key, entry: entry, seen: seen, Rollout: Rollout{
+func (t *topology) addEntryPool(key poolKey, entry model.Value, observed *model.Object) *pool {
+	p := &pool{new: t.new, old: t.old, topology: t, key: key, entry: entry, observed: observed, Rollout: Rollout{
 		Kind: key.kind, Namespace: t.new.Namespace, Cluster: t.new.Name, Pool: key.pool, Because: []Cause{},
 	}}
-	if seen != nil {
-		p.Name = seen.Name
+	if observed != nil {
+		p.Name = observed.Name
 	}
-	p.Machines = wanted(entry, seen)
+	p.Machines = entryReplicas(entry, observed)
 	p.Most = poolspec.SizeIn(entry).Most()
-	p.order = len(t.pools)
+	p.index = len(t.pools)
 	t.pools = append(t.pools, p)
 	return p
 }
 
-// wanted is how many machines an entry asks for, or how many there are where
-// it leaves that to an autoscaler.
-func wanted(entry model.Value, seen *model.Object) *int {
-	if n := poolspec.SizeIn(entry).Replicas.Count(); n != nil || seen == nil {
-		return n
+// entryReplicas returns the replicas of an entry, or else those of the observed pool, which an
+// autoscaler manages.
+func entryReplicas(entry model.Value, observed *model.Object) *int {
+	if replicas := poolspec.SizeIn(entry).Replicas.Count(); replicas != nil || observed == nil {
+		return replicas
 	}
-	return poolspec.SizeOf(seen).Replicas.Count()
+	return poolspec.SizeOf(observed).Replicas.Count()
 }
 
-// plane is the observed control plane.
-func (t *topology) plane() *model.Object {
+// observedControlPlane returns the Cluster's control plane object in the base, or nil.
+func (t *topology) observedControlPlane() *model.Object {
 	for _, c := range []*model.Object{t.old, t.new} {
 		if c == nil {
 			continue
@@ -363,120 +375,123 @@ func (t *topology) plane() *model.Object {
 	return nil
 }
 
-// decide fills the verdict about one pool in.
-func (t *topology) decide(p *pool) {
-	before, existed := t.before.made(p.key)
-	if running := p.runningPlane(); running != "" && existed {
+// decidePool fills in the verdict of one pool.
+func (t *topology) decidePool(p *pool) {
+	before, existed := t.before.generatedPool(p.key)
+	// The control plane may still run another version than the old topology asks for.
+	if running := p.observedControlPlaneVersion(); running != "" && existed {
 		before.Object = runtime.DeepCopyJSON(before.Object)
 		_ = unstructured.SetNestedField(before.Object, running, "spec", "version")
 	}
 
-	after, made := t.after.made(p.key)
-	if made && !t.stopped() {
-		p.admit(before, after)
+	after, isGenerated := t.after.generatedPool(p.key)
+	if isGenerated && !t.isRefused() {
+		p.admitGenerated(before, after)
 	}
 
 	switch {
-	case t.stopped(), len(p.refused) > 0, t.withheld(after):
+	case t.isRefused(), len(p.refusals) > 0, t.usesRefusedTemplate(after):
 		p.Rolls = Refused
 	case t.old == nil:
 		p.Rolls = No
-	case t.after.err != nil, t.before.err != nil, len(t.before.refused) > 0:
-		p.lack(t.broken())
+	case t.after.err != nil, t.before.err != nil, len(t.before.refusals) > 0:
+		p.markUnknown(t.generationFailureNote())
 	case !existed:
-		p.Rolls = No // a new entry: its machines are made, none is replaced
-	case t.waits[p.key] == Yes:
-		p.Rolls = No
+		p.Rolls = No // a new pool has no machines to replace
+	case t.awaitsUpgrade[p.key] == Yes:
+		p.Rolls = No // the controller does not touch a deferred pool that is behind
 	default:
-		t.compare(p, before, after)
-		t.raiseDoubts(p, before, after)
+		t.comparePool(p, before, after)
+		t.markUnknownIfUncertain(p, before, after)
 	}
 }
 
-// raiseDoubts makes a verdict unknown where something that the comparison does not see could overturn it.
-func (t *topology) raiseDoubts(p *pool, before, after engine.Made) {
+// markUnknownIfUncertain handles what the comparison cannot see: unknown fields, health checks,
+// templates that may be refused, and deferred upgrades.
+func (t *topology) markUnknownIfUncertain(p *pool, before, after engine.Made) {
 	if p.Rolls == No {
-		if n, edited := t.unknownEdit(p, before, after); edited {
-			p.lack(n)
+		if note, edited := t.unknownFieldNote(p, before, after); edited {
+			p.markUnknown(note)
 		}
 	}
 
 	keepsMachines := p.Rolls == No && !p.Hosted
-	if why := generatedRemediation(before, after); why != "" && keepsMachines {
-		p.lack(remediated(p.title(), why))
+	if reason := generatedRemediationReason(before, after); reason != "" && keepsMachines {
+		p.markUnknown(remediationNote(p.title(), reason))
 	}
 
-	i := slices.IndexFunc(t.doubtful, func(o *model.Object) bool { return t.from(after, o) })
-	rollsByDoubtfulEdit := i >= 0 && p.Replaces()
-	if rollsByDoubtfulEdit && !versionsDiffer(before.Object, after.Object) {
-		o := t.doubtful[i]
-		p.lack(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
+	i := slices.IndexFunc(t.maybeRefusedTemplates, func(o *model.Object) bool { return t.usesClassTemplate(after, o) })
+	rollsByMaybeRefusedEdit := i >= 0 && p.Replaces()
+	if rollsByMaybeRefusedEdit && !versionsDiffer(before.Object, after.Object) {
+		o := t.maybeRefusedTemplates[i]
+		p.markUnknown(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
 	}
 
-	if t.waits[p.key] == Unknown && p.Replaces() {
+	if t.awaitsUpgrade[p.key] == Unknown && p.Replaces() {
 		p.Due = time.Time{}
-		p.lack(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
+		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	}
 }
 
-// stopped reports whether the change is refused as a whole.
-func (t *topology) stopped() bool {
-	if len(t.refusals)+len(t.after.refused) > 0 || t.refusedClass(classOf(t.new)) {
+// isRefused reports whether the change is refused as a whole.
+func (t *topology) isRefused() bool {
+	if len(t.refusals)+len(t.after.refusals) > 0 || t.isClassRefused(classOf(t.new)) {
 		return true
 	}
 	return t.Refused != nil && t.Refused(t.new)
 }
 
-// compare is certain about what stands in the object itself. Where the content
-// of templates decides, everything that makes it has to be known.
-func (t *topology) compare(p *pool, before, after engine.Made) {
-	reasons, err := p.replaces(before, after)
+// comparePool fills in the verdict from the old and new generated objects. If parts of the class are
+// missing, the verdict is unknown unless it is certain without them.
+func (t *topology) comparePool(p *pool, before, after engine.Made) {
+	reasons, err := p.compareGenerated(before, after)
 	if err != nil {
-		p.lack(model.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
+		p.markUnknown(model.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
 		return
 	}
 
-	gap, missing := t.gap()
-	k := p.provider(after)
-	image := k.FixedImage(infrastructureOf(before), infrastructureOf(after))
+	// First decide whether missing parts of the class leave the verdict undecidable.
+	classNote, undecidable := t.missingClassNote()
+	description := p.providerDescription(after)
+	fixedImageField := description.FixedImage(infrastructureOf(before), infrastructureOf(after))
 	switch {
-	case !k.HasMachines():
+	case !description.HasMachines():
 		p.Rolls = No
 		return
-	case p.Pool != "" && k.Described():
-		raised := versionsDiffer(before.Object, after.Object)
-		if missing {
-			needsImage := raised && k.Image != ""
+	case p.isWorkerEntry() && description.Described(): // a MachinePool of a known provider
+		changesVersion := versionsDiffer(before.Object, after.Object)
+		if undecidable {
+			needsImage := changesVersion && description.Image != ""
 			lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
-			missing = !t.proven(p) || lacksImage
+			undecidable = !t.canRuleOutRollout(p) || lacksImage
 		}
-		p.ByImage = missing || image != ""
-		if raised {
-			p.image = image
+		p.ByImage = undecidable || fixedImageField != ""
+		if changesVersion {
+			p.fixedImageField = fixedImageField
 		}
-	case missing && reasons.Replace != "":
-		missing = !t.rollsWhateverTemplates(p, before, after)
-	case missing:
-		unsureOfWorkers := p.Pool != "" && reasons.Unsure != ""
-		missing = unsureOfWorkers || !t.proven(p)
+	case undecidable && reasons.Replace != "": // the pool rolls, but perhaps only because of an unknown template
+		undecidable = !t.rollsRegardlessOfTemplates(p, before, after)
+	case undecidable: // no rollout is visible, but an unknown template may cause one
+		unsureOfWorkers := p.isWorkerEntry() && reasons.Unsure != ""
+		undecidable = unsureOfWorkers || !t.canRuleOutRollout(p)
 	}
 
 	switch {
-	case missing:
-		p.lack(gap)
-	case reasons.manual != "":
-		p.lack(manualRollout(p.title(), reasons.manual))
+	case undecidable:
+		p.markUnknown(classNote)
+	case reasons.manualReason != "":
+		p.markUnknown(manualRolloutNote(p.title(), reasons.manualReason))
 	case reasons.Replace != "":
 		p.Rolls = Yes
-		p.How = reasons.how
+		p.How = reasons.strategy
 	case reasons.Unsure != "":
-		p.lack(unknownEffect(p.title(), "these settings"))
-	case t.released[p.key] && image == "":
-		p.lack(model.NotEvaluated{ID: "machines", Because: "the base defers upgrades of " + p.title() + " and does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
+		p.markUnknown(unknownEffectNote(p.title(), "these settings"))
+	case t.deferralEnded[p.key] && fixedImageField == "":
+		p.markUnknown(model.NotEvaluated{ID: "machines", Because: "the base defers upgrades of " + p.title() + " and does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	default:
 		p.Rolls = No
-		if why := t.resumed(p); why != "" {
-			p.lack(waiting(why))
+		if reason := t.resumeReason(p); reason != "" {
+			p.markUnknown(pendingChangesNote(reason))
 		}
 		if reasons.Due.IsZero() {
 			return
@@ -485,46 +500,45 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 
 	p.Due = reasons.Due
 	if !p.Due.IsZero() {
-		p.How = reasons.how
+		p.How = reasons.strategy
 	}
-	p.Because = t.causes(p)
+	p.Because = t.findCauses(p)
 	if p.Rolls == Yes {
 		p.TemplateChanges = t.templateChanges(before, after)
-		p.reordered = p.generatedOrderRemedy(before, after)
+		p.orderRemedy = p.generatedOrderRemedy(before, after)
 	}
 }
 
-// rollsWhateverTemplates reports whether the generated object itself replaces the machines, so
+// rollsRegardlessOfTemplates reports whether the generated object itself replaces the machines, so
 // that the content of its templates does not matter.
-func (t *topology) rollsWhateverTemplates(p *pool, before, after engine.Made) bool {
-	own, err := p.replaces(before, engine.Made{Object: after.Object, Templates: before.Templates})
-	if err != nil || own.Replace == "" {
+func (t *topology) rollsRegardlessOfTemplates(p *pool, before, after engine.Made) bool {
+	withOldTemplates, err := p.compareGenerated(before, engine.Made{Object: after.Object, Templates: before.Templates})
+	if err != nil || withOldTemplates.Replace == "" {
 		return false
 	}
-	return !t.oneSided() || versionsDiffer(before.Object, after.Object)
+	return !t.hasClassOnOneSideOnly() || versionsDiffer(before.Object, after.Object)
 }
 
 func (p *pool) title() string {
 	if p.topology == nil {
 		return p.Kind + " " + p.Name
 	}
-	if p.Pool == "" {
+	if p.isControlPlaneEntry() {
 		return "the control plane"
 	}
 	return p.Kind + "/" + p.Pool
 }
 
-// broken says why a side gives nothing to compare.
-func (t *topology) broken() model.NotEvaluated {
-	n := model.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base", Object: t.new.Ref()}
+func (t *topology) generationFailureNote() model.NotEvaluated {
+	note := model.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base", Object: t.new.Ref()}
 	switch {
 	case t.after.err != nil:
-		n.Because = "the topology cannot be computed: " + t.after.err.Error()
+		note.Because = "the topology cannot be computed: " + t.after.err.Error()
 	case t.before.err != nil:
-		n.Because = "the topology of the base cannot be computed: " + t.before.err.Error()
+		note.Because = "the topology of the base cannot be computed: " + t.before.err.Error()
 	default:
-		out := lists.Map(t.before.refused, func(r engine.Refusal) string { return r.Field + ": " + r.Message })
-		n.Because = "the Cluster in the base is not valid for its ClusterClass: " + strings.Join(out, "; ")
+		out := lists.Map(t.before.refusals, func(r engine.Refusal) string { return r.Field + ": " + r.Message })
+		note.Because = "the Cluster in the base is not valid for its ClusterClass: " + strings.Join(out, "; ")
 	}
-	return n
+	return note
 }

@@ -12,33 +12,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// The input may be written for an older or a newer Cluster API than the one that is
-// linked in. Its code would refuse or ignore such input, so a change to it is unknown.
+// The input may be written for an older or newer Cluster API than the one that is linked in.
+// The linked code would refuse or ignore such input, so this file makes its verdicts unknown.
 
-// retired reports whether an object has an API version that Cluster API no longer converts.
-func retired(o *model.Object) bool {
-	own := o.Group() == ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
+// hasRetiredAPIVersion reports whether an object has an API version that Cluster API no longer
+// converts.
+func hasRetiredAPIVersion(o *model.Object) bool {
+	isClusterAPIKind := o.Group() == ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 	alpha := o.Version() == "v1alpha3" || o.Version() == "v1alpha4"
-	return own && alpha
+	return isClusterAPIKind && alpha
 }
 
-// legacy reports whether a change is meant for an older Cluster API. Going back from a
-// served API version to a retired one is a mistake instead.
-func legacy(old, changed *model.Object) bool {
-	if !retired(changed) {
+// targetsOlderClusterAPI reports whether a change uses retired API versions throughout. Going back from
+// a served version to a retired one is a mistake instead.
+func targetsOlderClusterAPI(old, changed *model.Object) bool {
+	if !hasRetiredAPIVersion(changed) {
 		return false
 	}
-	return old == nil || retired(old)
+	return old == nil || hasRetiredAPIVersion(old)
 }
 
-// onlyScaled reports whether the specs differ in nothing but replicas. Like an object's own
-// metadata, that replaces no machine in any API version.
-func onlyScaled(old, changed *model.Object) bool {
-	list, err := edits(old.Get("spec"), changed.Get("spec"))
+// onlyReplicasDiffer reports whether the specs are otherwise equal. Scaling replaces no machine in any
+// API version.
+func onlyReplicasDiffer(old, changed *model.Object) bool {
+	list, err := findEdits(old.Get("spec"), changed.Get("spec"))
 	return err == nil && !slices.ContainsFunc(list, func(e edit) bool { return e.value().Path() != "spec.replicas" })
 }
 
-func unconvertible(o *model.Object) model.NotEvaluated {
+func retiredVersionNote(o *model.Object) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "cluster-api-version", Because: o.Kind + " " + o.Name + " uses " + o.APIVersion + ", which Cluster API " + ClusterAPI + " does not serve",
 		How: "migrate it to v1beta1 or v1beta2",
@@ -49,25 +50,25 @@ func unconvertible(o *model.Object) model.NotEvaluated {
 func hasInlineTemplates(class *model.Object) bool {
 	spec := class.Get("spec")
 	slots := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane"), spec.Get("controlPlane", "machineInfrastructure")}
-	for _, lane := range lanes {
-		for _, worker := range spec.Get("workers", lane.list).Items() {
+	for _, workerKind := range workerKinds {
+		for _, worker := range spec.Get("workers", workerKind.listField).Items() {
 			slots = append(slots, worker.Get("bootstrap"), worker.Get("infrastructure"), worker.Get("template", "bootstrap"), worker.Get("template", "infrastructure"))
 		}
 	}
 	return slices.ContainsFunc(slots, func(slot model.Value) bool { return slot.Get("template").IsMap() })
 }
 
-// unsupported says why the objects of a topology cannot be generated.
-func (t *topology) unsupported() (model.NotEvaluated, bool) {
-	if legacy(t.base, t.new) {
-		return unconvertible(t.new), true
+// unsupportedNote returns a note if the objects of a topology cannot be generated.
+func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
+	if targetsOlderClusterAPI(t.base, t.new) {
+		return retiredVersionNote(t.new), true
 	}
-	if n, blank := model.Incomparable(t.old, t.new); blank {
-		return n, true // patches can depend on the unresolved version
+	if note, incomparable := model.Incomparable(t.old, t.new); incomparable {
+		return note, true // patches can depend on the unresolved version
 	}
 
 	for _, b := range []*blueprint{t.after.blueprint, t.before.blueprint} {
-		if b != nil && b.inline {
+		if b != nil && b.hasInlineTemplates {
 			return model.NotEvaluated{
 				ID: "cluster-api-version", Because: "ClusterClass " + b.class.Namespace + "/" + b.class.Name + " has inline templates, which Cluster API " + ClusterAPI + " cannot evaluate",
 				How: "use templateRef, or try the change on a test cluster",
@@ -77,44 +78,45 @@ func (t *topology) unsupported() (model.NotEvaluated, bool) {
 	return model.NotEvaluated{}, false
 }
 
-// compareInputs decides without generated objects: a pool stays only if nothing that it
-// is generated from changes.
-func (t *topology) compareInputs(n model.NotEvaluated) {
-	// Changing the class makes the webhook compare template references.
+// compareInputs gives verdicts without generating objects. A pool does not roll if its inputs are
+// unchanged, and is unknown otherwise.
+func (t *topology) compareInputs(note model.NotEvaluated) {
+	// Skip admission if the class changes, because the webhook would then compare template references.
 	changesClass := t.old != nil && classOf(t.old) != classOf(t.new)
-	if t.new != t.old && !changesClass {
-		t.refusals, t.order = t.admitCluster(t.new, t.base)
+	if t.hasNewManifest() && !changesClass {
+		t.refusals, t.applyOrder = t.admitCluster(t.new, t.base)
 	}
-	t.list()
+	t.addPools()
 	for _, p := range t.pools {
 		switch {
-		case t.stopped():
+		case t.isRefused():
 			p.Rolls = Refused
-		case t.old == nil, p.Pool != "" && !entries(t.old)[p.key].Present():
+		case t.old == nil, p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present():
 			p.Rolls = No
-		case t.untouched(p):
+		case t.isUntouched(p):
 			p.Rolls = No
 		default:
-			p.lack(n)
+			p.markUnknown(note)
 		}
 	}
-	t.remove()
+	t.addRemovedPools()
 }
 
-// untouched reports whether the change neither edits what a pool is generated from, nor lets an
-// earlier edit through.
-func (t *topology) untouched(p *pool) bool {
-	if !t.sameInputs(p) || t.relabelled() {
+// isUntouched reports whether the change neither edits a pool's inputs, nor releases earlier edits by
+// ending a pause or deferral.
+func (t *topology) isUntouched(p *pool) bool {
+	if !t.sameInputs(p) || t.editsMetadata() {
 		return false
 	}
-	return !t.released[p.key] && t.resumed(p) == ""
+	return !t.deferralEnded[p.key] && t.resumeReason(p) == ""
 }
 
-// unknownValues are the fields that the linked Cluster API does not have, by kind and path.
+// unknownValues holds the values of fields that the linked Cluster API does not have. The key is the
+// kind and the field's path.
 type unknownValues map[[2]string]any
 
-// add collects the unknown fields in the spec of an object. Those of a health check go into
-// a MachineHealthCheck, and into no machine.
+// add collects the unknown fields in an object's spec. It skips those of a health check, which reach no
+// machine.
 func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
 	for _, v := range types.Unknown(o) {
 		if o.Group() == ClusterGroup && strings.Contains(v.Path(), ".healthCheck.") {
@@ -127,8 +129,8 @@ func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
 	return u
 }
 
-// changedFrom finds the first field that differs.
-func (u unknownValues) changedFrom(old unknownValues) (model.NotEvaluated, bool) {
+// changeNote returns a note for the first field that differs from old.
+func (u unknownValues) changeNote(old unknownValues) (model.NotEvaluated, bool) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(u)), maps.Keys(old))
 	slices.SortFunc(keys, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
 	for _, key := range keys {
@@ -142,38 +144,38 @@ func (u unknownValues) changedFrom(old unknownValues) (model.NotEvaluated, bool)
 	return model.NotEvaluated{}, false
 }
 
-// unknownEdit finds a changed unknown field in a plain object.
-func (m *assessment) unknownEdit(p *pool) (model.NotEvaluated, bool) {
-	return unknownValues{}.add(p.new, m.types).changedFrom(unknownValues{}.add(p.old, m.types))
+// unknownFieldNote returns a note if an unknown field of a standalone pool changes.
+func (m *assessment) unknownFieldNote(p *pool) (model.NotEvaluated, bool) {
+	return unknownValues{}.add(p.new, m.fieldNames).changeNote(unknownValues{}.add(p.old, m.fieldNames))
 }
 
-// unknownEdit finds a changed unknown field in what a pool of a topology is generated from.
-func (t *topology) unknownEdit(p *pool, before, after engine.Made) (model.NotEvaluated, bool) {
-	if t.unknown == nil {
+// unknownFieldNote returns a note if an unknown field changes in the inputs of a generated pool.
+func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.NotEvaluated, bool) {
+	if t.unknownFields == nil {
 		types := FieldNames{}
-		t.unknown = map[*model.Object]unknownValues{}
-		if t.old != t.new && !t.repeated() {
-			t.unknown[t.old] = unknownValues{}.add(t.old, types)
-			t.unknown[t.new] = unknownValues{}.add(t.new, types)
+		t.unknownFields = map[*model.Object]unknownValues{}
+		if t.hasNewManifest() && !t.isClusterUnchanged() {
+			t.unknownFields[t.old] = unknownValues{}.add(t.old, types)
+			t.unknownFields[t.new] = unknownValues{}.add(t.new, types)
 		}
 	}
 
 	old := t.unknownInputs(&t.before, p.key, before)
 	changed := t.unknownInputs(&t.after, p.key, after)
 	// Patches can write unknown fields, too.
-	if was, is := kubeadmConfigOf(before), kubeadmConfigOf(after); !reflect.DeepEqual(was["spec"], is["spec"]) {
-		old.addGenerated(was)
-		changed.addGenerated(is)
+	if oldConfig, newConfig := kubeadmConfigOf(before), kubeadmConfigOf(after); !reflect.DeepEqual(oldConfig["spec"], newConfig["spec"]) {
+		old.addGenerated(oldConfig)
+		changed.addGenerated(newConfig)
 	}
-	return changed.changedFrom(old)
+	return changed.changeNote(old)
 }
 
 // unknownInputs collects the unknown fields that can reach one pool on one side.
-func (t *topology) unknownInputs(side *view, key madeKey, made engine.Made) unknownValues {
+func (t *topology) unknownInputs(side *topologySide, key poolKey, generated engine.Made) unknownValues {
 	out := unknownValues{}
-	for field, value := range t.unknown[side.cluster] {
-		own := cmp.Or(entries(side.cluster)[key].Path(), "spec.topology.controlPlane")
-		if rest, ok := strings.CutPrefix(field[1], own+"."); ok {
+	for field, value := range t.unknownFields[side.cluster] {
+		entryPath := cmp.Or(workerEntries(side.cluster)[key].Path(), "spec.topology.controlPlane")
+		if rest, ok := strings.CutPrefix(field[1], entryPath+"."); ok {
 			out[[2]string{"topology entry", rest}] = value
 		} else if !inSomeEntry(field[1]) {
 			out[field] = value
@@ -181,8 +183,8 @@ func (t *topology) unknownInputs(side *view, key madeKey, made engine.Made) unkn
 	}
 
 	if b := side.blueprint; b != nil {
-		for o, fields := range b.unknown() {
-			if o == b.class || generatedFrom(made, o) {
+		for o, fields := range b.unknownFields() {
+			if o == b.class || generatedFrom(generated, o) {
 				maps.Copy(out, fields)
 			}
 		}
@@ -196,11 +198,11 @@ func inSomeEntry(path string) bool {
 	return ofWorkers || strings.HasPrefix(path, "spec.topology.controlPlane.")
 }
 
-// unknownFields lists those of the class and of each of its templates that has any.
-func (b *blueprint) unknownFields() map[*model.Object]unknownValues {
+// findUnknownFields returns the unknown fields of the class and its templates, by object.
+func (b *blueprint) findUnknownFields() map[*model.Object]unknownValues {
 	out := map[*model.Object]unknownValues{}
 	types := FieldNames{}
-	for _, o := range b.uses {
+	for _, o := range b.classAndTemplates {
 		if fields := (unknownValues{}).add(o, types); len(fields) > 0 {
 			out[o] = fields
 		}
@@ -210,17 +212,17 @@ func (b *blueprint) unknownFields() map[*model.Object]unknownValues {
 
 // kubeadmConfigOf returns the generated object that holds the bootstrap configuration. A
 // control plane comes without its other fields, which contain random names.
-func kubeadmConfigOf(made engine.Made) engine.Object {
-	if template, ok := made.Templates[strings.Join(bootstrapPath, ".")]; ok {
+func kubeadmConfigOf(generated engine.Made) engine.Object {
+	if template, ok := generated.Templates[strings.Join(bootstrapPath, ".")]; ok {
 		return template
 	}
-	plane := maps.Clone(made.Object)
-	plane["spec"] = engine.Object{"kubeadmConfigSpec": specOf(plane)["kubeadmConfigSpec"]}
-	return plane
+	controlPlane := maps.Clone(generated.Object)
+	controlPlane["spec"] = engine.Object{"kubeadmConfigSpec": specOf(controlPlane)["kubeadmConfigSpec"]}
+	return controlPlane
 }
 
 func (u unknownValues) addGenerated(content engine.Object) {
-	if o, err := rewritten(&model.Object{}, content); err == nil {
+	if o, err := withContent(&model.Object{}, content); err == nil {
 		u.add(o, FieldNames{})
 	}
 }

@@ -9,11 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// Answer says whether machines are replaced.
+// Answer says whether a change replaces (rolls) the machines of a pool.
 type Answer string
 
-// The answers. Refused stands for a change that admission does not take, so that
-// nothing happens.
+// The answers. Refused means that admission rejects the change, so that nothing happens.
 const (
 	Yes     Answer = "yes"
 	No      Answer = "no"
@@ -26,8 +25,7 @@ const (
 	Replace  = "Replace"
 	OnDelete = "OnDelete"
 	InPlace  = "InPlace"
-	// Deleted stands for a pool that is taken out: nothing comes in the place of its
-	// machines.
+	// Deleted means that the pool is removed, and its machines are not replaced.
 	Deleted = "Deleted"
 )
 
@@ -40,53 +38,53 @@ type Rollout struct {
 	Name string `json:"name,omitempty"`
 	// Cluster that owns the machines.
 	Cluster string `json:"cluster"`
-	// Folder tells Clusters of one name apart that stand in several folders.
+	// Folder distinguishes Clusters with the same name in different folders.
 	Folder string `json:"folder,omitempty"`
-	// Pool is the entry's name in the topology, empty for plain objects and for
-	// control planes.
+	// Pool is the entry's name in the topology. It is empty for control planes and for pools without a
+	// topology.
 	Pool  string `json:"pool,omitempty"`
 	Rolls Answer `json:"rolls"`
 	// How is empty when nothing rolls.
 	How string `json:"how,omitempty"`
-	// Due is when the machines are replaced at a time that the change sets, zero for none.
-	// Rolls tells about the time before that.
+	// Due is the time of a future rollout that the change schedules, or zero. Rolls describes the time
+	// until then.
 	Due time.Time `json:"due,omitzero"`
-	// Stuck is true where the rollout begins and no new machine is ever made.
+	// Stuck is true if the rollout begins but can never create a machine.
 	Stuck bool `json:"stuck,omitempty"`
-	// Machines is how many the new input asks for, or the observed number where an
-	// autoscaler decides; nil when neither is known.
+	// Machines is the desired number of machines, or the current number if an autoscaler decides. It is
+	// nil if unknown.
 	Machines *int `json:"machines,omitempty"`
-	// Most is how many an autoscaler may make of them, 0 when that is not known.
+	// Most is the autoscaler's maximum size, or 0 if it is unknown.
 	Most int `json:"-"`
 	// ScaledDown is how many machines a lower size removes. That is no rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
-	// Inputs are the other objects that the verdict rests on, on either side.
+	// Inputs are the other objects, old or new, that the verdict depends on.
 	Inputs []model.Reference `json:"-"`
-	// Because names what the user wrote. It is empty when nothing changes.
+	// Because lists the edits that cause the verdict. It is empty when nothing changes.
 	Because []Cause `json:"because"`
 	// TemplateChanges are the effects of those causes on the templates that a topology generates.
 	TemplateChanges []TemplateChange `json:"templateChanges,omitempty"`
-	// ByImage is true where the image of the instances decides and not their version.
+	// ByImage is true if the instances' image decides the verdict instead of their version.
 	ByImage bool `json:"-"`
-	// Hosted is true for a control plane without machines, which no version rolls.
+	// Hosted is true for a control plane without machines, which never rolls.
 	Hosted bool `json:"-"`
-	// Group is that of a plain object, empty for what a topology makes.
+	// Group is the pool's API group. It is empty if a topology generates the pool.
 	Group string `json:"-"`
-	// Why says in words what no written line is the cause of.
+	// Why explains a verdict that no edit in Because explains.
 	Why string `json:"-"`
-	// Field is the edited field that Why tells of, if any.
+	// Field is the edited field that Why refers to, if any.
 	Field string `json:"-"`
-	// UnderWay is true where the base shows the rollout already, and the change neither
-	// causes it nor lets it go on.
+	// UnderWay is true if the rollout had already begun, and the change neither causes nor resumes it.
 	UnderWay bool `json:"-"`
 	// New is true for a pool that the change creates, so that it has no machine to replace.
 	New bool `json:"-"`
-	// Beside is true for what a changed class does to a Cluster whose own change is refused.
+	// Beside is true if the Cluster's own change is refused, and the verdict is for the change of its
+	// class alone.
 	Beside bool `json:"-"`
 	// Upgrade identifies the controller changes that may replace the machines, so that an
 	// approval covers these changes and no others. It is empty if there are none.
 	Upgrade string `json:"-"`
-	// Allowed is the reason that somebody gave for it where rollouts need one.
+	// Allowed is the reason given for the rollout, if rollouts need permission.
 	Allowed string `json:"allowed,omitempty"`
 }
 
@@ -113,8 +111,8 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	return model.Value{}
 }
 
-// Empty reports whether a pool has no machine that could be replaced. Of one that an
-// autoscaler fills nobody knows.
+// Empty reports whether a pool has no machine that could be replaced. It is false if an autoscaler may
+// have added some.
 func (r Rollout) Empty() bool {
 	if r.Machines == nil || strings.HasSuffix(r.Kind, "ControlPlane") {
 		return false
@@ -122,7 +120,7 @@ func (r Rollout) Empty() bool {
 	return *r.Machines == 0 && r.Most == 0
 }
 
-// Cause is one difference that replaces machines, or that could not be judged.
+// Cause is one difference that replaces machines, or whose effect is unknown.
 type Cause struct {
 	// Path is the field, variable or patch that the user changed.
 	Path string `json:"path"`
@@ -133,22 +131,24 @@ type Cause struct {
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
 	model.Position
-	// Via lists what carries the change to the machines, the nearest last.
+	// Via lists the variables, patches and templates that carry the edit to the machines, the nearest
+	// last.
 	Via []string `json:"via,omitempty"`
-	// Inside is true for what differs in a template that the cause before it names anew.
+	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`
 }
 
-// ReplaceUnlessUpdated is how machines are replaced where an extension is asked first
-// whether it updates them in place. What it answers cannot be known.
+// ReplaceUnlessUpdated means that machines are replaced unless a runtime extension updates them in
+// place, which cannot be predicted.
 const ReplaceUnlessUpdated = Replace + ", unless an update extension takes it"
 
-// updateHooks are what such extensions handle, by the kind that asks.
-var updateHooks = map[string]string{DeploymentKind.Kind: "CanUpdateMachineSet", KubeadmPlaneKind.Kind: "CanUpdateMachine"}
+// updateHooks are the runtime hooks for in-place updates, by kind of pool.
+var updateHooks = map[string]string{MachineDeploymentKind.Kind: "CanUpdateMachineSet", KubeadmControlPlaneKind.Kind: "CanUpdateMachine"}
 
-// Extend tells of the update extensions that are registered on either side.
+// Extend changes Replace to ReplaceUnlessUpdated for pools whose update hook is registered in any of
+// the snapshots.
 func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
-	if on, said := gates["InPlaceUpdates"]; said && !on {
+	if on, isSet := gates["InPlaceUpdates"]; isSet && !on {
 		return
 	}
 
@@ -159,7 +159,7 @@ func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 
 		hook, builtin := updateHooks[list[i].Kind]
 		if !builtin {
-			hook = provider.ControlPlane(KubeadmPlaneKind.Group, list[i].Kind).UpdateHook
+			hook = provider.ControlPlane(KubeadmControlPlaneKind.Group, list[i].Kind).UpdateHook
 		}
 		if hook != "" && slices.ContainsFunc(sides, func(s *model.Snapshot) bool { return s != nil && s.Registered(hook) }) {
 			list[i].How = ReplaceUnlessUpdated

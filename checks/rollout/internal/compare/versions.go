@@ -24,58 +24,59 @@ const (
 	holdAnnotation  = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
 )
 
-// hold finds the pools that do not follow the version of the topology: those that
-// a pin or an annotation keeps, and on the old side those that have not arrived.
-func (t *topology) hold() {
-	t.runs = map[madeKey]string{}
-	t.released = map[madeKey]bool{}
-	t.waits = map[madeKey]Answer{}
+// resolveVersions finds the pools whose version differs from the topology's: those with a version of
+// their own (a pin), those whose upgrade an annotation defers, and those that have not been upgraded
+// yet.
+func (t *topology) resolveVersions() {
+	t.runningVersions = map[poolKey]string{}
+	t.deferralEnded = map[poolKey]bool{}
+	t.awaitsUpgrade = map[poolKey]Answer{}
 	if t.old != nil {
-		held := deferred(t.new)
-		before := deferred(t.old)
-		for key, e := range entries(t.old) {
-			known := cmp.Or(t.running(key), t.pin(e))
-			mayLag := known == "" && before[key]
-			if mayLag && !held[key] {
-				t.released[key] = true
+		deferredAfter := deferredPools(t.new)
+		deferredBefore := deferredPools(t.old)
+		for key, e := range workerEntries(t.old) {
+			knownVersion := cmp.Or(t.observedVersion(key), t.pinnedVersion(e))
+			mayLag := knownVersion == "" && deferredBefore[key]
+			if mayLag && !deferredAfter[key] {
+				t.deferralEnded[key] = true
 			}
-			t.runs[key] = cmp.Or(known, topologyVersion(t.old))
-			if t.runs[key] != topologyVersion(t.old) {
-				t.before.versions[key.String()] = t.runs[key]
+			t.runningVersions[key] = cmp.Or(knownVersion, topologyVersion(t.old))
+			if t.runningVersions[key] != topologyVersion(t.old) {
+				t.before.versions[key.String()] = t.runningVersions[key]
 			}
-			if held[key] && t.pin(e) == "" {
-				t.waits[key] = t.behind(key, mayLag)
+			if deferredAfter[key] && t.pinnedVersion(e) == "" {
+				t.awaitsUpgrade[key] = t.isBehind(key, mayLag)
 			}
 		}
 	}
-	t.after.versions = t.kept(t.new)
+	t.after.versions = t.versionOverrides(t.new)
 }
 
-// behind reports whether a deferred pool has an upgrade to come. The topology controller
-// does not touch it before that, whatever else changes. One that was deferred before and
-// was not observed may run any version up to that of the topology.
-func (t *topology) behind(key madeKey, hidden bool) Answer {
+// isBehind says whether a deferred pool still has to be upgraded. mayLag is true if the pool was
+// already deferred and the base does not show its version, which may then be any older one.
+func (t *topology) isBehind(key poolKey, mayLag bool) Answer {
 	switch {
-	case t.runs[key] != topologyVersion(t.new):
+	case t.runningVersions[key] != topologyVersion(t.new):
 		return Yes
-	case hidden:
+	case mayLag:
 		return Unknown
 	}
 	return No
 }
 
-// kept are the versions of the pools of a new side that do not follow its topology.
-func (t *topology) kept(c *model.Object) map[string]string {
+// versionOverrides returns the versions of the pinned and deferred pools of a new Cluster, where they
+// differ from the topology's.
+func (t *topology) versionOverrides(c *model.Object) map[string]string {
 	out := map[string]string{}
-	held := map[madeKey]bool(nil)
-	if len(t.runs) > 0 {
-		held = deferred(c)
+	isDeferred := map[poolKey]bool(nil)
+	if len(t.runningVersions) > 0 {
+		isDeferred = deferredPools(c)
 	}
 
-	for key, e := range entries(c) {
-		version := t.pin(e)
-		if version == "" && held[key] {
-			version = t.runs[key]
+	for key, e := range workerEntries(c) {
+		version := t.pinnedVersion(e)
+		if version == "" && isDeferred[key] {
+			version = t.runningVersions[key]
 		}
 		if version != "" && version != topologyVersion(c) {
 			out[key.String()] = version
@@ -84,39 +85,38 @@ func (t *topology) kept(c *model.Object) map[string]string {
 	return out
 }
 
-// version is what a side asks of a pool.
-func (v *view) version(key madeKey) string {
-	return cmp.Or(v.versions[key.String()], topologyVersion(v.cluster))
+// version returns the version of a pool on this side.
+func (side *topologySide) version(key poolKey) string {
+	return cmp.Or(side.versions[key.String()], topologyVersion(side.cluster))
 }
 
-// String is the key of the versions that the engine takes.
-func (k madeKey) String() string {
-	if k.pool == "" {
+// String returns the pool's key in the versions map of package engine.
+func (k poolKey) String() string {
+	if k.isControlPlane() {
 		return "ControlPlane"
 	}
 	return k.kind + "/" + k.pool
 }
 
-// running is the version that the observed object of a pool asks for.
-func (t *topology) running(key madeKey) string {
-	o := t.madeObjects[ownedKey{t.new.Namespace, t.new.Name, key}]
+// observedVersion returns the version of the pool's object in the base, or "".
+func (t *topology) observedVersion(key poolKey) string {
+	o := t.observedPools[clusterPoolKey{t.new.Namespace, t.new.Name, key}]
 	if o == nil {
 		return ""
 	}
 	return engine.WithV(o.Get("spec", "template", "spec", "version").Text())
 }
 
-// runningPlane is the version that the observed control plane asks for, empty for
-// pools and where none was observed.
-func (p *pool) runningPlane() string {
-	if p.Pool != "" || p.seen == nil {
+// observedControlPlaneVersion returns "" for worker pools, and if the base lacks the control plane.
+func (p *pool) observedControlPlaneVersion() string {
+	if p.isWorkerEntry() || p.observed == nil {
 		return ""
 	}
-	return engine.WithV(p.seen.Get("spec", "version").Text())
+	return engine.WithV(p.observed.Get("spec", "version").Text())
 }
 
-// pin is the version of the entry itself, where pins are known.
-func (t *topology) pin(entry model.Value) string {
+// pinnedVersion returns the entry's own version, if pins are supported.
+func (t *topology) pinnedVersion(entry model.Value) string {
 	if !t.Pins {
 		return ""
 	}
@@ -127,16 +127,16 @@ func topologyVersion(c *model.Object) string {
 	return engine.WithV(c.Get("spec", "topology", "version").Text())
 }
 
-// deferred are the pools that an annotation keeps from a new version: their own,
-// or that of a pool at which the sequence holds.
-func deferred(c *model.Object) map[madeKey]bool {
-	out := map[madeKey]bool{}
-	for _, lane := range lanes {
-		holds := false
-		for _, e := range c.Get("spec", "topology", "workers", lane.list).Items() {
+// deferredPools reports for each pool whether its upgrade is deferred: by its own annotation, or by a
+// hold on it or on an earlier pool.
+func deferredPools(c *model.Object) map[poolKey]bool {
+	out := map[poolKey]bool{}
+	for _, workerKind := range workerKinds {
+		sequenceHeld := false
+		for _, e := range c.Get("spec", "topology", "workers", workerKind.listField).Items() {
 			annotations := e.Find("metadata", "annotations")
-			holds = holds || annotations.Find(holdAnnotation).Present()
-			out[madeKey{lane.kind.Kind, e.Get("name").Text()}] = holds || annotations.Find(deferAnnotation).Present()
+			sequenceHeld = sequenceHeld || annotations.Find(holdAnnotation).Present()
+			out[poolKey{workerKind.kind.Kind, e.Get("name").Text()}] = sequenceHeld || annotations.Find(deferAnnotation).Present()
 		}
 	}
 	return out

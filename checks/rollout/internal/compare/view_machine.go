@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// MachineSpec is what a new machine of a pool is made from, on one side and at one version.
-// Pools that share a verdict share their specs, which hold the names of one of them: see Pool.OwnName.
+// MachineSpec is what a new machine of a pool is created from, before or after a change and at one
+// version. Equal pools share their specs, so names in a spec may be another pool's: see Pool.OwnName.
 type MachineSpec struct {
 	// Version is zero if it is not known.
 	Version version.Version
@@ -30,7 +30,7 @@ type MachineSpec struct {
 	// looks like an empty one.
 	Partial bool
 
-	// names are those that patches may have copied into the parts, nil if they copy none.
+	// names are the names that patches may have copied into the parts, or nil.
 	names *poolNames
 
 	readArguments sync.Once
@@ -51,32 +51,32 @@ func (s *MachineSpec) Arguments() provider.Arguments {
 // poolNames are those of a Cluster and of one of its entries.
 type poolNames struct{ cluster, pool string }
 
-// noMachine is the spec of which nothing is known.
+// noMachine is the empty spec, used if nothing is known.
 var noMachine MachineSpec
 
 // Part is an object that a machine is made from: as written, or as a topology generates and patches it.
 type Part struct {
 	// GroupKind is empty if it is not known. A reference gives it even if the object is missing.
 	model.GroupKind
-	// Written is the object in the input or the base, nil if it is generated or missing.
-	Written *model.Object
+	// Manifest is the object in the input or the base, nil if it is generated or missing.
+	Manifest *model.Object
 
-	// settings are what is kept of a generated object.
+	// settings is the spec of a generated object.
 	settings engine.Object
 }
 
 // Known reports whether the content of the object is known.
-func (p Part) Known() bool { return p.Written != nil || p.settings != nil }
+func (p Part) Known() bool { return p.Manifest != nil || p.settings != nil }
 
-// Field is the value at a path, as JSON decodes it. It is nil if it is absent or not known.
-// The caller must not change it. Of a generated object only the fields at and below spec are known,
-// or spec.template.spec in a template; an Owner lacks its size, version and references.
+// Field returns the decoded value at a path, or nil if it is absent or not known. The caller must not
+// change it. Of a generated object, only the fields at and below spec are known, or spec.template.spec
+// in a template; an Owner lacks its size, version and references.
 func (p Part) Field(path ...string) any {
 	if !p.Known() {
 		return nil
 	}
 
-	if p.Written == nil {
+	if p.Manifest == nil {
 		root := settingsPath(p.Kind)
 		if len(path) < len(root) || !slices.Equal(path[:len(root)], root) {
 			return nil
@@ -85,7 +85,7 @@ func (p Part) Field(path ...string) any {
 		return data
 	}
 
-	v := p.Written.Find(path...)
+	v := p.Manifest.Find(path...)
 	if !v.Exists() {
 		return nil
 	}
@@ -94,10 +94,10 @@ func (p Part) Field(path ...string) any {
 	return data
 }
 
-// PartOf reads an object of the input or the base like a part of a machine. It may be nil.
+// PartOf wraps an object of the input or the base as a Part. o may be nil.
 func PartOf(o *model.Object) Part {
 	if o == nil {
 		return Part{}
 	}
-	return Part{GroupKind: o.GroupKind(), Written: o}
+	return Part{GroupKind: o.GroupKind(), Manifest: o}
 }

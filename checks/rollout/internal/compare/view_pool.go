@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Pool is a control plane, MachineDeployment or MachinePool on both sides of a change.
-// It is plain if it is written as an object, and in a topology if a Cluster asks for it.
+// Pool is a control plane, MachineDeployment or MachinePool on both sides of a change. A standalone
+// pool is written as an object; any other is generated from a Cluster's topology.
 type Pool struct {
 	// Rollout is the verdict: whether machines are replaced, how, how many, and why.
 	*Rollout
@@ -21,18 +21,18 @@ type Pool struct {
 	// Namespace and Cluster are the pool's own, also where it shares the verdict of another Cluster.
 	Namespace, Cluster string
 
-	m *assessment
-	p *pool
+	assessment *assessment
+	pool       *pool
 }
 
-func (m *assessment) view(p *pool) Pool {
-	return Pool{Rollout: &p.Rollout, Object: p.new, Old: p.old, Namespace: p.Namespace, Cluster: p.Cluster, m: m, p: p}
+func (m *assessment) poolView(p *pool) Pool {
+	return Pool{Rollout: &p.Rollout, Object: p.new, Old: p.old, Namespace: p.Namespace, Cluster: p.Cluster, assessment: m, pool: p}
 }
 
-func (m *assessment) views(pools []*pool) iter.Seq[Pool] {
+func (m *assessment) poolViews(pools []*pool) iter.Seq[Pool] {
 	return func(yield func(Pool) bool) {
 		for _, p := range pools {
-			if !yield(m.view(p)) {
+			if !yield(m.poolView(p)) {
 				return
 			}
 		}
@@ -40,24 +40,26 @@ func (m *assessment) views(pools []*pool) iter.Seq[Pool] {
 }
 
 // Title names the pool in a message: "MachineDeployment web", "MachineDeployment/md-0" or "the control plane".
-func (p Pool) Title() string { return p.p.title() }
+func (p Pool) Title() string { return p.pool.title() }
 
 // Finding makes a finding about the pool, at a value of Object.
 func (p Pool) Finding(at model.Value, message string) model.Finding {
-	f := model.Finding{Message: message, Object: p.Object.Ref(), Field: at.Path(), Position: p.Object.At(at), Order: p.p.order}
+	f := model.Finding{Message: message, Object: p.Object.Ref(), Field: at.Path(), Position: p.Object.At(at), Order: p.pool.index}
 	if p.InTopology() {
 		f.Subject = p.Subject()
 	}
 	return f
 }
 
-// Created reports whether the change is known to create the pool. Without a base nothing is.
-func (p Pool) Created() bool { return p.m.creates(p.p) }
+// IsCreated reports whether the change is known to create the pool. It is false if there is no base
+// (old state).
+func (p Pool) IsCreated() bool { return p.assessment.isCreated(p.pool) }
 
-// Before is a new machine of the pool before the change. It is empty if the base lacks the pool.
-func (p Pool) Before() *MachineSpec { return cmp.Or(p.p.machines.before, &noMachine) }
+// Before describes a machine that the pool would create before the change. It is empty if the base
+// lacks the pool.
+func (p Pool) Before() *MachineSpec { return cmp.Or(p.pool.machines.before, &noMachine) }
 
-// After is a new machine at the version that the pool reaches. It is empty if Steps is.
+// After describes a machine at the pool's final version. It is empty if Steps is empty.
 func (p Pool) After() *MachineSpec {
 	steps := p.Steps()
 	if len(steps) == 0 {
@@ -66,32 +68,32 @@ func (p Pool) After() *MachineSpec {
 	return steps[len(steps)-1]
 }
 
-// Steps has a new machine for each version that the pool goes to, and ends with After. Only a
-// chained upgrade has more than one. It is empty if the pool's change is refused or deferred,
-// or if it cannot be read. For a hosted control plane it describes the pods.
-func (p Pool) Steps() []*MachineSpec { return p.p.machines.after }
+// Steps returns a machine spec for each version that the pool goes to, ending with After. Only a
+// chained upgrade has more than one. It is empty if the pool's change is refused, deferred or
+// unreadable. For a hosted control plane it describes the pods.
+func (p Pool) Steps() []*MachineSpec { return p.pool.machines.after }
 
-// OwnName turns a name from one of the pool's specs into the pool's own. A ClusterClass can put the
-// name of a Cluster or pool into it, and a shared spec was generated for another one.
+// OwnName adapts a name in a shared spec to this pool. A ClusterClass can copy the name of a Cluster or
+// pool into the spec, and the spec may have been generated for another Cluster or pool.
 func (p Pool) OwnName(spec *MachineSpec, name string) string {
-	theirs := spec.names
-	if theirs == nil || *theirs == (poolNames{p.Cluster, p.Pool}) {
+	generatedFor := spec.names
+	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
 		return name
 	}
 
 	switch {
-	case theirs.pool == "":
-		return strings.ReplaceAll(name, theirs.cluster, p.Cluster)
-	case len(theirs.pool) > len(theirs.cluster): // one may begin with the other
-		return strings.NewReplacer(theirs.pool, p.Pool, theirs.cluster, p.Cluster).Replace(name)
+	case generatedFor.pool == "":
+		return strings.ReplaceAll(name, generatedFor.cluster, p.Cluster)
+	case len(generatedFor.pool) > len(generatedFor.cluster): // one may begin with the other
+		return strings.NewReplacer(generatedFor.pool, p.Pool, generatedFor.cluster, p.Cluster).Replace(name)
 	}
-	return strings.NewReplacer(theirs.cluster, p.Cluster, theirs.pool, p.Pool).Replace(name)
+	return strings.NewReplacer(generatedFor.cluster, p.Cluster, generatedFor.pool, p.Pool).Replace(name)
 }
 
 // Observed is the pool's own object in the base, nil if the base lacks it.
 func (p Pool) Observed() *model.Object {
 	if p.InTopology() {
-		return p.p.seen
+		return p.pool.observed
 	}
 	return p.Old
 }
@@ -105,52 +107,62 @@ func (p Pool) VersionField() model.Value {
 }
 
 // Annotation is one of the pool's own annotations, or of its entry or worker class.
-func (p Pool) Annotation(key string) string { return p.p.annotation(key) }
+func (p Pool) Annotation(key string) string { return p.pool.annotation(key) }
 
-// FixedImage is the field that names the image of a MachinePool although its version changes, if any.
-func (p Pool) FixedImage() string { return p.p.image }
+// FixedImage returns the field that keeps a MachinePool on one image although its version changes, or
+// "".
+func (p Pool) FixedImage() string { return p.pool.fixedImageField }
 
 // OnlyRenamed reports whether each cause is a new name for a template with the same content.
-func (p Pool) OnlyRenamed() bool { return p.p.renamed > 0 && p.p.renamed == len(p.Because) }
-
-// OrderRemedy is set if only the order of kubeadm's arguments replaces the machines.
-func (p Pool) OrderRemedy() OrderRemedy { return p.p.reordered }
-
-// DroppedReplicas is the size of a pool whose replicas the change removes, and the value of Object
-// that held them. That value is absent if the change removes nothing.
-func (p Pool) DroppedReplicas() (had int, at model.Value) { return p.p.unsized() }
-
-// DefaultReplicas is the size that admission gives to such a pool, and its origin in words.
-func (p Pool) DefaultReplicas(had int) (size int, origin string) { return p.p.defaulted(had) }
-
-// ControlPlane is that of a plain pool after the change, nil if it is not known. One whose change
-// is refused is as the base has it.
-func (p Pool) ControlPlane() *model.Object { return p.m.planeOf(p.p) }
-
-// SkewVersions are the versions of a plain pool and of its control plane after the change, zero
-// where they are not known.
-func (p Pool) SkewVersions() (own, server version.Version) { return p.m.sides(p.p) }
-
-// FailingPreflight names the preflight check that blocks every new Machine of a plain pool, if any.
-func (p Pool) FailingPreflight() string { return p.m.failingPreflight(p.p) }
-
-// InTopology reports whether the topology of a Cluster generates the pool.
-func (p Pool) InTopology() bool { return p.p.topology != nil }
-
-// Entry is the pool's part of spec.topology, absent for a plain pool.
-func (p Pool) Entry() model.Value {
-	if p.Object != p.p.new {
-		return p.TopologyEntry(p.Object) // the verdict is that of another Cluster
-	}
-	return p.p.entry
+func (p Pool) OnlyRenamed() bool {
+	return p.pool.renamedTemplates > 0 && p.pool.renamedTemplates == len(p.Because)
 }
 
-// Class is the ClusterClass after the change. It is nil for a plain pool, and if neither side has it.
+// OrderRemedy is set if only the order of kubeadm's arguments replaces the machines.
+func (p Pool) OrderRemedy() OrderRemedy { return p.pool.orderRemedy }
+
+// DroppedReplicas returns the old size of a pool whose replicas field the change removes, and the value
+// that held the field. That value is absent if nothing is removed.
+func (p Pool) DroppedReplicas() (oldSize int, at model.Value) { return p.pool.droppedReplicas() }
+
+// DefaultReplicas returns the size that admission gives to a pool without replicas, and its origin in
+// words.
+func (p Pool) DefaultReplicas(oldSize int) (size int, origin string) {
+	return p.pool.defaultReplicas(oldSize)
+}
+
+// ControlPlane returns a standalone pool's control plane after the change, or nil. If its change is
+// refused, that is the old object.
+func (p Pool) ControlPlane() *model.Object { return p.assessment.effectiveControlPlane(p.pool) }
+
+// SkewVersions returns the versions of a standalone pool and of its control plane after the change.
+// Unknown versions are zero.
+func (p Pool) SkewVersions() (pool, controlPlane version.Version) {
+	return p.assessment.skewVersions(p.pool)
+}
+
+// FailingPreflight names the preflight check that blocks every new Machine of a standalone pool, if
+// any.
+func (p Pool) FailingPreflight() string { return p.assessment.failingPreflight(p.pool) }
+
+// InTopology reports whether the topology of a Cluster generates the pool.
+func (p Pool) InTopology() bool { return p.pool.topology != nil }
+
+// Entry is the pool's part of spec.topology. It is absent for a standalone pool.
+func (p Pool) Entry() model.Value {
+	if p.Object != p.pool.new {
+		return p.TopologyEntry(p.Object) // the verdict is that of another Cluster
+	}
+	return p.pool.entry
+}
+
+// Class is the ClusterClass after the change. It is nil for a standalone pool, and if neither side has
+// it.
 func (p Pool) Class() *model.Object {
-	if !p.InTopology() || p.p.topology.after.blueprint == nil {
+	if !p.InTopology() || p.pool.topology.after.blueprint == nil {
 		return nil
 	}
-	return p.p.topology.after.blueprint.class
+	return p.pool.topology.after.blueprint.class
 }
 
 // HasExternalPatches reports whether a runtime extension may change what the class generates.
@@ -158,7 +170,7 @@ func (p Pool) HasExternalPatches() bool {
 	if p.Class() == nil {
 		return false
 	}
-	b := p.p.topology.after.blueprint
+	b := p.pool.topology.after.blueprint
 	return b.Blueprint != nil && b.External
 }
 
@@ -167,23 +179,23 @@ func (p Pool) BootstrapTemplate() *model.Object {
 	if p.Class() == nil {
 		return nil
 	}
-	return p.p.configTemplate()
+	return p.pool.configTemplate()
 }
 
-// NewVersion reports whether the change gives an existing pool another Kubernetes version.
-func (p Pool) NewVersion() bool {
-	t := p.p.topology
+// ChangesVersion reports whether the change gives an existing pool another Kubernetes version.
+func (p Pool) ChangesVersion() bool {
+	t := p.pool.topology
 	if t == nil {
-		return p.m.moved(p.Object)
+		return p.assessment.changesVersion(p.Object)
 	}
 	if t.old == nil {
 		return false
 	}
-	return t.before.version(p.p.key) != t.after.version(p.p.key)
+	return t.before.version(p.pool.key) != t.after.version(p.pool.key)
 }
 
-// Released reports whether the change ends the deferral of a pool whose version the base does not show.
-func (p Pool) Released() bool { return p.InTopology() && p.p.topology.released[p.p.key] }
+// EndsDeferral reports whether the change ends the deferral of a pool whose version the base does not show.
+func (p Pool) EndsDeferral() bool { return p.InTopology() && p.pool.topology.deferralEnded[p.pool.key] }
 
-// Refusals are what admission says against the pool's object, be it written or generated.
-func (p Pool) Refusals() []engine.Refusal { return p.p.refused }
+// Refusals lists why admission refuses the pool's written or generated object.
+func (p Pool) Refusals() []engine.Refusal { return p.pool.refusals }

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// allPoolsAtOnce tells that only versions go from pool to pool.
+// allPoolsAtOnce reports pools that roll together. A topology upgrades versions one pool at a time, but
+// applies other changes to all pools at once.
 var allPoolsAtOnce = Rule{Meta: model.Meta{
 	ID: "rollout/all-pools-at-once", Severity: model.Info,
 	Title:  "Several pools are replaced at the same time",
@@ -21,31 +22,32 @@ var allPoolsAtOnce = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	byClass := map[*model.Object][]string{}
 	for t := range change.Topologies() {
-		names := together(t)
+		names := poolsRollingTogether(t)
 		switch {
 		case len(names) < 2:
 		case t.OnlyInBase && t.Class != nil:
 			class := t.Class
 			byClass[class] = append(byClass[class], t.Cluster.Namespace+"/"+t.Cluster.Name)
 		default:
-			out.Report(atOnce(t.Cluster, t.Cluster.Get("spec", "topology"), fmt.Sprintf("%d pools start replacing their machines at the same time: %s", len(names), few(names))))
+			out.Report(atOnceFinding(t.Cluster, t.Cluster.Get("spec", "topology"), fmt.Sprintf("%d pools start replacing their machines at the same time: %s", len(names), abbreviateList(names))))
 		}
 	}
 
 	for class, clusters := range byClass {
-		out.Report(atOnce(class, class.Get("spec"), fmt.Sprintf("all affected pools start replacing their machines at the same time, in %d Clusters: %s", len(clusters), few(clusters))))
+		out.Report(atOnceFinding(class, class.Get("spec"), fmt.Sprintf("all affected pools start replacing their machines at the same time, in %d Clusters: %s", len(clusters), abbreviateList(clusters))))
 	}
 }}
 
-func atOnce(o *model.Object, v model.Value, message string) model.Finding {
+func atOnceFinding(o *model.Object, v model.Value, message string) model.Finding {
 	return model.Finding{Message: message, Object: o.Ref(), Field: v.Path(), Position: o.At(v)}
 }
 
-// together are the pools that roll without a new version.
-func together(t compare.Topology) []string {
+// poolsRollingTogether names the worker pools that roll without a new version. The control plane, which
+// has no pool name, is left out.
+func poolsRollingTogether(t compare.Topology) []string {
 	var names []string
 	for p := range t.Pools() {
-		if p.Pool == "" || p.NewVersion() {
+		if p.Pool == "" || p.ChangesVersion() {
 			continue
 		}
 		if p.Rolls == compare.Yes && p.How == compare.Replace {
@@ -55,5 +57,5 @@ func together(t compare.Topology) []string {
 	return names
 }
 
-// few names a handful and counts the rest.
-func few(names []string) string { return lists.Few(names, 8) }
+// abbreviateList names a handful and counts the rest.
+func abbreviateList(names []string) string { return lists.Few(names, 8) }

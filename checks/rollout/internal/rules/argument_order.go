@@ -13,8 +13,8 @@ var argumentOrder = Rule{Meta: model.Meta{
 	Why:    "In v1beta1, extraArgs and kubeletExtraArgs are maps, which Cluster API converts to lists sorted by name. A v1beta2 list in any other order is a different configuration.",
 	Fix:    "Sort the arguments by name when you move to v1beta2, and keep their order afterwards.",
 	Source: "the conversion of kubeadm's types in Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{planeWithArguments("v", "profiling")}, []string{planeWithArguments("profiling", "v")}),
-	Passes: sample.Update([]string{planeWithArguments("profiling", "v")}, []string{planeWithArguments("profiling", "v")}),
+	Fails:  sample.Update([]string{exampleWithArguments("v", "profiling")}, []string{exampleWithArguments("profiling", "v")}),
+	Passes: sample.Update([]string{exampleWithArguments("profiling", "v")}, []string{exampleWithArguments("profiling", "v")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for p := range change.Pools() {
 		if p.OrderRemedy() == "" || p.Rolls != compare.Yes {
@@ -37,6 +37,6 @@ var argumentOrder = Rule{Meta: model.Meta{
 	}
 }}
 
-func planeWithArguments(first, second string) string {
-	return sample.Plane{Config: `{clusterConfiguration: {scheduler: {extraArgs: [{name: ` + first + `, value: "0"}, {name: ` + second + `, value: "0"}]}}}`}.YAML()
+func exampleWithArguments(first, second string) string {
+	return sample.ControlPlane{Config: `{clusterConfiguration: {scheduler: {extraArgs: [{name: ` + first + `, value: "0"}, {name: ` + second + `, value: "0"}]}}}`}.YAML()
 }

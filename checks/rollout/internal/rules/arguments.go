@@ -13,19 +13,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// This file has what the rules about the arguments of Kubernetes' components share.
+// This file is shared by the rules that check the flags and feature gates of Kubernetes' components.
 
-var flagTables = version.MinorOf(1, kubeflags.Oldest) + " to " + version.MinorOf(1, kubeflags.Newest)
+var knownFlagVersions = version.MinorOf(1, kubeflags.Oldest) + " to " + version.MinorOf(1, kubeflags.Newest)
 
-// conflict is something that a component of a new machine refuses.
-type conflict struct {
+// argumentConflict is a flag, feature gate or value that a component of a new machine refuses.
+type argumentConflict struct {
 	kubeflags.Conflict
 	process provider.Process
-	// step is the index of the machine in the pool's Steps.
+	// step is the index in Pool.Steps, which has a machine for each version of an upgrade.
 	step int
 }
 
-// reportConflicts reports each conflict of one rule once, at the first step that has it.
+// reportConflicts reports each conflict of one rule once, at the first upgrade step that has it.
 func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 	var reported map[string]bool
 	for step, spec := range p.Steps() {
@@ -38,14 +38,15 @@ func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 					reported = map[string]bool{}
 				}
 				reported[c.Setting()] = true
-				reportConflict(p, conflict{c, process, step}, out)
+				reportConflict(p, argumentConflict{c, process, step}, out)
 			}
 		}
 	}
 }
 
-func reportConflict(p compare.Pool, c conflict, out *model.Sink) {
-	o, at := writtenAt(p, c)
+// reportConflict reports a conflict, unless a variable or a script may still change the argument.
+func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
+	o, at := locateArgument(p, c)
 	if o != nil && namedAfterVariable(o, at, c.Name) {
 		return
 	}
@@ -56,14 +57,14 @@ func reportConflict(p compare.Pool, c conflict, out *model.Sink) {
 	f := conflictFinding(p, c, o, at)
 	if strings.Contains(c.Name, "/") {
 		// A patch may have copied the name of a pool into the key of a label.
-		own := p.OwnName(p.Steps()[c.step], c.Name)
-		f.Subject = strings.ReplaceAll(f.Subject, c.Name, own)
-		f.Message = strings.ReplaceAll(f.Message, c.Name, own)
+		ownName := p.OwnName(p.Steps()[c.step], c.Name)
+		f.Subject = strings.ReplaceAll(f.Subject, c.Name, ownName)
+		f.Message = strings.ReplaceAll(f.Message, c.Name, ownName)
 	}
 	out.Report(f)
 }
 
-// namedAfterVariable reports whether a name only stands in for a variable without a value.
+// namedAfterVariable reports whether a flag's name is only the placeholder of an unresolved variable.
 func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
 	return slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
 		namesField := v.Use == model.Named && v.Field == at.Path()
@@ -71,9 +72,10 @@ func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
 	})
 }
 
-// valueFromVariable reports whether a refused value may only stand in for a variable without a value.
-func valueFromVariable(p compare.Pool, c conflict) bool {
-	for _, o := range []*model.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Written} {
+// valueFromVariable reports whether a refused value may be only the placeholder of an unresolved
+// variable.
+func valueFromVariable(p compare.Pool, c argumentConflict) bool {
+	for _, o := range []*model.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Manifest} {
 		if o == nil {
 			continue
 		}
@@ -86,13 +88,14 @@ func valueFromVariable(p compare.Pool, c conflict) bool {
 	return false
 }
 
-// valueFromScript reports whether a refused value has a marker that a command replaces.
-func valueFromScript(p compare.Pool, c conflict) bool {
-	return c.Rule == kubeflags.ValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).Markers(), c.ValueHas)
+// valueFromScript reports whether a refused value contains a word that a sed command replaces.
+func valueFromScript(p compare.Pool, c argumentConflict) bool {
+	return c.Rule == kubeflags.ValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).SedReplacedWords(), c.ValueHas)
 }
 
-// conflictFinding points at the value of an object that has the argument, if that is known.
-func conflictFinding(p compare.Pool, c conflict, o *model.Object, at model.Value) model.Finding {
+// conflictFinding returns the finding for a conflict. at is the argument's position in o, which is nil
+// if unknown.
+func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at model.Value) model.Finding {
 	outcome := c.outcome(p)
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Instead))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
@@ -100,7 +103,7 @@ func conflictFinding(p compare.Pool, c conflict, o *model.Object, at model.Value
 	if c.Since != 0 {
 		f.Fix.Description = "make that edit together with the new version, or before it"
 	}
-	if !introduces(p, c) {
+	if !introducesConflict(p, c) {
 		f.Severity = model.Warning
 	}
 
@@ -118,81 +121,84 @@ func conflictFinding(p compare.Pool, c conflict, o *model.Object, at model.Value
 	return f
 }
 
-// outcome says what fails.
-func (c conflict) outcome(p compare.Pool) string {
+// outcome returns the start of the message, which says what fails.
+func (c argumentConflict) outcome(p compare.Pool) string {
 	spec := p.Steps()[c.step]
-	if c.process.Component.FirstMachine && !p.Created() {
-		return initFails(p, spec)
+	if c.process.Component.FirstMachine && !p.IsCreated() {
+		return initFailsMessage(p, spec)
 	}
 
-	pool := poolAt(p, c.step)
+	pool := describePoolAt(p, c.step)
 	if !version.SameString(c.process.Version, spec.Version) {
 		pool = fmt.Sprintf("%s, whose %s is at %s,", p.Title(), c.Component, c.process.Version)
 	}
 
-	subject := newReplicas(spec) + " of " + pool
+	subject := newReplicasNoun(spec) + " of " + pool
 	if c.Rule == kubeflags.UnknownRule {
 		return subject + " may not start"
 	}
 	return subject + " do not start"
 }
 
-// initFails is the outcome for an existing control plane, of which only a copy would fail.
-func initFails(p compare.Pool, spec *compare.MachineSpec) string {
+// initFailsMessage describes an existing control plane that works, but could not be created again.
+func initFailsMessage(p compare.Pool, spec *compare.MachineSpec) string {
 	return "`kubeadm init` fails for " + p.Title() + " at " + spec.Version.String() + ", although machines can join"
 }
 
-// introduces reports whether it is certain that the change makes a machine fail.
-func introduces(p compare.Pool, c conflict) bool {
+// introducesConflict reports whether the change is certainly what makes new machines fail. Otherwise
+// the finding is only a warning.
+func introducesConflict(p compare.Pool, c argumentConflict) bool {
 	before := p.Before()
 	switch {
 	case p.HasExternalPatches():
 		return false
 	case c.Since == 0 && !kubeflags.Covers(c.process.Version):
-		return false // nothing that was removed comes back, but a later minor may accept more values
-	case p.Created():
+		return false // a minor that the flag tables do not cover may accept more values
+	case p.IsCreated():
 		return true
-	case p.Released():
-		// The base does not show the version of a deferred pool. It cannot be one at which no machine starts.
+	case p.EndsDeferral():
+		// The old version of the deferred pool is unknown, but its machines did start.
 		return true
 	case c.process.Component.FirstMachine, before.Version.Major() != 1:
+		// Existing clusters do not run `kubeadm init` again, and an unknown old version proves nothing.
 		return false
 	}
 
 	old := before.Arguments()
 	for _, process := range old.Processes {
-		same := func(had kubeflags.Conflict) bool { return had.Setting() == c.Setting() }
+		same := func(oldConflict kubeflags.Conflict) bool { return oldConflict.Setting() == c.Setting() }
 		if !process.Component.FirstMachine && slices.ContainsFunc(process.Conflicts, same) {
 			return false
 		}
 	}
 
-	// If the base may have had the argument, only the version can tell.
-	if !knowsBootstrap(before) || len(old.Unread) > 0 {
+	// The old arguments are not fully known, so only an upgrade past the flag's removal is certain.
+	if !knowsBootstrap(before) || len(old.Unreadable) > 0 {
 		return before.Version.Minor() < c.Since
 	}
 	return true
 }
 
-// knowsBootstrap reports whether the input has all that makes a machine's bootstrap configuration.
+// knowsBootstrap reports whether a machine's bootstrap configuration is fully known.
 func knowsBootstrap(spec *compare.MachineSpec) bool { return spec.Bootstrap.Known() && !spec.Partial }
 
-// writtenAt finds the line with a flag or gate; nil if a patch puts its name together.
-func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
+// locateArgument finds the object and value that set a flag or feature gate. The object is nil if a
+// patch builds the name.
+func locateArgument(p compare.Pool, c argumentConflict) (*model.Object, model.Value) {
 	name := regexp.MustCompile(`(^|[^\w-])-{0,2}` + strings.ReplaceAll(regexp.QuoteMeta(c.Name), "-", "[-_]") + `($|[^\w-])`)
 	if !p.InTopology() {
-		o := p.After().Bootstrap.Written
+		o := p.After().Bootstrap.Manifest
 		field := o.Follow(provider.SpecOf(o.Kind) + "." + c.Field)
-		if at := mention(field, name); at.Present() {
+		if at := findMention(field, name); at.Present() {
 			return o, at
 		}
-		return o, field // the field stands for the flag, or is encoded
+		return o, field // the field implies the flag, or is encoded
 	}
 
 	// Patches may have moved the items of a list.
 	list, _, _ := strings.Cut(c.Field, "[")
 	if template := p.BootstrapTemplate(); template != nil {
-		if at := mention(template.Follow("spec.template.spec."+list), name); at.Present() {
+		if at := findMention(template.Follow("spec.template.spec."+list), name); at.Present() {
 			return template, at
 		}
 	}
@@ -200,14 +206,14 @@ func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
 	for _, patch := range p.Class().Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {
 			for _, op := range definition.Get("jsonPatches").Items() {
-				if at := mention(op, name); at.Present() && mayWrite(op, list) {
+				if at := findMention(op, name); at.Present() && mayWrite(op, list) {
 					return p.Class(), at
 				}
 			}
 		}
 	}
 
-	if at := mention(p.Object.Get("spec", "topology"), name); at.Present() {
+	if at := findMention(p.Object.Get("spec", "topology"), name); at.Present() {
 		return p.Object, at
 	}
 	return nil, model.Value{}
@@ -221,8 +227,8 @@ func mayWrite(op model.Value, field string) bool {
 	return overlaps && op.Get("op").Text() != "remove"
 }
 
-// mention finds the first key or text with a name.
-func mention(v model.Value, name *regexp.Regexp) model.Value {
+// findMention returns the first field whose key or text matches name.
+func findMention(v model.Value, name *regexp.Regexp) model.Value {
 	if v.IsScalar() && name.MatchString(v.Text()) {
 		return v
 	}
@@ -236,7 +242,7 @@ func mention(v model.Value, name *regexp.Regexp) model.Value {
 	}
 
 	for _, child := range children {
-		if found := mention(child, name); found.Present() {
+		if found := findMention(child, name); found.Present() {
 			return found
 		}
 	}

@@ -19,8 +19,8 @@ var cannotJoin = Rule{Meta: model.Meta{
 		"Those are warnings, and are not reported if the base has them too.",
 	Fix:    "Make the edit that the finding names. If your image or scripts make up for the setting, suppress the finding.",
 	Source: "docs/providers.md lists each setting with its source",
-	Fails:  sample.Update(onAmazonLinux2023("EKSConfigTemplate"), onAmazonLinux2023("NodeadmConfigTemplate")),
-	Passes: sample.Update(onAmazonLinux2023("NodeadmConfigTemplate"), onAmazonLinux2023("EKSConfigTemplate")),
+	Fails:  sample.Update(exampleOnAmazonLinux2023("EKSConfigTemplate"), exampleOnAmazonLinux2023("NodeadmConfigTemplate")),
+	Passes: sample.Update(exampleOnAmazonLinux2023("NodeadmConfigTemplate"), exampleOnAmazonLinux2023("EKSConfigTemplate")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	obstaclesOf := oncePerSpec(func(spec *compare.MachineSpec) []provider.Match {
 		if spec.Partial {
@@ -33,14 +33,14 @@ var cannotJoin = Rule{Meta: model.Meta{
 	for p := range change.AffectedPools() {
 		reported := map[*provider.Obstacle]bool{}
 		for step, spec := range p.Steps() {
-			for _, found := range obstaclesOf(spec) {
-				if reported[found.Obstacle] {
+			for _, match := range obstaclesOf(spec) {
+				if reported[match.Obstacle] {
 					continue // an earlier step of the upgrade has it
 				}
-				reported[found.Obstacle] = true
+				reported[match.Obstacle] = true
 
-				if severity, wanted := obstacleSeverity(p, found, oldMachine(p.Before())); wanted {
-					out.Report(obstacleFinding(p, step, severity, found))
+				if severity, report := obstacleSeverity(p, match, oldMachine(p.Before())); report {
+					out.Report(obstacleFinding(p, step, severity, match))
 				}
 			}
 		}
@@ -63,81 +63,83 @@ func machinePart(part compare.Part) provider.MachinePart {
 	if part.Known() {
 		out.Read = part.Field
 	}
-	if part.Written != nil {
-		out.Name = part.Written.Name
+	if part.Manifest != nil {
+		out.Name = part.Manifest.Name
 	}
 	return out
 }
 
-// obstacleSeverity compares the obstacle after the change with that before it.
-func obstacleSeverity(p compare.Pool, found provider.Match, old *provider.NewMachine) (_ model.Severity, wanted bool) {
-	if !found.HeldBefore(old) {
+// obstacleSeverity decides whether to report an obstacle (a setting that keeps machines from joining).
+// It is an error only if it is certain and the change introduces it.
+func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMachine) (_ model.Severity, report bool) {
+	if !match.MatchesOldMachine(old) {
 		return "", false
 	}
 
-	before := found.ChanceOf(old)
-	if found.Chance == provider.Likely {
-		// Machines that run with it show that something makes up for it.
+	before := match.LikelihoodFor(old)
+	if match.Likelihood == provider.Likely {
+		// If existing machines run with the setting, something compensates for it.
 		return model.Warning, before < provider.Likely
 	}
 
-	oldIsKnown := knowsBootstrap(p.Before()) && len(old.Arguments.Unread) == 0
+	oldIsKnown := knowsBootstrap(p.Before()) && len(old.Arguments.Unreadable) == 0
 	introduced := oldIsKnown && before == provider.Absent
-	if p.Created() || introduced {
+	if p.IsCreated() || introduced {
 		return model.Error, true
 	}
 	return model.Warning, true
 }
 
-func obstacleFinding(p compare.Pool, step int, severity model.Severity, found provider.Match) model.Finding {
-	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, found)+": "+found.Text(found.Because))
+func obstacleFinding(p compare.Pool, step int, severity model.Severity, match provider.Match) model.Finding {
+	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, match)+": "+match.Text(match.Because))
 	f.Severity = severity
-	f.Subject = strings.TrimSpace(f.Subject + " " + found.Setting)
-	f.Fix = &model.Fix{Description: found.Text(found.Remedy)}
+	f.Subject = strings.TrimSpace(f.Subject + " " + match.Setting)
+	f.Fix = &model.Fix{Description: match.Text(match.Remedy)}
 
-	config := p.Steps()[step].Bootstrap.Written
+	config := p.Steps()[step].Bootstrap.Manifest
 	if config == nil {
 		return f
 	}
 
-	at := config.Follow(strings.TrimSuffix(provider.SpecOf(config.Kind)+"."+found.At, "."))
+	at := config.Follow(strings.TrimSuffix(provider.SpecOf(config.Kind)+"."+match.SettingField, "."))
 	switch {
 	case config != p.Object:
 		f.Related = []model.Related{{Subject: config.Kind + "/" + config.Name, Position: config.At(at), Message: "the bootstrap configuration"}}
-	case found.At != "":
+	case match.SettingField != "":
 		f.Field = at.Path()
 		f.Position = config.At(at)
 	}
 	return f
 }
 
-// obstacleOutcome says what fails.
-func obstacleOutcome(p compare.Pool, step int, found provider.Match) string {
+// obstacleOutcome returns the start of the message, which says what fails.
+func obstacleOutcome(p compare.Pool, step int, match provider.Match) string {
 	spec := p.Steps()[step]
-	if found.Stops == provider.Init {
+	if match.Stops == provider.Init {
 		return "a new cluster with " + p.Title() + " at " + spec.Version.String() + " may not come up"
 	}
 
-	pool := poolAt(p, step)
+	pool := describePoolAt(p, step)
 	if spec.Version.IsZero() {
 		pool = p.Title()
 	}
 
-	machines := newReplicas(spec) + " of " + pool
+	machines := newReplicasNoun(spec) + " of " + pool
 
 	verb := "join"
 	if runsAsPods(spec) {
 		verb = "start"
 	}
 
-	if found.Chance == provider.Certain {
+	if match.Likelihood == provider.Certain {
 		return machines + " do not " + verb
 	}
 	return machines + " may not " + verb
 }
 
-// onAmazonLinux2023 is a MachineDeployment on EKS with a kind of bootstrap template.
-func onAmazonLinux2023(bootstrapKind string) []string {
+// exampleOnAmazonLinux2023 returns a MachineDeployment on EKS that uses the given kind of bootstrap
+// template.
+func exampleOnAmazonLinux2023(bootstrapKind string) []string {
 	kinds := strings.NewReplacer("KubeadmConfigTemplate", bootstrapKind, "DockerMachineTemplate", "AWSMachineTemplate")
 	return []string{
 		model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",

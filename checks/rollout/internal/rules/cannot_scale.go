@@ -18,40 +18,42 @@ var cannotScale = Rule{Meta: model.Meta{
 		"Its machines keep running, but scaling up, autoscaling and remediation stop. It is an info when the change only leaves an autoscaled pool behind.",
 	Fix:    "Upgrade the pool to the control plane's version first. The annotation " + compare.SkipPreflight + " skips the checks.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
-	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
+	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	hasOwnFinding := p.Stuck || p.Rolls == compare.Refused
 	if hasOwnFinding || p.Empty() {
 		return
 	}
 
 	check := p.FailingPreflight()
-	if _, told := skewed(change, p); told || check == "" {
+	if _, hasSkewFinding := skewFinding(change, p); hasSkewFinding || check == "" {
 		return
 	}
 
-	pool, server := p.SkewVersions()
-	why := fmt.Sprintf("its version is %s and the control plane's is %s, so preflight check %s blocks new machines", pool, server, check)
-	if at, grows := growth(p); grows {
-		out.Report(p.Finding(at, p.Title()+" cannot scale up: "+why))
+	poolVersion, controlPlaneVersion := p.SkewVersions()
+	reason := fmt.Sprintf("its version is %s and the control plane's is %s, so preflight check %s blocks new machines", poolVersion, controlPlaneVersion, check)
+	if at, grows := scaleUpField(p); grows {
+		out.Report(p.Finding(at, p.Title()+" cannot scale up: "+reason))
 		return
 	}
 
-	plane := p.ControlPlane()
-	planeMoves := plane != nil && change.Moved(plane)
-	if p.Most > 0 && planeMoves {
-		f := p.Finding(compare.VersionOf(p.Object), "the autoscaler cannot add machines to "+p.Title()+" until it is upgraded too: "+why)
+	controlPlane := p.ControlPlane()
+	controlPlaneUpgrades := controlPlane != nil && change.ChangesVersion(controlPlane)
+	if p.Most > 0 && controlPlaneUpgrades {
+		f := p.Finding(compare.VersionOf(p.Object), "the autoscaler cannot add machines to "+p.Title()+" until it is upgraded too: "+reason)
 		f.Severity = model.Info
 		out.Report(f)
 	}
 })}
 
-// growth finds the field with which a change asks for more machines.
-func growth(p compare.Pool) (model.Value, bool) {
+// scaleUpField returns the field with which the change asks for more machines.
+func scaleUpField(p compare.Pool) (model.Value, bool) {
 	replicas := poolspec.SizeOf(p.Object).Replicas
 	if p.Old == nil {
-		return replicas, p.Rolls == compare.No // otherwise the base may just lack the pool
+		// A pool without an old object is new only if its verdict is No. Otherwise the old state may
+		// just be incomplete.
+		return replicas, p.Rolls == compare.No
 	}
 
 	before := compare.WantedMachines(p.Old, nil)
@@ -61,15 +63,15 @@ func growth(p compare.Pool) (model.Value, bool) {
 	}
 
 	for _, key := range []string{poolspec.AutoscalerMin, poolspec.AutoscalerMax} {
-		now := p.Object.Get("metadata", "annotations", key)
-		if annotatedSize(now) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {
-			return now, true
+		limit := p.Object.Get("metadata", "annotations", key)
+		if annotatedSize(limit) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {
+			return limit, true
 		}
 	}
 	return model.Value{}, false
 }
 
-// annotatedSize reads an autoscaler annotation, 0 when it is absent or no number.
+// annotatedSize parses an autoscaler annotation. It returns 0 if the value is absent or not a number.
 func annotatedSize(v model.Value) int {
 	n, _ := strconv.Atoi(strings.TrimSpace(v.Text()))
 	return n

@@ -19,8 +19,8 @@ var controllerTooOld = Rule{Meta: model.Meta{
 		"If nothing shows the release, such an upgrade is listed as not evaluated.",
 	Fix:    "Upgrade Cluster API first. For the upgrade that hangs, you can instead bind the user kube-apiserver-kubelet-client to the ClusterRole system:kubelet-api-admin in the workload cluster, and suppress the finding.",
 	Source: "Cluster API pull requests 13664 and 13177",
-	Fails:  sample.Update(underController("v1.13.1", "v1.35.5"), underController("v1.13.1", "v1.35.4")),
-	Passes: sample.Update(underController("v1.13.2", "v1.35.5"), underController("v1.13.2", "v1.35.4")),
+	Fails:  sample.Update(exampleWithController("v1.13.1", "v1.35.5"), exampleWithController("v1.13.1", "v1.35.4")),
+	Passes: sample.Update(exampleWithController("v1.13.2", "v1.35.5"), exampleWithController("v1.13.2", "v1.35.4")),
 }, Check: eachControllerConflict(provider.ControllerTooOld, func(c controllerConflict, out *model.Sink) {
 	p := c.pool
 	spec := p.Steps()[c.step]
@@ -28,31 +28,31 @@ var controllerTooOld = Rule{Meta: model.Meta{
 
 	var f model.Finding
 	switch {
-	case c.Stops == provider.Init && p.Created():
-		f = c.finding(machinesAt(p, c.step)+" do not start", true)
+	case c.Stops == provider.Init && p.IsCreated():
+		f = c.finding(describeMachinesAt(p, c.step)+" do not start", causedByChange)
 	case c.Stops == provider.Init:
-		f = c.finding(initFails(p, spec), false)
-	case p.Created():
-		return // kubeadm init does all that the controller lacks
+		f = c.finding(initFailsMessage(p, spec), notCausedByChange)
+	case p.IsCreated():
+		return // a new cluster is not affected: kubeadm init sets up what the old controller omits
 	case c.alreadyUpgraded():
-		return // whatever took it there did so too
+		return // an earlier upgrade already got past the problem
 	case !c.releaseKnown():
-		if c.newVersion() {
-			out.Skip(unknownRelease(c, upgrade))
+		if c.entersAffectedVersions() {
+			out.Skip(unknownReleaseNote(c, upgrade))
 		}
 		return
-	case c.newVersion():
-		f = c.finding(upgrade+" hangs", true)
+	case c.entersAffectedVersions():
+		f = c.finding(upgrade+" hangs", causedByChange)
 	default:
-		f = c.finding(p.Title()+" can be created at "+spec.Version.String()+", but an upgrade to that version hangs", false)
+		f = c.finding(p.Title()+" can be created at "+spec.Version.String()+", but an upgrade to that version hangs", notCausedByChange)
 	}
 
-	f.Subject = strings.TrimSpace(f.Subject + " " + string(c.Stops)) // a version can be in several rows
+	f.Subject = strings.TrimSpace(f.Subject + " " + string(c.Stops)) // one version can have several incompatibilities
 	out.Report(f)
 })}
 
-// alreadyUpgraded reports whether the control plane runs a version of the row before the change.
-// Its status, where the base has one, tells whether an earlier upgrade has arrived.
+// alreadyUpgraded reports whether the control plane runs an affected version before the change. Its
+// status takes precedence, because an earlier upgrade may not have finished.
 func (c controllerConflict) alreadyUpgraded() bool {
 	running := c.pool.Before().Version
 	if observed := c.pool.Observed(); observed != nil {
@@ -61,7 +61,7 @@ func (c controllerConflict) alreadyUpgraded() bool {
 	return c.CoversKubernetes(running)
 }
 
-func unknownRelease(c controllerConflict, upgrade string) model.NotEvaluated {
+func unknownReleaseNote(c controllerConflict, upgrade string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "controller-release", Object: c.pool.Object.Ref(),
 		Because: upgrade + " hangs unless Cluster API is at least " + strings.Join(c.Fixed, " or ") + ", and nothing shows its release",
@@ -69,9 +69,9 @@ func unknownRelease(c controllerConflict, upgrade string) model.NotEvaluated {
 	}
 }
 
-func underController(release, kubernetes string) []string {
+func exampleWithController(release, kubernetes string) []string {
 	return []string{
 		model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+release+"\n"),
-		sample.Plane{Version: kubernetes}.YAML(),
+		sample.ControlPlane{Version: kubernetes}.YAML(),
 	}
 }

@@ -9,28 +9,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// defaultKept tells that Clusters may keep the old default.
+// defaultKept reports that existing Clusters may keep a variable's old default.
 var defaultKept = Rule{Meta: model.Meta{
 	ID: "rollout/default-kept", Severity: model.Info,
 	Title:  "A variable's new default may not reach existing Clusters",
 	Why:    "The webhook stores the ClusterClass's defaults in each Cluster. An existing Cluster keeps the old default until its variable list is replaced, which kubectl apply does if the manifest has such a list. Server-side apply keeps the old value.",
 	Fix:    "Set the variable explicitly in each Cluster. Use --base live to see the stored values.",
 	Source: "the webhook of Clusters, Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update(undefined("quay.io"), undefined("docker.io")),
-	Passes: sample.Update(undefined("docker.io"), undefined("docker.io")),
+	Fails:  sample.Update(exampleWithDefault("quay.io"), exampleWithDefault("docker.io")),
+	Passes: sample.Update(exampleWithDefault("docker.io"), exampleWithDefault("docker.io")),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	told := map[model.Position]bool{}
+	reported := map[model.Position]bool{}
 	for p := range change.Pools() {
 		if !p.InTopology() {
 			continue
 		}
 
 		for _, c := range p.Because {
-			if !defaulted.MatchString(c.Path) || told[c.Position] {
+			if !variableDefaultPath.MatchString(c.Path) || reported[c.Position] {
 				continue
 			}
 
-			told[c.Position] = true
+			reported[c.Position] = true
 			class := p.Class()
 			name := compare.VariableAt(class, c.Path)
 			out.Report(model.Finding{
@@ -41,11 +41,11 @@ var defaultKept = Rule{Meta: model.Meta{
 	}
 }}
 
-// defaulted is the default of a variable in a class.
-var defaulted = regexp.MustCompile(`^spec\.variables\[\d+\]\..*\bdefault\b`)
+var variableDefaultPath = regexp.MustCompile(`^spec\.variables\[\d+\]\..*\bdefault\b`)
 
-// undefined is a Cluster that leaves a variable to its class, with that class.
-func undefined(registry string) []string {
+// exampleWithDefault returns a Cluster that does not set a variable, and a class with registry as its
+// default.
+func exampleWithDefault(registry string) []string {
 	r := strings.NewReplacer("    variables:\n    - name: registry\n      value: docker.io\n", "", "default: docker.io", "default: "+registry)
 	return []string{r.Replace(sample.Cluster{}.YAML()), r.Replace(sample.Classes)}
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// definedTwice reports what the input holds again with other content.
+// definedTwice reports objects that the input defines again with different content.
 var definedTwice = Rule{Meta: model.Meta{
 	ID: "rollout/defined-twice", Severity: model.Error,
 	Title:  "An object is defined twice",
@@ -16,10 +16,10 @@ var definedTwice = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.Workers{}.YAML(), sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	for o, others := range change.Rivals() {
+	for o, others := range change.OtherDefinitions() {
 		gk := o.GroupKind()
-		judged := compare.Reads(gk) || gk.Group == compare.NodePoolKind.Group
-		definedAgain := judged && len(others) > 0
+		relevant := compare.Reads(gk) || gk.Group == compare.NodePoolKind.Group
+		definedAgain := relevant && len(others) > 0
 		if !definedAgain || !change.Selects(o) {
 			continue
 		}

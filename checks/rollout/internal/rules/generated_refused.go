@@ -7,8 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// generatedRefused reports Clusters that admission takes and whose topology then
-// fails.
+// generatedRefused reports Clusters that admission accepts, but whose generated objects it refuses.
 var generatedRefused = Rule{Meta: model.Meta{
 	ID: "admission/generated-refused", Severity: model.Error,
 	Title:  "Admission refuses an object that the topology generates",
@@ -29,17 +28,17 @@ var generatedRefused = Rule{Meta: model.Meta{
 
 func generatedRefusal(p compare.Pool, r engine.Refusal) model.Finding {
 	message := "the Cluster is accepted, but " + p.Title() + " generated from it is refused: " + r.Field + ": " + r.Message
-	return p.Finding(origin(p, r.Field), message)
+	return p.Finding(sourceInCluster(p, r.Field), message)
 }
 
-// origin is the place in the Cluster that a field of a generated object comes
-// from, as far as it comes from there.
-func origin(p compare.Pool, field string) model.Value {
-	steps := map[string]model.Value{
+// sourceInCluster returns the Cluster's field that a generated field comes from, or else the pool's
+// topology entry.
+func sourceInCluster(p compare.Pool, field string) model.Value {
+	sources := map[string]model.Value{
 		"spec.replicas": p.Entry().Get("replicas"), "spec.version": p.Object.Get("spec", "topology", "version"),
 		"spec.template.spec.version": p.Object.Get("spec", "topology", "version"), "metadata.name": p.Object.Get("metadata", "name"),
 	}
-	if v := steps[field]; v.Present() {
+	if v := sources[field]; v.Present() {
 		return v
 	}
 	if p.Entry().Present() {

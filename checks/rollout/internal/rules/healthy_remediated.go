@@ -20,7 +20,7 @@ var healthyRemediated = Rule{Meta: model.Meta{
 		if !compare.Reads(o.GroupKind()) || !change.Selects(o) {
 			continue
 		}
-		for _, t := range change.NewTriggers(o) {
+		for _, t := range change.NewRemediationTriggers(o) {
 			out.Report(model.Finding{
 				Message: t.Why + ", so a MachineHealthCheck takes every machine for unhealthy",
 				Object:  o.Ref(), Subject: t.Path(), Field: t.Path(), Position: o.At(t.Value),

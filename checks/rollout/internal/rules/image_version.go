@@ -24,6 +24,7 @@ var imageVersion = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(readImage)
 	for p := range change.AffectedPools() {
+		// The rule rollout/version-without-image reports such a pool.
 		if keepsImage(p) {
 			continue
 		}
@@ -36,7 +37,7 @@ var imageVersion = Rule{Meta: model.Meta{
 			}
 
 			newMinorOnOldImage := changesMinorAt(p, spec) && image.fixed == imageOf(p.Before()).fixed
-			if newMinorOnOldImage && holdsOldKubelet(p, spec, image.fixed) {
+			if newMinorOnOldImage && imageHasOldKubelet(p, spec, image.fixed) {
 				out.Report(sameImageFinding(p, step, image.fixed))
 				break
 			}
@@ -44,11 +45,12 @@ var imageVersion = Rule{Meta: model.Meta{
 	}
 }}
 
-// machineImage is what a machine's infrastructure says about its image.
+// machineImage is what a machine's infrastructure template says about its image.
 type machineImage struct {
-	// namedVersion is set if the name in nameField gives another version than the machine's.
+	// namedVersion is set if the image's name, in nameField, has another version than the machine.
 	nameField, namedVersion string
-	fixed                   provider.Image
+	// fixed identifies an image that does not depend on the Kubernetes version.
+	fixed provider.Image
 }
 
 func readImage(spec *compare.MachineSpec) machineImage {
@@ -68,19 +70,22 @@ func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
 	return bothKnown && before.Minor() != spec.Version.Minor()
 }
 
-// holdsOldKubelet is for an image that both sides select in the same way.
-func holdsOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
+// imageHasOldKubelet reports whether an image that the change keeps still has the kubelet of the old
+// version.
+func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
 	imageKnown := image.Field != "" && !spec.Partial
-	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Written, image.Field) {
+	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Manifest, image.Field) {
 		return false
 	}
 
-	// A name with the new version shows that the image was changed ahead of it.
-	_, ahead := provider.OtherImageVersion(spec.Infrastructure.Kind, spec.Infrastructure.Field, p.Before().Version)
-	return ahead == "" && kubeletSource(spec) == provider.KubeletInImage
+	// If the name has another version than the old one, an earlier change already selected the new
+	// image.
+	_, otherVersion := provider.OtherImageVersion(spec.Infrastructure.Kind, spec.Infrastructure.Field, p.Before().Version)
+	return otherVersion == "" && kubeletSource(spec) == provider.KubeletInImage
 }
 
-// hasUnsetVariable reports whether a name in a field only stands in for a variable. The object may be nil.
+// hasUnsetVariable reports whether a field holds the placeholder of an unresolved variable. o may be
+// nil.
 func hasUnsetVariable(o *model.Object, field string) bool {
 	return o != nil && slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
 		return v.Use == model.Named && strings.HasPrefix(v.Field, field)
@@ -98,9 +103,9 @@ func sameImageFinding(p compare.Pool, step int, image provider.Image) model.Find
 // imageFinding does not quote the image: it may be a URL with credentials.
 func imageFinding(p compare.Pool, step int, field, image string) model.Finding {
 	spec := p.Steps()[step]
-	f := p.Finding(p.VersionField(), fmt.Sprintf("%s boot %s (%s of %s)", machinesAt(p, step), image, field, spec.Infrastructure.Kind))
+	f := p.Finding(p.VersionField(), fmt.Sprintf("%s boot %s (%s of %s)", describeMachinesAt(p, step), image, field, spec.Infrastructure.Kind))
 	f.Fix = &model.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
-	if o := spec.Infrastructure.Written; o != nil {
+	if o := spec.Infrastructure.Manifest; o != nil {
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Follow(field)), Message: "the image"}}
 	}
 	return f

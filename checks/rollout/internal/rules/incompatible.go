@@ -9,19 +9,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// This file has what the rules about the releases of controllers share.
+// This file is shared by the rules that report controller releases which do not work with a Kubernetes
+// version.
 
-// controllerConflict is a pool that reaches a version of a row of the table of incompatible versions.
+// controllerConflict is a pool whose Kubernetes version is incompatible with a controller's release.
 type controllerConflict struct {
 	*provider.Incompatibility
 	pool compare.Pool
-	// step is the first of the pool's Steps with such a version.
+	// step is the index of the first affected version in the pool's upgrade (Pool.Steps).
 	step int
-	// release is that of the controller after the change. The row covers it, unless it is not known.
+	// release is the controller's release after the change. It is affected, or else unknown.
 	oldRelease, release install.ProviderRelease
 }
 
-// eachControllerConflict makes a rule body that sees the conflicts of a rule's rows.
+// eachControllerConflict returns a rule body that calls check for each conflict that the given rule
+// reports.
 func eachControllerConflict(rule string, check func(controllerConflict, *model.Sink)) func(*compare.Change, *model.Sink) {
 	return func(change *compare.Change, out *model.Sink) {
 		for _, row := range provider.Incompatibilities() {
@@ -34,7 +36,8 @@ func eachControllerConflict(rule string, check func(controllerConflict, *model.S
 			if c.releaseKnown() && !row.CoversRelease(c.release.Version) {
 				continue
 			}
-			// Without a release, only an upgrade is worth a note: a routine patch release can start one that hangs.
+			// If the release is unknown, only upgrades get a note, because even a patch upgrade can
+			// hang.
 			if !c.releaseKnown() && row.Stops != provider.Upgrade {
 				continue
 			}
@@ -57,13 +60,21 @@ func coversMachine(row *provider.Incompatibility, spec *compare.MachineSpec) boo
 
 func (c controllerConflict) releaseKnown() bool { return !c.release.Version.IsZero() }
 
-// newVersion reports whether the change moves the pool into the versions of the row.
-func (c controllerConflict) newVersion() bool {
+// entersAffectedVersions reports whether the change takes the pool from an unaffected Kubernetes
+// version to an affected one.
+func (c controllerConflict) entersAffectedVersions() bool {
 	before := c.pool.Before().Version
 	return !before.IsZero() && !c.CoversKubernetes(before)
 }
 
-// finding is an error only if the change introduces the conflict, and the release is not assumed.
+// The values of finding's introduced parameter.
+const (
+	causedByChange    = true
+	notCausedByChange = false
+)
+
+// finding returns the finding for the conflict. Its severity is an error only if the change introduces
+// the conflict and the controller's release is certain.
 func (c controllerConflict) finding(outcome string, introduced bool) model.Finding {
 	f := c.pool.Finding(c.pool.VersionField(), outcome+": "+c.release.String()+" "+c.Because)
 	f.Fix = &model.Fix{Description: c.Advice(c.release.Version)}

@@ -19,8 +19,8 @@ var invalidPatch = Rule{Meta: model.Meta{
 		"A text whose lines depend on a variable or a template is not judged.",
 	Fix:    "Correct the text. Wrong indentation is the usual cause.",
 	Source: "cmd/kubeadm/app/util/patches of Kubernetes; pkg/machinery/config/configpatcher of Talos",
-	Fails:  sample.Update(withKubeletPatch("maxPods: 200\n  podPidsLimit: 4096\n"), withKubeletPatch("maxPods: 200\n")),
-	Passes: sample.Update(withKubeletPatch("maxPods: 200\npodPidsLimit: 4096\n"), withKubeletPatch("maxPods: 200\n")),
+	Fails:  sample.Update(exampleWithKubeletPatch("maxPods: 200\n  podPidsLimit: 4096\n"), exampleWithKubeletPatch("maxPods: 200\n")),
+	Passes: sample.Update(exampleWithKubeletPatch("maxPods: 200\npodPidsLimit: 4096\n"), exampleWithKubeletPatch("maxPods: 200\n")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	invalidIn := oncePerSpec(func(spec *compare.MachineSpec) []provider.InvalidText {
 		return provider.InvalidTexts(spec.Bootstrap.Kind, spec.Bootstrap.Field)
@@ -44,17 +44,17 @@ var invalidPatch = Rule{Meta: model.Meta{
 func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) model.Finding {
 	spec := p.Steps()[step]
 	outcome := "new machines of " + p.Title() + " may not start"
-	if text.FirstMachine && !p.Created() {
-		outcome = initFails(p, spec)
+	if text.FirstMachine && !p.IsCreated() {
+		outcome = initFailsMessage(p, spec)
 	}
 
-	config := spec.Bootstrap.Written
-	holder := "its generated " + spec.Bootstrap.Kind
+	config := spec.Bootstrap.Manifest
+	configTitle := "its generated " + spec.Bootstrap.Kind
 	if config != nil {
-		holder = config.Kind + " " + config.Name
+		configTitle = config.Kind + " " + config.Name
 	}
 
-	f := p.Finding(p.VersionField(), outcome+": "+text.Field+" of "+holder+" "+text.Problem)
+	f := p.Finding(p.VersionField(), outcome+": "+text.Field+" of "+configTitle+" "+text.Problem)
 	f.Subject = strings.TrimSpace(f.Subject + " " + text.Field)
 	f.Fix = &model.Fix{Description: "correct the text before you apply the change"}
 	if config == nil {
@@ -71,7 +71,7 @@ func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) mo
 	return f
 }
 
-func withKubeletPatch(patch string) []string {
+func exampleWithKubeletPatch(patch string) []string {
 	config := "{joinConfiguration: {patches: {directory: /patches}}, files: [{path: /patches/kubeletconfiguration.yaml, content: " + strconv.Quote(patch) + "}]}"
-	return []string{sample.Plane{Config: config}.YAML()}
+	return []string{sample.ControlPlane{Config: config}.YAML()}
 }

@@ -13,16 +13,16 @@ var kubernetesTooOld = Rule{Meta: model.Meta{
 		"It is an error if the change introduces that, and a warning if the base has it too, if there is no base, or if the input shows only the version of the core controller.",
 	Fix:    "Upgrade the pool to Kubernetes v1.31 or later before you upgrade Cluster API.",
 	Source: "Cluster API pull request 14083",
-	Fails:  sample.Update([]string{sample.KubeadmProvider("v1.15.0"), sample.Plane{Version: "v1.30.9"}.YAML()}, []string{sample.KubeadmProvider("v1.14.2"), sample.Plane{Version: "v1.30.9"}.YAML()}),
-	Passes: sample.Update([]string{sample.KubeadmProvider("v1.15.0"), sample.Plane{Version: "v1.31.9"}.YAML()}, []string{sample.KubeadmProvider("v1.14.2"), sample.Plane{Version: "v1.31.9"}.YAML()}),
+	Fails:  sample.Update([]string{sample.KubeadmProvider("v1.15.0"), sample.ControlPlane{Version: "v1.30.9"}.YAML()}, []string{sample.KubeadmProvider("v1.14.2"), sample.ControlPlane{Version: "v1.30.9"}.YAML()}),
+	Passes: sample.Update([]string{sample.KubeadmProvider("v1.15.0"), sample.ControlPlane{Version: "v1.31.9"}.YAML()}, []string{sample.KubeadmProvider("v1.14.2"), sample.ControlPlane{Version: "v1.31.9"}.YAML()}),
 }, Check: eachControllerConflict(provider.KubernetesTooOld, func(c controllerConflict, out *model.Sink) {
-	out.Report(c.finding(machinesAt(c.pool, c.step)+" cannot be created", c.pool.Created() || workedBefore(c)))
+	out.Report(c.finding(describeMachinesAt(c.pool, c.step)+" cannot be created", c.pool.IsCreated() || workedBefore(c)))
 })}
 
-// workedBefore reports whether the base is known to get new machines.
+// workedBefore reports whether the pool could certainly create machines before the change.
 func workedBefore(c controllerConflict) bool {
 	if c.pool.Before().Version.IsZero() || c.oldRelease.Version.IsZero() {
 		return false
 	}
-	return c.newVersion() || !c.CoversRelease(c.oldRelease.Version)
+	return c.entersAffectedVersions() || !c.CoversRelease(c.oldRelease.Version)
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// minorSkipped covers the control planes whose webhooks accept any newer version. Where a
-// webhook or a topology refuses the step, that is already an error.
+// minorSkipped covers the control planes whose webhooks accept any newer version. If a webhook or a
+// topology refuses the upgrade, another rule reports that.
 var minorSkipped = Rule{Meta: model.Meta{
 	ID: "rollout/minor-skipped", Severity: model.Warning,
 	Title: "A control plane skips a minor version",
@@ -18,13 +18,13 @@ var minorSkipped = Rule{Meta: model.Meta{
 		"Some then stall, some upgrade through each minor version with no pause for the workers, and some run API servers that are too far apart.",
 	Fix:    "Upgrade one minor version at a time, and let each step finish.",
 	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
-	Fails:  sample.Update([]string{sample.HostedPlane("v1.32.4")}, []string{sample.HostedPlane("v1.30.1")}),
-	Passes: sample.Update([]string{sample.HostedPlane("v1.31.4")}, []string{sample.HostedPlane("v1.30.1")}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	Fails:  sample.Update([]string{sample.HostedControlPlane("v1.32.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
+	Passes: sample.Update([]string{sample.HostedControlPlane("v1.31.4")}, []string{sample.HostedControlPlane("v1.30.1")}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Group == compare.ClusterGroup || p.Old == nil {
 		return
 	}
-	if p.Rolls == compare.Refused || !change.Moved(p.Object) {
+	if p.Rolls == compare.Refused || !change.ChangesVersion(p.Object) {
 		return
 	}
 
@@ -35,13 +35,13 @@ var minorSkipped = Rule{Meta: model.Meta{
 		from = running
 	}
 
-	a := compare.NotBelow(compare.ParseVersion(from), change.AutoUpgraded(p.Object))
-	b := compare.ParseVersion(to)
-	if a.IsZero() || b.IsZero() {
+	oldVersion := compare.AtLeast(compare.ParseVersion(from), change.AutoUpgradedVersion(p.Object))
+	newVersion := compare.ParseVersion(to)
+	if oldVersion.IsZero() || newVersion.IsZero() {
 		return
 	}
-	if !version.SameMajor(a, b) || version.Skew(b, a) < 2 {
+	if !version.SameMajor(oldVersion, newVersion) || version.Skew(newVersion, oldVersion) < 2 {
 		return
 	}
-	out.Report(p.Finding(to, fmt.Sprintf("%s goes from %s to %s: upgrade it to %d.%d first", p.Title(), a, to.Text(), a.Major(), a.Minor()+1)))
+	out.Report(p.Finding(to, fmt.Sprintf("%s goes from %s to %s: upgrade it to %d.%d first", p.Title(), oldVersion, to.Text(), oldVersion.Major(), oldVersion.Minor()+1)))
 })}

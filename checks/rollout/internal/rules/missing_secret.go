@@ -21,110 +21,111 @@ var missingSecret = Rule{Meta: model.Meta{
 		"SealedSecrets and ExternalSecrets count as their Secrets. A Secret that neither side has is not reported, since it may come from elsewhere.",
 	Fix:    "Keep the Secret and its key until no pool reads them, or correct the reference.",
 	Source: "the bootstrap controllers of kubeadm, RKE2, k3s, k0smotron and EKS",
-	Fails:  sample.Update([]string{planeWithFile, mirrorSecret("config")}, []string{planeWithFile, mirrorSecret("hosts")}),
-	Passes: sample.Update([]string{planeWithFile, mirrorSecret("hosts")}, []string{planeWithFile, mirrorSecret("hosts")}),
+	Fails:  sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("config")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
+	Passes: sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	s := secrets{change: change, before: dataOf(change.Before), after: dataOf(change.After), referencesOf: oncePerSpec(contentReferences)}
+	s := secretsCheck{change: change, before: dataObjectsOf(change.Before), after: dataObjectsOf(change.After), referencesOf: oncePerSpec(contentReferences)}
 	if len(s.before)+len(s.after) == 0 {
 		return
 	}
 
-	var losses []shortfall
+	var removed []missingContent
 	for p := range change.AffectedPools() {
-		for _, found := range s.shortfalls(p) {
-			if found.lost {
-				losses = append(losses, found)
+		for _, found := range s.findMissing(p) {
+			if found.removedByChange {
+				removed = append(removed, found)
 			} else {
 				out.Report(s.referenceFinding(found))
 			}
 		}
 	}
 
-	// What the change takes away may be read by a pool that it does not touch.
-	if s.losesAny() {
+	// Pools that the change does not touch may read the removed content too.
+	if s.removesAnything() {
 		for p := range change.OtherPools(func(string) bool { return true }) {
-			losses = append(losses, lists.Filter(s.shortfalls(p), func(found shortfall) bool { return found.lost })...)
+			removed = append(removed, lists.Filter(s.findMissing(p), func(found missingContent) bool { return found.removedByChange })...)
 		}
 	}
 
-	for _, readers := range lists.Groups(losses, func(found shortfall) content { return found.content }) {
-		if f, wanted := s.lossFinding(readers); wanted {
+	for _, readers := range lists.Groups(removed, func(found missingContent) contentRef { return found.contentRef }) {
+		if f, selected := s.removalFinding(readers); selected {
 			out.Report(f)
 		}
 	}
 }}
 
-var planeWithFile = sample.Plane{Config: "{files: [{path: /etc/mirror.toml, contentFrom: {secret: {name: mirror, key: hosts}}}]}"}.YAML()
+var exampleControlPlaneWithFile = sample.ControlPlane{Config: "{files: [{path: /etc/mirror.toml, contentFrom: {secret: {name: mirror, key: hosts}}}]}"}.YAML()
 
-func mirrorSecret(key string) string {
+func exampleMirrorSecret(key string) string {
 	return model.ExampleObject("v1", "Secret", "mirror", "stringData:\n  "+key+": registry.example.com\n")
 }
 
-// holder is what one side shows of a Secret or ConfigMap.
-type holder struct {
-	// object defines it: the Secret itself, or what makes it.
+// dataObject is a Secret or ConfigMap with its known keys.
+type dataObject struct {
+	// object is the Secret or ConfigMap itself, or a SealedSecret or ExternalSecret that creates it.
 	object *model.Object
 	keys   []string
 	// complete is false if it may have more keys.
 	complete bool
 }
 
-func (h holder) lacks(key string) bool {
-	if key == "" || !h.complete {
+func (d dataObject) certainlyLacks(key string) bool {
+	if key == "" || !d.complete {
 		return false
 	}
-	return !slices.Contains(h.keys, key)
+	return !slices.Contains(d.keys, key)
 }
 
-// dataOf finds the Secrets and ConfigMaps of one side.
-func dataOf(side compare.State) map[model.Reference]holder {
-	out := map[model.Reference]holder{}
+func dataObjectsOf(side compare.State) map[model.Reference]dataObject {
+	out := map[model.Reference]dataObject{}
 	for _, gk := range kinds.DataHolders {
 		for _, o := range side.List(gk, "") {
-			h := holder{object: o}
-			h.keys, h.complete = kinds.DataKeys(o)
+			data := dataObject{object: o}
+			data.keys, data.complete = kinds.DataKeys(o)
 
-			// A dump has both a Secret and what made it, which decides. Of two manifests, either may.
+			// If a dump of a cluster has both a Secret and the object that creates it, the creator's
+			// keys count. If both are manifests, either may win, so the keys are uncertain.
 			if other, twice := out[kinds.SecretOf(o)]; twice && !ownership.Stored(other.object) {
-				h.complete = false
+				data.complete = false
 			}
-			out[kinds.SecretOf(o)] = h
+			out[kinds.SecretOf(o)] = data
 		}
 	}
 	return out
 }
 
-// content is a Secret or ConfigMap, or one of its keys.
-type content struct {
+// contentRef is a Secret or ConfigMap, or one of its keys.
+type contentRef struct {
 	model.Reference
 	key string
 }
 
-func (c content) String() string {
+func (c contentRef) String() string {
 	if c.key == "" {
 		return c.Kind + " " + c.Name
 	}
 	return "key " + c.key + " of " + c.Kind + " " + c.Name
 }
 
-// shortfall is content that a pool reads, and that is not there after the change.
-type shortfall struct {
-	content
+// missingContent is a Secret, ConfigMap or key that a pool reads, but that is missing after the change.
+type missingContent struct {
+	contentRef
 	pool compare.Pool
 	// field is the path of the reference in the pool's configuration.
 	field string
-	// lost is true if the change takes the content away, and false if the base lacks it too.
-	lost bool
+	// removedByChange is false if the content was missing before the change too.
+	removedByChange bool
 }
 
-// secrets has the Secrets and ConfigMaps of both sides.
-type secrets struct {
+// secretsCheck holds the Secrets and ConfigMaps before and after the change.
+type secretsCheck struct {
 	change        *compare.Change
-	before, after map[model.Reference]holder
+	before, after map[model.Reference]dataObject
 	referencesOf  func(*compare.MachineSpec) []provider.ContentReference
 }
 
-// contentReferences reads the pool itself if it has no bootstrap configuration.
+// contentReferences lists the Secrets and ConfigMaps that a machine's bootstrap configuration reads.
+// Without such a configuration, it looks in the pool itself.
 func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
 	config := spec.Bootstrap
 	if config.Kind == "" {
@@ -133,36 +134,36 @@ func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
 	return provider.ContentReferences(config.Kind, config.Field)
 }
 
-func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) content {
+func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) contentRef {
 	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.OwnName(spec, ref.Name)}
-	return content{name, p.OwnName(spec, ref.Key)}
+	return contentRef{name, p.OwnName(spec, ref.Key)}
 }
 
-func (s secrets) shortfalls(p compare.Pool) []shortfall {
-	var out []shortfall
+func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
+	var out []missingContent
 	for _, spec := range p.Steps() {
 		for _, ref := range s.referencesOf(spec) {
 			wanted := contentOf(p, spec, ref)
 			old, existed := s.before[wanted.Reference]
 			current, exists := s.after[wanted.Reference]
 
-			lacksKey := exists && current.lacks(wanted.key)
+			lacksKey := exists && current.certainlyLacks(wanted.key)
 			removed := existed && !exists
 
-			found := shortfall{content: wanted, pool: p, field: ref.Field}
+			found := missingContent{contentRef: wanted, pool: p, field: ref.Field}
 			switch {
 			case model.HoldsPlaceholder(wanted.key):
 				continue
 			case lacksKey && !s.definedTwice(current):
-				found.lost = existed && slices.Contains(old.keys, wanted.key)
+				found.removedByChange = existed && slices.Contains(old.keys, wanted.key)
 			case removed && !kinds.SecretOutlives(old.object):
 				found.key = ""
-				found.lost = true
+				found.removedByChange = true
 			default:
 				continue
 			}
 
-			if !slices.ContainsFunc(out, func(other shortfall) bool { return other.content == found.content }) {
+			if !slices.ContainsFunc(out, func(other missingContent) bool { return other.contentRef == found.contentRef }) {
 				out = append(out, found)
 			}
 		}
@@ -170,34 +171,35 @@ func (s secrets) shortfalls(p compare.Pool) []shortfall {
 	return out
 }
 
-func (s secrets) definedTwice(h holder) bool {
-	_, twice := s.change.Rivals()[h.object]
+func (s secretsCheck) definedTwice(data dataObject) bool {
+	_, twice := s.change.OtherDefinitions()[data.object]
 	return twice
 }
 
-// losesAny reports whether the change takes away a Secret, a ConfigMap or a key.
-func (s secrets) losesAny() bool {
+// removesAnything reports whether the change takes away a Secret, a ConfigMap or a key.
+func (s secretsCheck) removesAnything() bool {
 	for name, old := range s.before {
 		current, exists := s.after[name]
-		if !exists || slices.ContainsFunc(old.keys, current.lacks) {
+		if !exists || slices.ContainsFunc(old.keys, current.certainlyLacks) {
 			return true
 		}
 	}
 	return false
 }
 
-// lossFinding is about the Secret, and names the pools that read it.
-func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool) {
-	lost := readers[0].content
+// removalFinding returns a finding about removed content that names the pools which read it. selected
+// is false if the user's filters select neither the content nor any of those pools.
+func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding, selected bool) {
+	lost := readers[0].contentRef
 	old := s.before[lost.Reference].object
 	o := cmp.Or(s.after[lost.Reference].object, old)
 
-	wanted = s.change.Selects(o)
+	selected = s.change.Selects(o)
 	certain := false
 	var names []string
 	for _, reader := range readers {
 		p := reader.pool
-		wanted = wanted || s.change.Selects(p.Object)
+		selected = selected || s.change.Selects(p.Object)
 		certain = certain || !p.HasExternalPatches()
 		names = append(names, p.Cluster+"/"+p.Label())
 	}
@@ -205,10 +207,10 @@ func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool)
 	slices.Sort(names)
 
 	f := model.Finding{
-		Message: "the change removes " + lost.String() + ", which the bootstrap configuration of " + few(names) + " reads: no new machine can be created",
+		Message: "the change removes " + lost.String() + ", which the bootstrap configuration of " + abbreviateList(names) + " reads: no new machine can be created",
 		Object:  o.Ref(), Subject: lost.key, Position: o.At(o.Get("metadata", "name")),
 	}
-	if source := readers[0].pool.After().Bootstrap.Written; source != nil {
+	if source := readers[0].pool.After().Bootstrap.Manifest; source != nil {
 		f.Related = []model.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(source.Follow(readers[0].field)), Message: "reads it"}}
 	}
 
@@ -218,21 +220,21 @@ func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool)
 	if mayStay || !certain {
 		f.Severity = model.Warning
 	}
-	return f, wanted
+	return f, selected
 }
 
-// referenceFinding is about a pool that reads a key which was not there before either.
-func (s secrets) referenceFinding(found shortfall) model.Finding {
+// referenceFinding reports a pool that reads a key which was already missing before the change.
+func (s secretsCheck) referenceFinding(found missingContent) model.Finding {
 	p := found.pool
-	h := s.after[found.Reference]
-	keys := slices.Sorted(slices.Values(h.keys))
+	data := s.after[found.Reference]
+	keys := slices.Sorted(slices.Values(data.keys))
 
-	message := "new machines of " + p.Title() + " cannot be created: the bootstrap configuration reads " + found.String() + ", which has only " + few(keys)
+	message := "new machines of " + p.Title() + " cannot be created: the bootstrap configuration reads " + found.String() + ", which has only " + abbreviateList(keys)
 	f := p.Finding(cmp.Or(p.Entry(), p.Object.Get("spec")), message)
 	f.Subject = strings.TrimSpace(f.Subject + " " + found.Name + "/" + found.key)
-	f.Related = []model.Related{{Subject: h.object.Kind + "/" + h.object.Name, Position: h.object.At(h.object.Get("metadata", "name")), Message: "lacks the key"}}
+	f.Related = []model.Related{{Subject: data.object.Kind + "/" + data.object.Name, Position: data.object.At(data.object.Get("metadata", "name")), Message: "lacks the key"}}
 
-	if source := p.After().Bootstrap.Written; source != nil {
+	if source := p.After().Bootstrap.Manifest; source != nil {
 		at := source.Follow(found.field)
 		f.Position = source.At(at)
 		if source == p.Object {
@@ -247,20 +249,20 @@ func (s secrets) referenceFinding(found shortfall) model.Finding {
 }
 
 // introduces reports whether it is certain that the change makes the pool read a missing key.
-func (s secrets) introduces(found shortfall) bool {
+func (s secretsCheck) introduces(found missingContent) bool {
 	p := found.pool
 	before := p.Before()
 	switch {
 	case p.HasExternalPatches():
 		return false
-	case p.Created():
+	case p.IsCreated():
 		return true
 	case !before.Bootstrap.Known(), before.Partial:
 		return false
 	}
 
 	for _, ref := range s.referencesOf(before) {
-		if contentOf(p, before, ref) == found.content {
+		if contentOf(p, before, ref) == found.contentRef {
 			return false
 		}
 	}

@@ -19,8 +19,8 @@ var noImageForVersion = Rule{Meta: model.Meta{
 		"It is an error if the change introduces the conflict, and a warning if the base has it too, if there is no base, or if the input lacks the control plane, which may configure another lookup.",
 	Fix:    "Set ami.eksLookupType to AmazonLinux2023 and bootstrap with a NodeadmConfig. amiType is immutable, so a pool without a launch template must be replaced by a new one.",
 	Source: "pkg/cloud/services/ec2/ami.go and the EKS chapter of Cluster API's provider for AWS",
-	Fails:  sample.Update(nodeGroup("v1.33.0", "AL2_x86_64"), nodeGroup("v1.32.0", "AL2_x86_64")),
-	Passes: sample.Update(nodeGroup("v1.33.0", "AL2023_x86_64_STANDARD"), nodeGroup("v1.32.0", "AL2023_x86_64_STANDARD")),
+	Fails:  sample.Update(exampleNodeGroup("v1.33.0", "AL2_x86_64"), exampleNodeGroup("v1.32.0", "AL2_x86_64")),
+	Passes: sample.Update(exampleNodeGroup("v1.33.0", "AL2023_x86_64_STANDARD"), exampleNodeGroup("v1.32.0", "AL2023_x86_64_STANDARD")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(func(spec *compare.MachineSpec) missingImage { return findMissingImage(spec, spec.Version) })
 	for p := range change.AffectedPools() {
@@ -34,7 +34,7 @@ var noImageForVersion = Rule{Meta: model.Meta{
 			if inherited := inheritedVersion(p, spec); !inherited.IsZero() {
 				missing = findMissingImage(spec, inherited)
 			}
-			if missing.row != nil {
+			if missing.incompatibility != nil {
 				out.Report(missingImageFinding(p, step, missing))
 				break
 			}
@@ -42,14 +42,14 @@ var noImageForVersion = Rule{Meta: model.Meta{
 	}
 }}
 
-// missingImage is the row that a machine matches, nil if there is none.
+// missingImage is the known incompatibility that leaves a machine without an image, if any.
 type missingImage struct {
-	row *provider.Incompatibility
+	incompatibility *provider.Incompatibility
 	// certain is false if the control plane, which the input lacks, may select another image.
 	certain bool
 }
 
-func findMissingImage(spec *compare.MachineSpec, at version.Version) missingImage {
+func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Version) missingImage {
 	infrastructure := spec.Infrastructure
 	if !infrastructure.Known() {
 		return missingImage{}
@@ -59,21 +59,21 @@ func findMissingImage(spec *compare.MachineSpec, at version.Version) missingImag
 		if row.Rule != provider.NoImageForVersion {
 			continue
 		}
-		if !row.CoversKinds(spec.Bootstrap.Kind, infrastructure.Kind) || !row.CoversKubernetes(at) {
+		if !row.CoversKinds(spec.Bootstrap.Kind, infrastructure.Kind) || !row.CoversKubernetes(kubernetesVersion) {
 			continue
 		}
 
-		holds, err := row.Holds(settingsOf(infrastructure), settingsOf(spec.Cluster))
+		matches, err := row.Holds(specOf(infrastructure), specOf(spec.Cluster))
 		needsControlPlane := err != nil && !spec.Cluster.Known()
-		if holds || needsControlPlane {
-			return missingImage{row: row, certain: holds}
+		if matches || needsControlPlane {
+			return missingImage{incompatibility: row, certain: matches}
 		}
 	}
 	return missingImage{}
 }
 
-// settingsOf is the spec of an object, nil if it is not known.
-func settingsOf(part compare.Part) provider.Object {
+// specOf returns the spec of an object, or nil if the object is not known.
+func specOf(part compare.Part) provider.Object {
 	if !part.Known() {
 		return nil
 	}
@@ -83,11 +83,11 @@ func settingsOf(part compare.Part) provider.Object {
 	return provider.Object{}
 }
 
-// inheritedVersion is that of the managed control plane for a new pool that names none.
-// Such a pool does not follow later upgrades.
+// inheritedVersion returns the managed control plane's version for a new pool that has no version of
+// its own. Such a pool does not follow later upgrades.
 func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version {
-	newPlainPool := !p.InTopology() && p.Old == nil
-	if !newPlainPool || p.VersionField().Exists() {
+	newStandalonePool := !p.InTopology() && p.Old == nil
+	if !newStandalonePool || p.VersionField().Exists() {
 		return version.Version{}
 	}
 	text, _ := spec.Cluster.Field("spec", "version").(string)
@@ -95,16 +95,16 @@ func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version
 }
 
 func missingImageFinding(p compare.Pool, step int, missing missingImage) model.Finding {
-	row := missing.row
+	row := missing.incompatibility
 	spec := p.Steps()[step]
-	machines := machinesAt(p, step)
+	machines := describeMachinesAt(p, step)
 	if inherited := inheritedVersion(p, spec); !inherited.IsZero() {
 		machines = "new machines of " + p.Title() + " at the control plane's " + inherited.String()
 	}
 
 	selector := spec.Infrastructure.Kind
 	var related []model.Related
-	if o := spec.Infrastructure.Written; o != nil {
+	if o := spec.Infrastructure.Manifest; o != nil {
 		selector += " " + o.Name
 		at := o.Get(strings.Split(provider.SpecOf(o.Kind)+"."+row.Field, ".")...)
 		related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "selects the image"}}
@@ -116,19 +116,19 @@ func missingImageFinding(p compare.Pool, step int, missing missingImage) model.F
 	if !missing.certain {
 		f.Message += ", unless its control plane sets an imageLookup field"
 	}
-	if !missing.certain || !losesImage(p, row) {
+	if !missing.certain || !introducesMissingImage(p, row) {
 		f.Severity = model.Warning
 	}
 	return f
 }
 
-// losesImage reports whether it is certain that the change introduces the conflict.
-func losesImage(p compare.Pool, row *provider.Incompatibility) bool {
+// introducesMissingImage reports whether the change is certainly what leaves the pool without an image.
+func introducesMissingImage(p compare.Pool, row *provider.Incompatibility) bool {
 	before := p.Before()
 	switch {
 	case p.HasExternalPatches():
 		return false
-	case p.Created(), p.Released():
+	case p.IsCreated(), p.EndsDeferral():
 		return true
 	case before.Version.IsZero():
 		return false
@@ -137,11 +137,11 @@ func losesImage(p compare.Pool, row *provider.Incompatibility) bool {
 	case !before.Infrastructure.Known(), before.Partial:
 		return false
 	}
-	return findMissingImage(before, before.Version).row == nil
+	return findMissingImage(before, before.Version).incompatibility == nil
 }
 
-// nodeGroup is a MachinePool on EKS, with its infrastructure.
-func nodeGroup(kubernetes, amiType string) []string {
+// exampleNodeGroup returns a MachinePool on EKS, with its infrastructure.
+func exampleNodeGroup(kubernetes, amiType string) []string {
 	return []string{
 		model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", `spec:
   clusterName: prod

@@ -21,20 +21,20 @@ var noRoom = Rule{Meta: model.Meta{
 		"One spare is enough for any maxSurge. What other pools take is subtracted. Nothing is reported if neither side has hosts for the pool, or its IP pool.",
 	Fix:    "Add a host or an address. Or delete an old machine first: with maxSurge 0 and maxUnavailable 1 in a MachineDeployment, or maxSurge 0 in a control plane of at least 3 machines.",
 	Source: "the rollout strategies of Cluster API and its control plane providers; the allocators of Metal3 and of the in-cluster IPAM provider",
-	Fails:  sample.Update(onMetal("v1.32.4", 3), onMetal("v1.32.1", 3)),
-	Passes: sample.Update(onMetal("v1.32.4", 4), onMetal("v1.32.1", 4)),
+	Fails:  sample.Update(exampleOnBareMetal("v1.32.4", 3), exampleOnBareMetal("v1.32.1", 3)),
+	Passes: sample.Update(exampleOnBareMetal("v1.32.4", 4), exampleOnBareMetal("v1.32.1", 4)),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	var claiming []compare.Pool
+	var needingMachines []compare.Pool
 	for p := range change.Pools() {
 		if !stock.MayClaim(p) {
 			continue
 		}
 		if replacesMachines(p) || stock.Grows(p) {
-			claiming = append(claiming, p)
+			needingMachines = append(needingMachines, p)
 		}
 	}
 
-	if len(claiming) == 0 {
+	if len(needingMachines) == 0 {
 		return
 	}
 
@@ -44,8 +44,9 @@ var noRoom = Rule{Meta: model.Meta{
 		}
 	}
 
-	stocks := stock.Count(change, claiming)
-	for _, p := range claiming {
+	// A stock is a set of hosts or IP addresses that pools share.
+	stocks := stock.Count(change, needingMachines)
+	for _, p := range needingMachines {
 		size := stock.Size(p)
 		d, known := demandOf(p, size)
 		if !known || size == 0 {
@@ -53,7 +54,7 @@ var noRoom = Rule{Meta: model.Meta{
 		}
 
 		for _, use := range stocks.UsedBy(p) {
-			if f, short := shortage(p, size, d, use); short {
+			if f, short := shortageFinding(p, size, d, use); short {
 				out.Report(f)
 			}
 		}
@@ -62,26 +63,27 @@ var noRoom = Rule{Meta: model.Meta{
 
 func replacesMachines(p compare.Pool) bool { return p.Replaces() && p.How == compare.Replace }
 
-// demand is why a pool needs new machines. One that only grows has the zero strategy.
-type demand struct {
-	strategy
+// machineDemand says why a pool needs new machines. Its strategy is zero unless the pool rolls.
+type machineDemand struct {
+	surgeStrategy
+	// purpose is a part of the message, such as "to roll".
 	purpose string
 }
 
-func demandOf(p compare.Pool, size int) (_ demand, known bool) {
-	if p.Created() {
-		return demand{purpose: "to be created"}, true
+func demandOf(p compare.Pool, size int) (_ machineDemand, known bool) {
+	if p.IsCreated() {
+		return machineDemand{purpose: "to be created"}, true
 	}
 	if s, known := strategyOf(p, size); known && replacesMachines(p) {
-		return demand{strategy: s, purpose: "to roll"}, true
+		return machineDemand{surgeStrategy: s, purpose: "to roll"}, true
 	}
-	return demand{purpose: "to scale up"}, stock.Grows(p)
+	return machineDemand{purpose: "to scale up"}, stock.Grows(p)
 }
 
-// onMetal is a control plane of three machines, with some hosts.
-func onMetal(release string, hosts int) []string {
+// exampleOnBareMetal returns a control plane of three machines, and some hosts.
+func exampleOnBareMetal(release string, hosts int) []string {
 	out := []string{
-		strings.Replace(sample.Plane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
+		strings.Replace(sample.ControlPlane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
 		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
 	}
 	for i := range hosts {
@@ -90,8 +92,8 @@ func onMetal(release string, hosts int) []string {
 	return out
 }
 
-// strategy is the order in which a pool replaces a machine.
-type strategy struct {
+// surgeStrategy is the order in which a pool replaces a machine.
+type surgeStrategy struct {
 	// createsFirst is true if no old machine is deleted before a new one is ready.
 	createsFirst bool
 	// alternative is how to delete first, or why that is not possible.
@@ -101,33 +103,34 @@ type strategy struct {
 // quorumSize is the least size at which a control plane survives deleting a machine first.
 const quorumSize = 3
 
-func strategyOf(p compare.Pool, size int) (_ strategy, known bool) {
+func strategyOf(p compare.Pool, size int) (_ surgeStrategy, known bool) {
 	owner := p.After().Owner
 	createsFirst := poolspec.DecodedStrategy(owner.Kind, owner.Field).Unavailable(size) == 0
-	if owner.Kind == compare.DeploymentKind.Kind {
-		return strategy{createsFirst: createsFirst, alternative: "maxSurge: 0 with maxUnavailable: 1 needs no spare"}, true
+	if owner.Kind == compare.MachineDeploymentKind.Kind {
+		return surgeStrategy{createsFirst: createsFirst, alternative: "maxSurge: 0 with maxUnavailable: 1 needs no spare"}, true
 	}
 
 	surge, described := provider.SurgeOf(owner.Kind)
 	switch {
 	case !described:
-		return strategy{}, false
+		return surgeStrategy{}, false
 	case surge.Setting() == "":
-		return strategy{createsFirst: true, alternative: "a " + owner.Kind + " cannot delete an old machine first"}, true
+		return surgeStrategy{createsFirst: true, alternative: "a " + owner.Kind + " cannot delete an old machine first"}, true
 	case size < quorumSize:
-		return strategy{createsFirst: true, alternative: surge.Setting() + " needs no spare, but at least 3 replicas"}, true
+		return surgeStrategy{createsFirst: true, alternative: surge.Setting() + " needs no spare, but at least 3 replicas"}, true
 	}
-	return strategy{createsFirst: createsFirst, alternative: surge.Setting() + " needs no spare"}, true
+	return surgeStrategy{createsFirst: createsFirst, alternative: surge.Setting() + " needs no spare"}, true
 }
 
-func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ model.Finding, short bool) {
-	room := use.Total - use.ByOthers
-	settled := size * use.Each
-	peak := settled
-	if d.createsFirst {
-		peak += use.HeldByOld // the last old machine stays until the last new one is ready
+// shortageFinding reports a pool whose peak need for hosts or addresses exceeds what other pools leave.
+func shortageFinding(p compare.Pool, size int, demand machineDemand, use stock.Use) (_ model.Finding, short bool) {
+	available := use.Total - use.ByOthers
+	afterRollout := size * use.PerNewMachine
+	peak := afterRollout
+	if demand.createsFirst {
+		peak += use.PerOldMachine // the last old machine stays until the last new one is ready
 	}
-	if peak <= room {
+	if peak <= available {
 		return model.Finding{}, false
 	}
 
@@ -139,9 +142,9 @@ func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ model.Findin
 		have += fmt.Sprintf(", and other machines take %d", min(use.ByOthers, use.Total))
 	}
 
-	message := fmt.Sprintf("%s needs %d %s %s, but %s", p.Title(), peak, use.What, d.purpose, have)
-	if settled <= room {
-		message += "; " + d.alternative
+	message := fmt.Sprintf("%s needs %d %s %s, but %s", p.Title(), peak, use.Description, demand.purpose, have)
+	if afterRollout <= available {
+		message += "; " + demand.alternative
 	}
 
 	at := poolspec.SizeOf(p.Object).Replicas

@@ -6,14 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// onDelete tells that a rollout waits for people.
+// onDelete reports rollouts that wait until someone deletes the machines.
 var onDelete = Rule{Meta: model.Meta{
 	ID: "rollout/on-delete", Severity: model.Info,
 	Title:  "Machines are replaced only when someone deletes them",
 	Why:    "With the OnDelete strategy the change is accepted, but each machine keeps its old configuration until you delete it.",
 	Fix:    "Delete the machines one at a time, or switch to RollingUpdate.",
 	Source: "Cluster API: MachineDeployment strategies; the Talos control plane provider",
-	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: untilDeleted}.YAML()}, []string{sample.Workers{Spec: untilDeleted}.YAML()}),
+	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: onDeleteStrategy}.YAML()}, []string{sample.Workers{Spec: onDeleteStrategy}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: eachPool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Rolls != compare.Yes || p.How != compare.OnDelete {
@@ -23,4 +23,4 @@ var onDelete = Rule{Meta: model.Meta{
 	out.Report(f)
 })}
 
-const untilDeleted = "rollout: {strategy: {type: OnDelete}}"
+const onDeleteStrategy = "rollout: {strategy: {type: OnDelete}}"

@@ -8,18 +8,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// applyOrder warns where one of two changed objects has to be there first.
+// applyOrder warns if one of two changed objects must be applied first.
 var applyOrder = Rule{Meta: model.Meta{
 	ID: "admission/order", Severity: model.Warning,
 	Title:  "A Cluster and its class change together, and only one order is accepted",
 	Why:    "The webhooks validate each object against what is stored at that moment. A server-side dry run of the whole change fails, and so does applying it in the other order.",
 	Fix:    "Split the change in two, and wait until the first part is applied.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run in both orders",
-	Fails:  sample.Update([]string{moved, offering}, []string{sample.Cluster{}.YAML(), sample.Classes}),
-	Passes: sample.Update([]string{moved, offering}, []string{sample.Cluster{}.YAML(), offering}),
+	Fails:  sample.Update([]string{clusterWithNewWorkerClass, classWithNewWorkerClass}, []string{sample.Cluster{}.YAML(), sample.Classes}),
+	Passes: sample.Update([]string{clusterWithNewWorkerClass, classWithNewWorkerClass}, []string{sample.Cluster{}.YAML(), classWithNewWorkerClass}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	for _, o := range change.Orders() {
-		v := nearest(o.Then, o.Field)
+	for _, o := range change.ApplyOrders() {
+		v := nearestField(o.Then, o.Field)
 		out.Report(model.Finding{
 			Message: o.First.Kind + " " + o.First.Name + " must be applied before " + o.Then.Kind + " " + o.Then.Name + ", which is refused without it: " + o.Refusal.Message,
 			Object:  o.Then.Ref(), Field: v.Path(), Position: o.Then.At(v),
@@ -29,8 +29,8 @@ var applyOrder = Rule{Meta: model.Meta{
 	}
 }}
 
-// moved is a Cluster whose pool has another class of workers, which offering has.
+// The manifests of the examples.
 var (
-	moved    = strings.Replace(sample.Cluster{}.YAML(), "class: worker", "class: another", 1)
-	offering = strings.Replace(sample.Classes, "    - class: worker\n", sample.WorkerClass("another")+"    - class: worker\n", 1)
+	clusterWithNewWorkerClass = strings.Replace(sample.Cluster{}.YAML(), "class: worker", "class: another", 1)
+	classWithNewWorkerClass   = strings.Replace(sample.Classes, "    - class: worker\n", sample.WorkerClass("another")+"    - class: worker\n", 1)
 )

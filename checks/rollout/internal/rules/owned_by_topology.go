@@ -8,15 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// ownedByTopology warns about edits that are written back.
+// ownedByTopology warns about edits that the topology controller reverts.
 var ownedByTopology = Rule{Meta: model.Meta{
 	ID: "rollout/owned-by-topology", Severity: model.Warning,
 	Title:  "An object managed by a Cluster topology is edited directly",
 	Why:    "The topology controller generates this object from the Cluster and its ClusterClass, and reverts direct edits on the next reconcile.",
 	Fix:    "Edit spec.topology of the Cluster, or its ClusterClass.",
 	Source: "label " + compare.OwnedLabel + ", Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{generated(sample.Workers{Version: "v1.32.4"})}, []string{generated(sample.Workers{}), sample.Cluster{}.YAML()}),
-	Passes: sample.Update([]string{generated(sample.Workers{})}, []string{generated(sample.Workers{}), sample.Cluster{}.YAML()}),
+	Fails:  sample.Update([]string{exampleWithTopologyLabels(sample.Workers{Version: "v1.32.4"})}, []string{exampleWithTopologyLabels(sample.Workers{}), sample.Cluster{}.YAML()}),
+	Passes: sample.Update([]string{exampleWithTopologyLabels(sample.Workers{})}, []string{exampleWithTopologyLabels(sample.Workers{}), sample.Cluster{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range change.GeneratedInInput() {
 		old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
@@ -31,8 +31,7 @@ var ownedByTopology = Rule{Meta: model.Meta{
 	}
 }}
 
-// generated are workers as a topology makes them.
-func generated(w sample.Workers) string {
+func exampleWithTopologyLabels(w sample.Workers) string {
 	return strings.Replace(w.YAML(), "  namespace: default\n", "  namespace: default\n  labels:\n    cluster.x-k8s.io/cluster-name: prod\n    "+
 		compare.OwnedLabel+": \"\"\n    topology.cluster.x-k8s.io/deployment-name: md-0\n", 1)
 }

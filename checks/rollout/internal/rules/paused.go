@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// whilePaused tells that a rollout waits for people.
+// whilePaused reports rollouts that wait until someone unpauses the pool or its Cluster.
 var whilePaused = Rule{Meta: model.Meta{
 	ID: "rollout/paused", Severity: model.Info,
 	Title:  "The rollout does not start until the object is unpaused",
@@ -18,7 +18,7 @@ var whilePaused = Rule{Meta: model.Meta{
 	Source: "Cluster API " + compare.ClusterAPI + ": spec.paused and the annotation " + poolspec.PausedAnnotation,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: "paused: true"}.YAML()}, []string{sample.Workers{Spec: "paused: true"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Rolls != compare.Yes {
 		return
 	}

@@ -18,65 +18,63 @@ var raisedTogether = Rule{Meta: model.Meta{
 	Why:    "Without a topology nothing sequences the upgrade. A MachineDeployment's new Machines wait until the control plane is stable; with maxSurge 0 it runs below capacity for all that time. A MachinePool has no preflight checks and does not wait, so its nodes can be a minor version ahead of the API server.",
 	Fix:    "Split the change: upgrade the control plane first, and the workers once it is stable.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}),
-	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{Version: "v1.32.4"}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	plane := p.ControlPlane()
-	if plane == nil {
+	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.ControlPlane{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{}.YAML()}),
+	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.ControlPlane{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{Version: "v1.32.4"}.YAML()}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	controlPlane := p.ControlPlane()
+	if controlPlane == nil {
 		return
 	}
-	if !change.Moved(p.Object) || !change.Moved(plane) {
+	if !change.ChangesVersion(p.Object) || !change.ChangesVersion(controlPlane) {
 		return
 	}
 
 	var f model.Finding
 	found := false
 	switch p.Kind {
-	case compare.DeploymentKind.Kind:
-		f = waitsFor(p, plane)
+	case compare.MachineDeploymentKind.Kind:
+		f = waitingFinding(p, controlPlane)
 		found = p.Rolls == compare.Yes
 	case compare.MachinePoolKind.Kind:
-		f, found = overtakes(change, p, plane)
+		f, found = overtakingFinding(change, p, controlPlane)
 	}
 
 	if found {
-		f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "changes too"}}
+		f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "changes too"}}
 		out.Report(f)
 	}
 })}
 
-// MachinePools have no preflight checks, so only their provider can keep them from getting
-// ahead of the control plane.
-
-// overtakes finds a MachinePool that goes to a minor which its control plane reaches in the
-// same change. A kubelet may be a patch ahead of the API server.
-func overtakes(change *compare.Change, p compare.Pool, plane *model.Object) (model.Finding, bool) {
-	oldPlane := change.Before.Find(plane.GroupKind(), plane.Namespace, plane.Name)
-	pool, server := p.SkewVersions()
-	if oldPlane == nil || p.Rolls == compare.Refused {
+// overtakingFinding reports a MachinePool that goes to a minor which its control plane only
+// reaches in the same change. MachinePools have no preflight checks, so nothing makes them wait.
+// Patch versions are ignored, because a kubelet may be a patch ahead of the API server.
+func overtakingFinding(change *compare.Change, p compare.Pool, controlPlane *model.Object) (model.Finding, bool) {
+	oldControlPlane := change.Before.Find(controlPlane.GroupKind(), controlPlane.Namespace, controlPlane.Name)
+	poolVersion, controlPlaneVersion := p.SkewVersions()
+	if oldControlPlane == nil || p.Rolls == compare.Refused {
 		return model.Finding{}, false
 	}
-	if p.Empty() || compare.TooFar(pool, server) {
+	if p.Empty() || compare.ExceedsSkewPolicy(poolVersion, controlPlaneVersion) {
 		return model.Finding{}, false
 	}
 
-	running := compare.NotBelow(compare.ParseVersion(compare.VersionOf(oldPlane)), change.AutoUpgraded(plane))
-	bothKnown := !running.IsZero() && !pool.IsZero()
-	if !bothKnown || version.Skew(running, pool) >= 0 {
+	running := compare.AtLeast(compare.ParseVersion(compare.VersionOf(oldControlPlane)), change.AutoUpgradedVersion(controlPlane))
+	bothKnown := !running.IsZero() && !poolVersion.IsZero()
+	if !bothKnown || version.Skew(running, poolVersion) >= 0 {
 		return model.Finding{}, false
 	}
-	if kind := poolInfrastructure(p); strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") {
-		f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s asks for %s before its control plane runs it: expect errors from the managed service until then", p.Title(), pool))
+	if kind := infrastructureKind(p); strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") {
+		f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s asks for %s before its control plane runs it: expect errors from the managed service until then", p.Title(), poolVersion))
 		f.Severity = model.Info
 		return f, true
 	}
 
 	return p.Finding(compare.VersionOf(p.Object), fmt.Sprintf(
-		"nothing makes %s wait for its control plane: nodes at %s may start while the API server is still at %s, and fail to join", p.Title(), pool, running)), true
+		"nothing makes %s wait for its control plane: nodes at %s may start while the API server is still at %s, and fail to join", p.Title(), poolVersion, running)), true
 }
 
-func waitsFor(p compare.Pool, plane *model.Object) model.Finding {
-	f := p.Finding(compare.VersionOf(p.Object), "the new machines of "+p.Name+" wait until the control plane is stable at "+compare.VersionOf(plane).Text())
+func waitingFinding(p compare.Pool, controlPlane *model.Object) model.Finding {
+	f := p.Finding(compare.VersionOf(p.Object), "the new machines of "+p.Name+" wait until the control plane is stable at "+compare.VersionOf(controlPlane).Text())
 	if poolspec.OwnStrategy(p.Object).MaxSurge.IsZero() {
 		f.Message += ", and with maxSurge 0 old machines are deleted before that"
 	}

@@ -10,18 +10,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// RefusedID is the id of the rule that reports what admission says.
+// RefusedID is the id of the rule that reports admission's refusals.
 const RefusedID = "admission/refused"
 
-// refused reports what admission says.
 var refused = Rule{Meta: model.Meta{
 	ID: RefusedID, Severity: model.Error,
 	Title:  "Admission refuses the object",
 	Why:    "The schema of the CRD or an admission webhook rejects the object, so its change is not applied.",
 	Fix:    "Correct the field that the message names.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; the CRDs; the sources of the providers",
-	Fails:  sample.Update([]string{sample.Plane{Replicas: 4}.YAML()}, []string{sample.Plane{}.YAML()}),
-	Passes: sample.Update([]string{sample.Plane{Replicas: 5}.YAML()}, []string{sample.Plane{}.YAML()}),
+	Fails:  sample.Update([]string{sample.ControlPlane{Replicas: 4}.YAML()}, []string{sample.ControlPlane{}.YAML()}),
+	Passes: sample.Update([]string{sample.ControlPlane{Replicas: 5}.YAML()}, []string{sample.ControlPlane{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	for _, r := range slices.Concat(change.Refusals(), change.RefusedDeletions()) {
 		out.Report(refusalFinding(r))
@@ -29,7 +28,7 @@ var refused = Rule{Meta: model.Meta{
 }}
 
 func refusalFinding(r compare.Refusal) model.Finding {
-	v := nearest(r.Object, r.Field)
+	v := nearestField(r.Object, r.Field)
 	text := r.Message
 	if r.Field != "" {
 		text = r.Field + ": " + text
@@ -37,33 +36,33 @@ func refusalFinding(r compare.Refusal) model.Finding {
 	return model.Finding{Message: text, Object: r.Object.Ref(), Field: v.Path(), Position: r.Object.At(v)}
 }
 
-// index is how the webhooks write an item of a list: [md-0].
-var index = regexp.MustCompile(`\[([^\]"]+)\]`)
+// listItemKey matches a list item in a webhook's field path, such as [md-0].
+var listItemKey = regexp.MustCompile(`\[([^\]"]+)\]`)
 
-// nearest is the value at a path as admission writes it, or the deepest one above
-// it that the manifest has. Some webhooks leave steps out, and other API versions have
-// other ones: then it is the only field of that name.
-func nearest(o *model.Object, path string) model.Value {
+// nearestField finds the value in a manifest for a webhook's field path. Such a path may skip levels or
+// belong to another API version. If the path does not exist, the result is the only field with the
+// path's last name, or else the deepest parent that exists.
+func nearestField(o *model.Object, path string) model.Value {
 	if v := o.Follow(path); v.Present() {
 		return v
 	}
 
 	v := o.Value
-	steps := strings.Split(index.ReplaceAllString(path, ".[$1]"), ".")
+	steps := strings.Split(listItemKey.ReplaceAllString(path, ".[$1]"), ".")
 	for i, step := range steps {
 		if key := v.Get(strings.Join(steps[i:], ".")); key.Present() {
-			return key // also the key of an annotation, which has dots
+			return key // the rest of the path may be one key with dots, as in an annotation
 		}
 
 		next := v.Get(step)
-		if name, item := strings.CutPrefix(step, "["); item {
+		if name, isItem := strings.CutPrefix(step, "["); isItem {
 			next = compare.NamedItem(v, strings.TrimSuffix(name, "]"))
 		} else if step == "class" && !next.Present() {
 			next = v.Get("classRef")
 		}
 
 		if !next.Present() {
-			if all := fields(v, steps[len(steps)-1]); len(all) == 1 {
+			if all := fieldsNamed(v, steps[len(steps)-1]); len(all) == 1 {
 				return all[0]
 			}
 			break
@@ -73,18 +72,18 @@ func nearest(o *model.Object, path string) model.Value {
 	return v
 }
 
-// fields are all of a name, however deep.
-func fields(v model.Value, name string) []model.Value {
+// fieldsNamed returns all fields with a name, at any depth.
+func fieldsNamed(v model.Value, name string) []model.Value {
 	var out []model.Value
 	for key, field := range v.Fields() {
 		if key == name {
 			out = append(out, field)
 		}
-		out = append(out, fields(field, name)...)
+		out = append(out, fieldsNamed(field, name)...)
 	}
 
 	for _, item := range v.Items() {
-		out = append(out, fields(item, name)...)
+		out = append(out, fieldsNamed(item, name)...)
 	}
 	return out
 }

@@ -16,14 +16,14 @@ var refusedValue = Rule{Meta: model.Meta{
 		"Every component exits on a feature gate without a value, and on a value that it cannot parse: a duration without a unit, a quantity such as 1GB, or a misspelled policy, eviction signal, taint effect or cipher suite. " +
 		"It is an error if the change introduces the conflict, and a warning if the base has it too, if there is no base, or if an external patch may remove it.",
 	Fix:    "Put a role into the labels of the Machines, from where Cluster API copies it to the Node. Move to an external cloud-controller-manager, or remove the plugin, before you raise the version. Correct other values as the finding says.",
-	Source: "the source of Kubernetes " + flagTables + ": cmd/kubelet/app/options, pkg/kubelet/kubelet.go and pkg/kubeapiserver/options",
-	Fails:  sample.Update(withNodeLabel("node-role.kubernetes.io/edge="), withNodeLabel("example.com/tier=edge")),
-	Passes: sample.Update(withNodeLabel("node.kubernetes.io/tier=edge"), withNodeLabel("example.com/tier=edge")),
-}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
+	Source: "the source of Kubernetes " + knownFlagVersions + ": cmd/kubelet/app/options, pkg/kubelet/kubelet.go and pkg/kubeapiserver/options",
+	Fails:  sample.Update(exampleWithNodeLabel("node-role.kubernetes.io/edge="), exampleWithNodeLabel("example.com/tier=edge")),
+	Passes: sample.Update(exampleWithNodeLabel("node.kubernetes.io/tier=edge"), exampleWithNodeLabel("example.com/tier=edge")),
+}, Check: eachAffectedPool(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	reportConflicts(kubeflags.ValueRule, p, out)
 })}
 
-func withNodeLabel(label string) []string {
+func exampleWithNodeLabel(label string) []string {
 	config := "{joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: node-labels, value: " + label + "}]}}}"
-	return []string{sample.Plane{Config: config}.YAML()}
+	return []string{sample.ControlPlane{Config: config}.YAML()}
 }

@@ -17,17 +17,17 @@ var removedFlag = Rule{Meta: model.Meta{
 		"The rollout then stops at the first new machine. It is an error if the change introduces the conflict, and a warning if the base has it too, if there is no base, or if an external patch may remove it. " +
 		"Only `kubeadm init` reads initConfiguration and validates kubeadm's own gates, so those are an error only in a new control plane.",
 	Fix:    "Remove or replace it in the change that raises the version, or in an earlier one. In a ClusterClass, use a patch with enabledIf on builtin.controlPlane.version or builtin.machineDeployment.version.",
-	Source: "the binaries and the source of Kubernetes " + flagTables,
-	Fails:  sample.Update([]string{sample.Plane{Version: "v1.33.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Config: sample.CloudProviderFlag}.YAML()}),
-	Passes: sample.Update([]string{sample.Plane{Version: "v1.32.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Config: sample.CloudProviderFlag}.YAML()}),
-}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
+	Source: "the binaries and the source of Kubernetes " + knownFlagVersions,
+	Fails:  sample.Update([]string{sample.ControlPlane{Version: "v1.33.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.ControlPlane{Config: sample.CloudProviderFlag}.YAML()}),
+	Passes: sample.Update([]string{sample.ControlPlane{Version: "v1.32.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.ControlPlane{Config: sample.CloudProviderFlag}.YAML()}),
+}, Check: eachAffectedPool(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	reportConflicts(kubeflags.Rule, p, out)
-	skipNewerVersions(p, out)
-	skipUnreadArguments(p, out)
+	noteUnknownVersions(p, out)
+	noteUnreadableArguments(p, out)
 })}
 
-// skipNewerVersions lists the machines that may refuse more than the tables know.
-func skipNewerVersions(p compare.Pool, out *model.Sink) {
+// noteUnknownVersions adds a note for Kubernetes versions that the flag tables do not cover.
+func noteUnknownVersions(p compare.Pool, out *model.Sink) {
 	keepsKnownMachines := p.Rolls == compare.No && !p.Before().Version.IsZero()
 	if keepsKnownMachines && !changesMinor(p) {
 		return
@@ -40,7 +40,7 @@ func skipNewerVersions(p compare.Pool, out *model.Sink) {
 			}
 			out.Skip(model.NotEvaluated{
 				ID: "kubernetes-version", Object: p.Object.Ref(),
-				Because: "removed flags and feature gates are known for Kubernetes " + flagTables + ", not for " + process.Version.MinorString(),
+				Because: "removed flags and feature gates are known for Kubernetes " + knownFlagVersions + ", not for " + process.Version.MinorString(),
 				How:     "upgrade rollout-pin, or compare the arguments with the changelog of Kubernetes",
 			})
 			break
@@ -48,26 +48,25 @@ func skipNewerVersions(p compare.Pool, out *model.Sink) {
 	}
 }
 
-// changesMinor reports whether an existing pool gets a version that may refuse other arguments.
-// No patch release removes one.
+// changesMinor reports whether an existing pool gets another minor. Patch releases remove no arguments.
 func changesMinor(p compare.Pool) bool { return changesMinorAt(p, p.After()) }
 
-func skipUnreadArguments(p compare.Pool, out *model.Sink) {
+func noteUnreadableArguments(p compare.Pool, out *model.Sink) {
 	if !changesMinor(p) {
 		return
 	}
-	if why, how := unreadArguments(p); why != "" {
+	if reason, advice := whyArgumentsUnreadable(p); reason != "" {
 		out.Skip(model.NotEvaluated{
-			ID: "arguments", Object: p.Object.Ref(), How: how,
-			Because: "it is not known whether Kubernetes " + p.After().Version.MinorString() + " accepts the flags and feature gates: " + why,
+			ID: "arguments", Object: p.Object.Ref(), How: advice,
+			Because: "it is not known whether Kubernetes " + p.After().Version.MinorString() + " accepts the flags and feature gates: " + reason,
 		})
 	}
 }
 
-// unreadArguments says why some arguments of a pool are not known, and what to do. Both are
+// whyArgumentsUnreadable says why some arguments of a pool are not known, and what to do. Both are
 // empty if all were read, or if a cloud service chooses them.
-func unreadArguments(p compare.Pool) (why, how string) {
-	const byHand = "compare the arguments with the changelog of Kubernetes"
+func whyArgumentsUnreadable(p compare.Pool) (reason, advice string) {
+	const manualCheck = "compare the arguments with the changelog of Kubernetes"
 	spec := p.After()
 	kind := spec.Bootstrap.Kind
 	incomplete := spec.Partial || !spec.Owner.Known()
@@ -76,27 +75,28 @@ func unreadArguments(p compare.Pool) (why, how string) {
 	case provider.IsManaged(kind):
 		return "", ""
 	case p.HasExternalPatches():
-		return "an external patch may add arguments", byHand
+		return "an external patch may add arguments", manualCheck
 	case p.InTopology() && incomplete:
 		return "the ClusterClass or one of its templates is missing", "add the class with its templates, or use --base live"
 	case kind == "" && bootsFromSecret(spec):
-		return "the bootstrap data is in a Secret", byHand
+		return "the bootstrap data is in a Secret", manualCheck
 	case kind == "":
 		return "", ""
 	case !provider.DescribesArguments(kind):
-		return "the arguments of a " + kind + " are not read", byHand
+		return "the arguments of a " + kind + " are not read", manualCheck
 	case !spec.Bootstrap.Known():
 		return "its " + kind + " is in neither the input nor the base", "add it, or use --base live"
 	}
 
-	unread := spec.Arguments().Unread
-	if len(unread) == 0 {
+	unreadable := spec.Arguments().Unreadable
+	if len(unreadable) == 0 {
 		return "", ""
 	}
-	return "in " + kind + ", " + strings.Join(unread, ", and "), byHand
+	return "in " + kind + ", " + strings.Join(unreadable, ", and "), manualCheck
 }
 
-// bootsFromSecret is false for the pools of cloud services, which name a Secret only because they must.
+// bootsFromSecret reports whether a pool's bootstrap data is in a Secret. Managed pools do not count,
+// because they name a Secret only to satisfy the API.
 func bootsFromSecret(spec *compare.MachineSpec) bool {
 	name, _ := spec.Owner.Field("spec", "template", "spec", "bootstrap", "dataSecretName").(string)
 	managed := strings.Contains(spec.Infrastructure.Kind, "Managed") || provider.IsManaged(spec.Cluster.Kind)

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// replicasReset warns about machines that go because nobody says how many there are.
+// replicasReset warns about machines that are deleted because replicas is removed, or overrides the
+// autoscaler.
 var replicasReset = Rule{Meta: model.Meta{
 	ID: "rollout/replicas-reset", Severity: model.Warning,
 	Title: "Applying the change resets replicas and deletes machines",
@@ -22,37 +23,40 @@ var replicasReset = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1)}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: eachPool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if had, wanted := undone(p); wanted.Exists() {
-		out.Report(p.Finding(wanted, fmt.Sprintf("%s has %d machines, set by the autoscaler: applying replicas: %s deletes some of them", p.Title(), had, wanted.Text())))
+	if oldSize, wanted := overriddenAutoscalerSize(p); wanted.Exists() {
+		out.Report(p.Finding(wanted, fmt.Sprintf("%s has %d machines, set by the autoscaler: applying replicas: %s deletes some of them", p.Title(), oldSize, wanted.Text())))
 		return
 	}
 
-	had, why := p.DroppedReplicas()
-	if !why.Present() {
+	oldSize, at := p.DroppedReplicas()
+	if !at.Present() {
 		return
 	}
 
-	left, by := p.DefaultReplicas(had)
-	if left >= had {
+	newSize, origin := p.DefaultReplicas(oldSize)
+	if newSize >= oldSize {
 		return
 	}
 
-	f := p.Finding(why, fmt.Sprintf("replicas is removed and defaults to %s: %d of %d machines of %s are deleted", by, had-left, had, p.Title()))
+	f := p.Finding(at, fmt.Sprintf("replicas is removed and defaults to %s: %d of %d machines of %s are deleted", origin, oldSize-newSize, oldSize, p.Title()))
 	if p.InTopology() && p.Class() == nil {
-		unless := map[bool]string{true: ", if it is a KubeadmControlPlane", false: ", unless its class has the autoscaler annotations"}
-		f.Message += unless[p.Pool == ""]
+		if isControlPlane := p.Pool == ""; isControlPlane {
+			f.Message += ", if it is a KubeadmControlPlane"
+		} else {
+			f.Message += ", unless its class has the autoscaler annotations"
+		}
 		f.Assumed = true
 	}
 	out.Report(f)
 })}
 
-// undone is how many machines an autoscaler made of a MachineDeployment, and the lower
-// number that the manifest asks for; absent when there is none. Those of topologies cannot
-// have both.
-func undone(p compare.Pool) (int, model.Value) {
-	plainDeployment := p.Kind == compare.DeploymentKind.Kind && !p.InTopology()
+// overriddenAutoscalerSize returns the live size of an autoscaled MachineDeployment, and the replicas
+// field of its manifest if that is lower. Otherwise the returned field is absent. Pools of a topology
+// cannot have this conflict.
+func overriddenAutoscalerSize(p compare.Pool) (int, model.Value) {
+	standaloneDeployment := p.Kind == compare.MachineDeploymentKind.Kind && !p.InTopology()
 	live := p.Old != nil && !p.Old.Rendered()
-	if !plainDeployment || !live {
+	if !standaloneDeployment || !live {
 		return 0, model.Value{}
 	}
 	if p.Rolls == compare.Refused || p.Annotation(poolspec.AutoscalerMax) == "" {
@@ -60,9 +64,9 @@ func undone(p compare.Pool) (int, model.Value) {
 	}
 
 	wanted := poolspec.SizeOf(p.Object).Replicas
-	had, _ := poolspec.SizeOf(p.Old).Replicas.Int()
-	if n, said := wanted.Int(); !said || n >= had {
+	oldSize, _ := poolspec.SizeOf(p.Old).Replicas.Int()
+	if n, isSet := wanted.Int(); !isSet || n >= oldSize {
 		return 0, model.Value{}
 	}
-	return had, wanted
+	return oldSize, wanted
 }

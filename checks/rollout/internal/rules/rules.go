@@ -24,7 +24,7 @@ func All() []Rule {
 		versionLowered,
 		versionWithoutImage,
 		plainSkew,
-		neverMade,
+		stuckRollout,
 		cannotScale,
 		minorSkipped,
 		raisedTogether,
@@ -62,13 +62,13 @@ func eachPool(check poolCheck) func(*compare.Change, *model.Sink) {
 	return each((*compare.Change).Pools, check)
 }
 
-// eachPlain checks those of them that no topology generates.
-func eachPlain(check poolCheck) func(*compare.Change, *model.Sink) {
-	return each((*compare.Change).PlainPools, check)
+// eachStandalonePool checks the pools that no topology generates.
+func eachStandalonePool(check poolCheck) func(*compare.Change, *model.Sink) {
+	return each((*compare.Change).StandalonePools, check)
 }
 
-// eachNewMachine checks every pool whose new machines the change can affect.
-func eachNewMachine(check poolCheck) func(*compare.Change, *model.Sink) {
+// eachAffectedPool checks every pool whose new machines the change can affect.
+func eachAffectedPool(check poolCheck) func(*compare.Change, *model.Sink) {
 	return each((*compare.Change).AffectedPools, check)
 }
 
@@ -80,8 +80,8 @@ func each(pools func(*compare.Change) iter.Seq[compare.Pool], check poolCheck) f
 	}
 }
 
-// oncePerSpec remembers what read finds in each machine spec. The pools of a fleet share a
-// few specs, so a rule that reads their content is then as fast for many Clusters as for one.
+// oncePerSpec caches the result of read for each machine spec. The pools of a fleet share a few specs,
+// so a rule is then as fast for many Clusters as for one.
 func oncePerSpec[T any](read func(*compare.MachineSpec) T) func(*compare.MachineSpec) T {
 	known := map[*compare.MachineSpec]T{}
 	return func(spec *compare.MachineSpec) T {
@@ -94,13 +94,11 @@ func oncePerSpec[T any](read func(*compare.MachineSpec) T) func(*compare.Machine
 	}
 }
 
-// machinesAt names the new machines of a pool at one of its steps.
-func machinesAt(p compare.Pool, step int) string {
-	return "new machines of " + poolAt(p, step)
+func describeMachinesAt(p compare.Pool, step int) string {
+	return "new machines of " + describePoolAt(p, step)
 }
 
-// newReplicas is what a rollout creates: a hosted control plane runs as pods.
-func newReplicas(spec *compare.MachineSpec) string {
+func newReplicasNoun(spec *compare.MachineSpec) string {
 	if runsAsPods(spec) {
 		return "new pods"
 	}
@@ -111,8 +109,8 @@ func runsAsPods(spec *compare.MachineSpec) bool {
 	return !provider.ControlPlane(spec.Owner.Group, spec.Owner.Kind).HasMachines()
 }
 
-// poolAt names a pool with its version at one of its steps.
-func poolAt(p compare.Pool, step int) string {
+// describePoolAt names a pool with its version at one step of its upgrade.
+func describePoolAt(p compare.Pool, step int) string {
 	steps := p.Steps()
 	at := steps[step].Version.String()
 	if step < len(steps)-1 {

@@ -9,26 +9,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// selectorChanged warns about machines that nobody looks after any more.
+// selectorChanged warns about machines that a new selector orphans.
 var selectorChanged = Rule{Meta: model.Meta{
 	ID: "rollout/selector-changed", Severity: model.Warning,
 	Title:  "The new selector does not match the existing machines",
 	Why:    "The selector reaches the MachineSets immediately, but a MachineSet only updates the labels of Machines that it selects. It finds none and creates a full new set, while the old machines keep running as orphans.",
 	Fix:    "Keep the selector and add labels only to the template, or create a new MachineDeployment and delete the old one.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{selecting("b")}, []string{selecting("a")}),
-	Passes: sample.Update([]string{selecting("a")}, []string{selecting("a")}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	if p.Kind != compare.DeploymentKind.Kind || p.Rolls == compare.Refused {
+	Fails:  sample.Update([]string{exampleWithSelector("b")}, []string{exampleWithSelector("a")}),
+	Passes: sample.Update([]string{exampleWithSelector("a")}, []string{exampleWithSelector("a")}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	if p.Kind != compare.MachineDeploymentKind.Kind || p.Rolls == compare.Refused {
 		return
 	}
-	lost, err := engine.MachineDeployments{}.Strands(change.Before.Content(p.Old), change.After.Content(p.Object))
-	if err == nil && lost {
+	orphansMachines, err := engine.MachineDeployments{}.Strands(change.Before.Content(p.Old), change.After.Content(p.Object))
+	if err == nil && orphansMachines {
 		out.Report(p.Finding(p.Object.Get("spec", "selector"), "the selector does not match the existing Machines of "+p.Title()+": new ones are created, and the old ones are orphaned"))
 	}
 })}
 
-// selecting are workers that are found by a label.
-func selecting(pool string) string {
+func exampleWithSelector(pool string) string {
 	return strings.NewReplacer("  selector: {}\n", "  selector: {matchLabels: {pool: "+pool+"}}\n", "  template:\n", "  template:\n    metadata: {labels: {pool: "+pool+"}}\n").Replace(sample.Workers{}.YAML())
 }

@@ -15,11 +15,11 @@ var selectorOverwritten = Rule{Meta: model.Meta{
 	Why:    "The controllers overwrite the labels " + compare.DeploymentLabel + " and " + machineSetLabel + " of each Machine with the names of its owners. A pool that selects another value, as the copy of a pool does, never finds its machines and creates new ones without end.",
 	Fix:    "Use the pool's own name in the selector and in the template, or remove the label from both.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
-	Fails:  sample.Update([]string{selectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
-	Passes: sample.Update([]string{selectingName("prod-md-0")}, []string{sample.Workers{}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	acceptedDeployment := p.Kind == compare.DeploymentKind.Kind && p.Rolls != compare.Refused
-	if !acceptedDeployment || change.Generated(p.Object) {
+	Fails:  sample.Update([]string{exampleSelectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
+	Passes: sample.Update([]string{exampleSelectingName("prod-md-0")}, []string{sample.Workers{}.YAML()}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	acceptedDeployment := p.Kind == compare.MachineDeploymentKind.Kind && p.Rolls != compare.Refused
+	if !acceptedDeployment || change.IsGenerated(p.Object) {
 		return
 	}
 
@@ -37,7 +37,8 @@ var selectorOverwritten = Rule{Meta: model.Meta{
 
 const machineSetLabel = "cluster.x-k8s.io/set-name"
 
-// overwrittenLabel finds the part of a selector that no Machine of a MachineDeployment matches.
+// overwrittenLabel returns a label in a MachineDeployment's selector that none of its Machines can
+// match, if any.
 func overwrittenLabel(deployment *model.Object) (value model.Value, label string) {
 	labels := deployment.Get("spec", "selector", "matchLabels")
 	name := labels.Get(compare.DeploymentLabel)
@@ -48,7 +49,7 @@ func overwrittenLabel(deployment *model.Object) (value model.Value, label string
 	return labels.Get(machineSetLabel), machineSetLabel // the name of a MachineSet is random
 }
 
-// hasPlaceholderAt reports whether a value or the object's name has a variable without a value.
+// hasPlaceholderAt reports whether v or the object's name contains an unresolved variable.
 func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 	for _, p := range o.Placeholders {
 		unset := p.Use == model.Open || p.Use == model.Named
@@ -60,6 +61,6 @@ func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 	return false
 }
 
-func selectingName(name string) string {
-	return strings.ReplaceAll(selecting(name), "pool: ", compare.DeploymentLabel+": ")
+func exampleSelectingName(name string) string {
+	return strings.ReplaceAll(exampleWithSelector(name), "pool: ", compare.DeploymentLabel+": ")
 }

@@ -8,10 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// templateEdited warns about new content behind an old name.
+// templateEdited warns about templates whose content changes under the same name.
 var templateEdited = Rule{Meta: model.Meta{
 	ID: "rollout/template-edited-in-place", Severity: model.Warning,
 	Title:  "A template is edited in place",
@@ -21,15 +20,17 @@ var templateEdited = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:2")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	for _, o := range plainOwners(change) {
-		for _, ref := range lists.Filter(lists.Map(compare.TemplateRefs(), func(path []string) model.Value { return o.Get(path...) }), model.Value.Exists) {
-			edited(change, o, ref, out)
+	for _, o := range standalonePoolObjects(change) {
+		for _, path := range compare.TemplateRefs() {
+			if ref := o.Get(path...); ref.Exists() {
+				reportEditedTemplate(change, o, ref, out)
+			}
 		}
 	}
 
-	otherImages(change, out)
-	for _, o := range classTemplates(change) {
-		if f, ok := newContent(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
+	reportImageLookupChanges(change, out)
+	for _, o := range classInfrastructureTemplates(change) {
+		if f, ok := contentEditFinding(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
 			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + compare.RefusalRisk(o.GroupKind()) + "; a refused edit reaches no Cluster"
 			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
 			out.Report(f)
@@ -37,27 +38,27 @@ var templateEdited = Rule{Meta: model.Meta{
 	}
 }}
 
-// plainOwners are the objects that own machines and that no topology makes, as they
-// are after the change: those of the base may use a template of the input.
-func plainOwners(change *compare.Change) []*model.Object {
+// standalonePoolObjects lists the pools that no topology generates. It includes pools that are only in
+// the base (the old state), because they may use an edited template.
+func standalonePoolObjects(change *compare.Change) []*model.Object {
 	var out []*model.Object
-	judged := map[*model.Object]bool{}
-	for p := range change.PlainPools() {
+	listed := map[*model.Object]bool{}
+	for p := range change.StandalonePools() {
 		out = append(out, p.Object)
-		judged[p.Object] = true
+		listed[p.Object] = true
 	}
 
 	for _, gk := range change.Base.Kinds() {
-		isWorker := gk == compare.DeploymentKind || gk == compare.MachinePoolKind
+		isWorker := gk == compare.MachineDeploymentKind || gk == compare.MachinePoolKind
 		if !isWorker && !change.IsControlPlane(gk) {
 			continue
 		}
 
 		for _, o := range change.Base.List(gk, "") {
-			if _, inInput := change.New.Get(gk, o.Namespace, o.Name); inInput || judged[o] {
+			if _, inInput := change.New.Get(gk, o.Namespace, o.Name); inInput || listed[o] {
 				continue
 			}
-			if change.Selects(o) && !change.Generated(o) {
+			if change.Selects(o) && !change.IsGenerated(o) {
 				out = append(out, o)
 			}
 		}
@@ -65,8 +66,7 @@ func plainOwners(change *compare.Change) []*model.Object {
 	return out
 }
 
-// classTemplates are the templates of infrastructure that classes of topologies use.
-func classTemplates(change *compare.Change) []*model.Object {
+func classInfrastructureTemplates(change *compare.Change) []*model.Object {
 	var out []*model.Object
 	for t := range change.Topologies() {
 		for _, o := range t.Templates {
@@ -78,9 +78,9 @@ func classTemplates(change *compare.Change) []*model.Object {
 	return out
 }
 
-// edited reports what a pool keeps referring to while its content changes: a
-// template, or the bootstrap configuration of a MachinePool.
-func edited(change *compare.Change, owner *model.Object, ref model.Value, out *model.Sink) {
+// reportEditedTemplate reports the target of a pool's reference if its content is edited. The target is
+// a template, or the bootstrap configuration of a MachinePool.
+func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model.Value, out *model.Sink) {
 	gk := model.RefKind(ref)
 	name := ref.Get("name").Text()
 	changed, inNew := change.New.Get(gk, owner.Namespace, name)
@@ -89,22 +89,21 @@ func edited(change *compare.Change, owner *model.Object, ref model.Value, out *m
 		return
 	}
 
-	f, ok := newContent(change, changed)
+	f, ok := contentEditFinding(change, changed)
 	if !ok || change.FollowsBootstrapConfig(owner) {
 		return
 	}
 
 	f.Message = "the content of " + gk.Kind + " " + name + " is edited in place: the machines of " + owner.Kind + " " + owner.Name + " keep the old content, and only new machines get the change"
 	f.Related = []model.Related{{Subject: owner.Kind + "/" + owner.Name, Position: owner.At(ref), Message: "uses the template"}}
-	if why := compare.RefusalRisk(gk); why != "" {
-		f.Message += "; " + why
+	if risk := compare.RefusalRisk(gk); risk != "" {
+		f.Message += "; " + risk
 	}
 	out.Report(f)
 }
 
-// otherImages reports new ways to find the image of machines that name none: only new
-// machines are made from it.
-func otherImages(change *compare.Change, out *model.Sink) {
+// reportImageLookupChanges reports edits of a cluster's image lookup, which reach only new machines.
+func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 	for _, gk := range change.New.Kinds() {
 		k, described := provider.Lookup(gk.Group, gk.Kind)
 		if !described || len(k.NewMachinesOnly) == 0 {
@@ -133,8 +132,9 @@ func sameMetadata(old, template *model.Object) bool {
 	return compare.Equal(old.Get("spec", "template", "metadata"), template.Get("spec", "template", "metadata"))
 }
 
-// newContent is a finding at the first change of an object that exists.
-func newContent(change *compare.Change, o *model.Object) (model.Finding, bool) {
+// contentEditFinding returns a finding without a message at the first edit of an existing object. It
+// skips refused, renamed and equivalent objects.
+func contentEditFinding(change *compare.Change, o *model.Object) (model.Finding, bool) {
 	old, inBase := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	mayChange := inBase && old != o
 	if !mayChange || change.Refuses(o) {

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// unknownField warns about fields that never arrive.
+// unknownField warns about fields that Cluster API does not have.
 var unknownField = Rule{Meta: model.Meta{
 	ID: "admission/unknown-field", Severity: model.Warning,
 	Title:  "Unknown field in a Cluster API object",
@@ -21,8 +21,8 @@ var unknownField = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "  replicas: 4", "  replica: 5", 1)}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Replicas: 5}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	mayBeNew := controllersAreNewer(change)
-	known := compare.FieldNames{}
+	newerControllers := controllersAreNewer(change)
+	fieldNames := compare.FieldNames{}
 	for _, o := range change.New.All() {
 		if !compare.Reads(o.GroupKind()) || strings.HasPrefix(o.Group(), "infrastructure.") {
 			continue
@@ -31,10 +31,10 @@ var unknownField = Rule{Meta: model.Meta{
 			continue
 		}
 
-		for _, v := range unknownFields(change, o, known) {
+		for _, v := range addedUnknownFields(change, o, fieldNames) {
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ": unless you run a newer release that has it, the API server refuses the object or drops the field"
-			if mayBeNew {
+			if newerControllers {
 				meant, misspelt := v.Meant()
 				if !misspelt {
 					continue
@@ -46,26 +46,26 @@ var unknownField = Rule{Meta: model.Meta{
 	}
 }}
 
-// controllersAreNewer reports whether the controllers may have fields that the linked Cluster
-// API lacks. Patch releases add none.
+// controllersAreNewer reports whether the installed controllers may have fields that the Cluster API
+// release compiled into this program lacks. Patch releases add no fields.
 func controllersAreNewer(change *compare.Change) bool {
 	_, newest := install.CoreReleases(change.Base, change.New)
 	linked := version.Read(compare.ClusterAPI)
 	return version.Newer(newest.Version, linked, version.CoreOnly) && newest.Version.MinorString() != linked.MinorString()
 }
 
-// unknownFields leaves out those that the persisted object has as well.
-func unknownFields(change *compare.Change, o *model.Object, types compare.FieldNames) []compare.UnknownField {
-	unknown := types.UnknownFields(o)
+// addedUnknownFields lists the unknown fields that the old object does not have too.
+func addedUnknownFields(change *compare.Change, o *model.Object, fieldNames compare.FieldNames) []compare.UnknownField {
+	unknown := fieldNames.UnknownFields(o)
 	if len(unknown) == 0 {
 		return nil
 	}
 
-	known := map[string]bool{}
+	inOld := map[string]bool{}
 	if old, exists := change.Base.Get(o.GroupKind(), o.Namespace, o.Name); exists {
-		for _, v := range types.Unknown(old) {
-			known[v.Path()] = true
+		for _, v := range fieldNames.Unknown(old) {
+			inOld[v.Path()] = true
 		}
 	}
-	return slices.DeleteFunc(unknown, func(v compare.UnknownField) bool { return known[v.Path()] })
+	return slices.DeleteFunc(unknown, func(v compare.UnknownField) bool { return inOld[v.Path()] })
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// unknownKind reports objects that no rule looks at, because no server has their type.
+// unknownKind reports objects whose type is misspelled, so that no other rule checks them.
 var unknownKind = Rule{Meta: model.Meta{
 	ID: "admission/unknown-kind", Severity: model.Error,
 	Title:  "The kind, API group or version is misspelled",
@@ -21,40 +21,40 @@ var unknownKind = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "MachineDeployment", "MachineDeploymnt", 1)}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Replicas: 5}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	told := map[[2]string]string{}
+	problemByType := map[[2]string]string{}
 	for _, o := range change.New.All() {
-		wrong, seen := told[[2]string{o.APIVersion, o.Kind}]
+		problem, seen := problemByType[[2]string{o.APIVersion, o.Kind}]
 		if !seen {
-			wrong = misnamed(o)
-			told[[2]string{o.APIVersion, o.Kind}] = wrong
+			problem = typeProblem(o)
+			problemByType[[2]string{o.APIVersion, o.Kind}] = problem
 		}
-		if wrong == "" || !change.Selects(o) {
+		if problem == "" || !change.Selects(o) {
 			continue
 		}
 		if old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name); old == nil || !compare.Same(old, o) {
-			out.Report(model.Finding{Message: wrong + ", so the object is not evaluated", Object: o.Ref(), Position: o.At(o.Value)})
+			out.Report(model.Finding{Message: problem + ", so the object is not evaluated", Object: o.Ref(), Position: o.At(o.Value)})
 		}
 	}
 }}
 
-// misnamed says what is wrong with the type of an object, nothing where that is not known.
-func misnamed(o *model.Object) string {
-	switch is, versions, known := compare.Meant(o.GroupKind()); {
+// typeProblem says what is wrong with an object's apiVersion or kind, or returns "".
+func typeProblem(o *model.Object) string {
+	switch intended, versions, known := compare.ClosestKnownKind(o.GroupKind()); {
 	case !known:
 		return ""
-	case is.Group != o.Group():
-		return o.Kind + " is not a kind of " + o.APIVersion + " (" + is.Group + " is probably meant)"
-	case is.Kind != o.Kind:
-		return is.Group + " has no kind " + o.Kind + " (" + is.Kind + " is probably meant)"
-	case !slices.Contains(strings.Fields(versions), o.Version()) && !newer(o, versions):
-		return is.Group + " has no version " + o.Version() + " of " + o.Kind + " (only " + strings.ReplaceAll(versions, " ", ", ") + ")"
+	case intended.Group != o.Group():
+		return o.Kind + " is not a kind of " + o.APIVersion + " (" + intended.Group + " is probably meant)"
+	case intended.Kind != o.Kind:
+		return intended.Group + " has no kind " + o.Kind + " (" + intended.Kind + " is probably meant)"
+	case !slices.Contains(strings.Fields(versions), o.Version()) && !mayBeNewerVersion(o, versions):
+		return intended.Group + " has no version " + o.Version() + " of " + o.Kind + " (only " + strings.ReplaceAll(versions, " ", ", ") + ")"
 	}
 	return ""
 }
 
-// newer reports whether a version comes after all that are known: a provider may have begun
-// to serve it. Those of Cluster API itself come with the code that judges them.
-func newer(o *model.Object, versions string) bool {
+// mayBeNewerVersion reports whether an object's API version is newer than all known ones, so that a
+// provider may now serve it. The versions of Cluster API's own kinds are all known.
+func mayBeNewerVersion(o *model.Object, versions string) bool {
 	if o.Group() == compare.ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm") {
 		return false
 	}

@@ -21,7 +21,7 @@ func TestMisspeltTypesAreToldFromThoseOfOthers(t *testing.T) {
 		"bootstrap.cluster.x-k8s.io/v1beta1":       {"KThreesConfigTemplate": false, "KubeadmConfigTemplte": true},
 	} {
 		for kind, wrong := range kinds {
-			if got := misnamed(&model.Object{APIVersion: apiVersion, Kind: kind}); (got != "") != wrong {
+			if got := typeProblem(&model.Object{APIVersion: apiVersion, Kind: kind}); (got != "") != wrong {
 				t.Errorf("%s %s: %q", apiVersion, kind, got)
 			}
 		}

@@ -20,22 +20,23 @@ var unsupportedVersion = Rule{Meta: model.Meta{
 		"The release of Talos comes from the name of the image, else from machine.install.image, else from talosVersion, which may be older than what the machines run.",
 	Fix:    "Upgrade Cluster API or Talos before a newer Kubernetes. Upgrade old pools before a release that drops their minor.",
 	Source: "reference/versions.md of the Cluster API book; pkg/machinery/compatibility of Talos",
-	Fails:  sample.Update(underController("v1.10.4", "v1.34.1"), underController("v1.10.4", "v1.33.4")),
-	Passes: sample.Update(underController("v1.11.1", "v1.34.1"), underController("v1.11.1", "v1.33.4")),
+	Fails:  sample.Update(exampleWithController("v1.10.4", "v1.34.1"), exampleWithController("v1.10.4", "v1.33.4")),
+	Passes: sample.Update(exampleWithController("v1.11.1", "v1.34.1"), exampleWithController("v1.11.1", "v1.33.4")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	checkClusterAPISupport(change, out)
 	checkTalosSupport(change, out)
 }}
 
-// productRelease is a release with what it supports. Its limits are 0 if it is not known.
+// productRelease is a release of Cluster API or Talos with the Kubernetes minors that it supports. The
+// limits are 0 if the release is unknown.
 type productRelease struct {
 	provider.Support
 	product provider.Product
-	// title names the release and what shows it.
+	// title names the release and where it was found.
 	title string
 }
 
-// releaseChange is the release that makes the machines of a pool, on each side.
+// releaseChange is the release that manages a pool's machines, before and after the change.
 type releaseChange struct{ before, after productRelease }
 
 func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
@@ -45,19 +46,20 @@ func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
 		core = oldCore
 	}
 
-	ofCore := releaseChange{clusterAPIRelease(oldCore), clusterAPIRelease(core)}
-	ofPlanes := controllerReleases(change, install.KubeadmControlPlane)
-	ofWorkers := controllerReleases(change, "bootstrap-kubeadm")
+	coreReleases := releaseChange{clusterAPIRelease(oldCore), clusterAPIRelease(core)}
+	controlPlaneReleases := controllerReleases(change, install.KubeadmControlPlane)
+	bootstrapReleases := controllerReleases(change, "bootstrap-kubeadm")
 
-	// The pools of a topology share its version, and a known fault says more than a range.
-	reported := withControllerConflict(change)
+	// Report each object once, because the pools of a topology share its version. Skip objects for
+	// which a more specific rule reports an incompatibility.
+	reported := objectsWithControllerConflict(change)
 	for p := range change.AffectedPools() {
-		releases := ofCore
+		releases := coreReleases
 		switch {
-		case p.After().Bootstrap.Kind == compare.KubeadmPlaneKind.Kind:
-			releases = ofPlanes
-		case byKubeadm(p.After()):
-			releases = ofWorkers
+		case p.After().Bootstrap.Kind == compare.KubeadmControlPlaneKind.Kind:
+			releases = controlPlaneReleases
+		case usesKubeadm(p.After()):
+			releases = bootstrapReleases
 		}
 
 		if !reported[p.Object] && releases.leavesRange(p) {
@@ -76,20 +78,21 @@ func clusterAPIRelease(r install.Release) productRelease {
 	return productRelease{Support: provider.ClusterAPI.Supports(r.Version), product: provider.ClusterAPI, title: r.String()}
 }
 
-// withControllerConflict has the objects of the pools that the rules about incompatible versions report.
-func withControllerConflict(change *compare.Change) map[*model.Object]bool {
+// objectsWithControllerConflict returns the objects for which the rules about a too old controller or
+// Kubernetes version report a finding.
+func objectsWithControllerConflict(change *compare.Change) map[*model.Object]bool {
 	objects := map[*model.Object]bool{}
-	note := func(c controllerConflict, _ *model.Sink) {
+	record := func(c controllerConflict, _ *model.Sink) {
 		harmless := false
 		if c.Stops == provider.Upgrade {
-			harmless = c.pool.Created() || c.alreadyUpgraded()
+			harmless = c.pool.IsCreated() || c.alreadyUpgraded()
 		}
 		if c.releaseKnown() && !harmless {
 			objects[c.pool.Object] = true
 		}
 	}
-	eachControllerConflict(provider.ControllerTooOld, note)(change, nil)
-	eachControllerConflict(provider.KubernetesTooOld, note)(change, nil)
+	eachControllerConflict(provider.ControllerTooOld, record)(change, nil)
+	eachControllerConflict(provider.KubernetesTooOld, record)(change, nil)
 	return objects
 }
 
@@ -129,27 +132,27 @@ func talosRelease(r provider.TalosRelease) productRelease {
 	return productRelease{Support: provider.Talos.Supports(r.Version), product: provider.Talos, title: title}
 }
 
-// leavesRange reports whether the change takes a pool out of the range, or further out.
+// leavesRange reports whether the change takes a pool out of the supported range, or further out.
 func (c releaseChange) leavesRange(p compare.Pool) bool {
 	old := p.Before().Version
-	reached := p.After().Version
+	target := p.After().Version
 	switch {
-	case c.after.TooNew(reached):
-		return !c.before.TooNew(old) || reached.Minor() > old.Minor()
-	case c.after.TooOld(reached):
-		return !c.before.TooOld(old) || reached.Minor() < old.Minor()
+	case c.after.TooNew(target):
+		return !c.before.TooNew(old) || target.Minor() > old.Minor()
+	case c.after.TooOld(target):
+		return !c.before.TooOld(old) || target.Minor() < old.Minor()
 	}
 	return false
 }
 
 func (r productRelease) finding(p compare.Pool) model.Finding {
-	reached := p.After().Version
-	f := p.Finding(p.VersionField(), fmt.Sprintf("Kubernetes %s of %s is not supported: %s supports %s", reached, p.Title(), r.title, r.Support))
+	target := p.After().Version
+	f := p.Finding(p.VersionField(), fmt.Sprintf("Kubernetes %s of %s is not supported: %s supports %s", target, p.Title(), r.title, r.Support))
 
 	advice := "upgrade " + string(r.product) + " first"
-	if r.TooOld(reached) {
+	if r.TooOld(target) {
 		advice = "take the pool to Kubernetes " + version.MinorOf(1, r.Oldest) + " or later first"
-	} else if first := r.product.FirstToSupport(reached); first != "" {
+	} else if first := r.product.FirstToSupport(target); first != "" {
 		advice += ", to at least " + first
 	}
 
@@ -157,7 +160,6 @@ func (r productRelease) finding(p compare.Pool) model.Finding {
 	return f
 }
 
-// byKubeadm reports whether a kubeadm provider configures a machine.
-func byKubeadm(spec *compare.MachineSpec) bool {
+func usesKubeadm(spec *compare.MachineSpec) bool {
 	return strings.HasPrefix(spec.Bootstrap.Kind, "Kubeadm")
 }

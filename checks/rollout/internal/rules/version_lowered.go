@@ -7,17 +7,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// versionLowered warns about older versions, which no webhook of plain objects
-// forbids.
+// versionLowered warns about downgrades, which the webhooks accept for pools without a topology.
 var versionLowered = Rule{Meta: model.Meta{
 	ID: "rollout/version-lowered", Severity: model.Warning,
 	Title:  "The Kubernetes version is downgraded",
 	Why:    "Without a topology the webhooks accept an older version and the machines roll, but Kubernetes does not support downgrades: etcd and the API objects keep the newer format.",
 	Fix:    "Keep the version, or restore a backup taken on the older version.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; Kubernetes version skew policy",
-	Fails:  sample.Update([]string{sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Plane{Version: "v1.32.4"}.YAML()}),
-	Passes: sample.Update([]string{sample.Plane{Version: "v1.32.4"}.YAML()}, []string{sample.Plane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+	Fails:  sample.Update([]string{sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.ControlPlane{Version: "v1.32.4"}.YAML()}),
+	Passes: sample.Update([]string{sample.ControlPlane{Version: "v1.32.4"}.YAML()}, []string{sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
+}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Old == nil || p.Rolls != compare.Yes {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// versionWithoutImage warns about versions that no machine gets.
+// versionWithoutImage warns about a new version that replaces no machine, because the image stays.
 var versionWithoutImage = Rule{Meta: model.Meta{
 	ID: "rollout/version-without-image", Severity: model.Warning,
 	Title: "The version of a MachinePool changes and its image does not",

@@ -9,14 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Plane is a control plane of an example; empty fields have defaults.
-type Plane struct {
+// ControlPlane is a KubeadmControlPlane of an example. Empty fields have defaults.
+type ControlPlane struct {
 	Version, Infra, Config string
 	Replicas               int
 }
 
 // YAML is the manifest.
-func (p Plane) YAML() string {
+func (p ControlPlane) YAML() string {
 	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
@@ -36,7 +36,7 @@ spec:
 type Workers struct {
 	Version, Config, Infra string
 	Replicas               int
-	// Spec and Machine are more lines of the object and of its Machines.
+	// Spec and Machine are extra YAML lines for the spec and for the Machines' spec.
 	Spec, Machine string
 }
 
@@ -91,7 +91,7 @@ func Update(changed, base []string) model.Example {
 type Cluster struct {
 	Version, Registry string
 	Replicas          int
-	// Pool is more lines of the entry md-0.
+	// Pool holds extra YAML lines for the entry md-0.
 	Pool string
 }
 
@@ -120,9 +120,9 @@ func (c Cluster) YAML() string {
 
 // Classes is a ClusterClass of an example with its templates.
 var Classes = model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", "general", "spec:\n"+
-	"  infrastructure:\n"+General("    ", "infrastructure", "DockerClusterTemplate")+
-	"  controlPlane:\n"+General("    ", "controlplane", "KubeadmControlPlaneTemplate")+
-	"    machineInfrastructure:\n"+General("      ", "infrastructure", "DockerMachineTemplate")+
+	"  infrastructure:\n"+TemplateRef("    ", "infrastructure", "DockerClusterTemplate")+
+	"  controlPlane:\n"+TemplateRef("    ", "controlplane", "KubeadmControlPlaneTemplate")+
+	"    machineInfrastructure:\n"+TemplateRef("      ", "infrastructure", "DockerMachineTemplate")+
 	"  workers:\n    machineDeployments:\n"+WorkerClass("worker")+`  variables:
   - name: registry
     required: false
@@ -145,27 +145,27 @@ var Classes = model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", "g
         path: /spec/template/spec/customImage
         valueFrom:
           template: '{{ .registry }}/node:1'
-`) + Empty("infrastructure", "DockerClusterTemplate", " {}") + Empty("controlplane", "KubeadmControlPlaneTemplate", "\n      kubeadmConfigSpec: {}") +
-	Empty("infrastructure", "DockerMachineTemplate", " {}") + Empty("bootstrap", "KubeadmConfigTemplate", " {}")
+`) + MinimalTemplate("infrastructure", "DockerClusterTemplate", " {}") + MinimalTemplate("controlplane", "KubeadmControlPlaneTemplate", "\n      kubeadmConfigSpec: {}") +
+	MinimalTemplate("infrastructure", "DockerMachineTemplate", " {}") + MinimalTemplate("bootstrap", "KubeadmConfigTemplate", " {}")
 
-// General refers to one of the templates, which all have this name.
-func General(indent, group, kind string) string {
+// TemplateRef refers to one of the templates in Classes, which are all named "general".
+func TemplateRef(indent, group, kind string) string {
 	return indent + "templateRef:\n" + indent + "  apiVersion: " + group + ".cluster.x-k8s.io/v1beta2\n" + indent + "  kind: " + kind + "\n" + indent + "  name: general\n"
 }
 
-// Empty is a template with next to nothing in it.
-func Empty(group, kind, spec string) string {
+// MinimalTemplate is a template named "general" with the given spec.
+func MinimalTemplate(group, kind, spec string) string {
 	return "---\n" + model.ExampleObject(group+".cluster.x-k8s.io/v1beta2", kind, "general", "spec:\n  template:\n    spec:"+spec+"\n")
 }
 
 // WorkerClass is a class of workers in Classes.
 func WorkerClass(name string) string {
-	return "    - class: " + name + "\n      bootstrap:\n" + General("        ", "bootstrap", "KubeadmConfigTemplate") +
-		"      infrastructure:\n" + General("        ", "infrastructure", "DockerMachineTemplate")
+	return "    - class: " + name + "\n      bootstrap:\n" + TemplateRef("        ", "bootstrap", "KubeadmConfigTemplate") +
+		"      infrastructure:\n" + TemplateRef("        ", "infrastructure", "DockerMachineTemplate")
 }
 
-// HostedPlane is a control plane without machines.
-func HostedPlane(release string) string {
+// HostedControlPlane is a control plane without machines.
+func HostedControlPlane(release string) string {
 	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha1", "KamajiControlPlane", "prod", "spec:\n  version: "+release+"\n")
 }
 
@@ -200,7 +200,7 @@ func ScaleSet(version, image string) string {
 func OnImage(release, image string) []string {
 	name := "kube-" + strings.ReplaceAll(image, ".", "-")
 	return []string{
-		strings.Replace(Plane{Version: release, Infra: name}.YAML(), "DockerMachineTemplate", "VSphereMachineTemplate", 1),
+		strings.Replace(ControlPlane{Version: release, Infra: name}.YAML(), "DockerMachineTemplate", "VSphereMachineTemplate", 1),
 		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name, "spec:\n  template:\n    spec:\n      template: ubuntu-2404-kube-"+image+"\n"),
 	}
 }

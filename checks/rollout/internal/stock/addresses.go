@@ -8,19 +8,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// addressStock has the IP pools that machines refer to.
+// addressStock counts the addresses that machines take from IP pools.
 type addressStock struct {
 	change *compare.Change
-	// pools has nil for those that the change does not show, or whose size cannot be told.
+	// pools caches the IP pools. One that is missing, or whose size is unknown, is cached as nil.
 	pools map[model.Reference]*ipPool
 }
 
-// ipPool is one range of addresses.
+// ipPool is one range of addresses. name and description become Use.Name and Use.Description.
 type ipPool struct {
-	name, what string
-	definition *model.Object
-	size       int
-	// wanted is what the machines of all pools take, and used what the status of the IP pool says.
+	name, description string
+	definition        *model.Object
+	size              int
+	// wanted is how many addresses all machines need, and used is the number in the IP pool's status.
 	wanted, used int
 }
 
@@ -44,10 +44,11 @@ func (s *addressStock) usedBy(p compare.Pool) []Use {
 
 	var out []Use
 	for _, pool := range lists.Distinct(claims) {
-		use := Use{Name: pool.name, What: pool.what, Definition: pool.definition, Total: pool.size}
-		use.Each = occurrences(claims, pool)
-		use.HeldByOld = occurrences(oldClaims, pool)
-		use.ByOthers = max(0, pool.wanted-Size(p)*use.Each, pool.used-oldSize(p)*use.HeldByOld)
+		use := Use{Name: pool.name, Description: pool.description, Definition: pool.definition, Total: pool.size}
+		use.PerNewMachine = occurrences(claims, pool)
+		use.PerOldMachine = occurrences(oldClaims, pool)
+		// Other pools take the larger of what they need and what the IP pool's status shows.
+		use.ByOthers = max(0, pool.wanted-Size(p)*use.PerNewMachine, pool.used-oldSize(p)*use.PerOldMachine)
 		out = append(out, use)
 	}
 	return out
@@ -57,7 +58,7 @@ func occurrences(claims []*ipPool, pool *ipPool) int {
 	return len(lists.Filter(claims, func(other *ipPool) bool { return other == pool }))
 }
 
-// claimsOf has an entry for each address that a machine takes from a known IP pool.
+// claimsOf returns the IP pool of each address that a machine takes. Unknown IP pools are left out.
 func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side compare.State) []*ipPool {
 	template := spec.Infrastructure
 	claims, described := provider.ClaimsOf(template.Kind)
@@ -73,17 +74,17 @@ func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side 
 
 	var out []*ipPool
 	for _, ref := range claims.PoolReferences(template.Field) {
-		out = append(out, s.named(ref.Kind, p.Namespace, p.OwnName(spec, ref.Name)))
+		out = append(out, s.poolByName(ref.Kind, p.Namespace, p.OwnName(spec, ref.Name)))
 	}
 
 	for _, addresses := range claims.OfCluster {
-		out = append(out, s.ofCluster(p, addresses))
+		out = append(out, s.poolFromClusterSpec(p, addresses))
 	}
 	return lists.Filter(out, func(pool *ipPool) bool { return pool != nil })
 }
 
-// named finds an IP pool that is an object of its own.
-func (s *addressStock) named(kind, namespace, name string) *ipPool {
+// poolByName finds an IP pool object. An empty kind means an IPPool of Metal3.
+func (s *addressStock) poolByName(kind, namespace, name string) *ipPool {
 	ref := model.Reference{Namespace: namespace, Name: name}
 	sizeOf := capacity.InClusterSize
 	switch kind {
@@ -99,14 +100,14 @@ func (s *addressStock) named(kind, namespace, name string) *ipPool {
 		return nil // its addresses are managed outside of the cluster
 	}
 
-	pool, read := s.pools[ref]
-	if read {
+	pool, cached := s.pools[ref]
+	if cached {
 		return pool
 	}
 
 	if o := find(s.change.After, ref); o != nil {
 		if size, known := sizeOf(compare.PartOf(o).Field("spec")); known {
-			pool = &ipPool{name: o.Kind + "/" + name, what: "addresses of " + o.Kind + " " + name, definition: o, size: size}
+			pool = &ipPool{name: o.Kind + "/" + name, description: "addresses of " + o.Kind + " " + name, definition: o, size: size}
 			pool.used = capacity.Used(find(s.change.Before, ref))
 		}
 	}
@@ -115,7 +116,8 @@ func (s *addressStock) named(kind, namespace, name string) *ipPool {
 	return pool
 }
 
-// find takes any namespace for a reference without one: manifests of a cluster-scoped kind get the default.
+// find looks in all namespaces if ref has none, because manifests of a cluster-scoped kind get the
+// default namespace.
 func find(side compare.State, ref model.Reference) *model.Object {
 	if ref.Namespace != "" {
 		return side.Find(ref.GroupKind, ref.Namespace, ref.Name)
@@ -128,16 +130,16 @@ func find(side compare.State, ref model.Reference) *model.Object {
 	return nil
 }
 
-// ofCluster finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
-func (s *addressStock) ofCluster(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
+// poolFromClusterSpec finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
+func (s *addressStock) poolFromClusterSpec(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
 	cluster := p.After().Cluster
 	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil {
 		return nil
 	}
 
 	owner := p.Cluster
-	if cluster.Written != nil {
-		owner = cluster.Written.Name
+	if cluster.Manifest != nil {
+		owner = cluster.Manifest.Name
 	}
 
 	ref := model.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
@@ -151,8 +153,8 @@ func (s *addressStock) ofCluster(p compare.Pool, addresses provider.ClusterAddre
 	}
 
 	s.pools[ref] = &ipPool{
-		name: addresses.Field, what: "addresses from " + addresses.Field + " of its " + addresses.Kind,
-		definition: cluster.Written, size: size, used: capacity.Used(find(s.change.Before, ref)),
+		name: addresses.Field, description: "addresses from " + addresses.Field + " of its " + addresses.Kind,
+		definition: cluster.Manifest, size: size, used: capacity.Used(find(s.change.Before, ref)),
 	}
 	return s.pools[ref]
 }

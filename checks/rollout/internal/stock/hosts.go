@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// hostKind is a kind of object that stands for a server.
+// hostKind is a kind of object that represents a physical server.
 type hostKind struct {
 	model.GroupKind
 	plural string
@@ -20,54 +20,55 @@ var hostKinds = []hostKind{
 	{GroupKind: capacity.HardwareKind, plural: "Hardware objects", anyNamespace: true},
 }
 
-// reach is the namespace under which a host or a pool is counted.
-func (k hostKind) reach(namespace string) string {
+// scope returns the namespace in which hosts and pools are matched, or "" for all.
+func (k hostKind) scope(namespace string) string {
 	if k.anyNamespace {
 		return ""
 	}
 	return namespace
 }
 
-// hostStock has the usable hosts of one kind, by their reach.
+// hostStock counts the usable hosts of one kind, by scope.
 type hostStock struct {
 	kind  hostKind
 	hosts map[string][]*capacity.Host
-	// selections are by reach, then by selector.
+	// selections caches the matching hosts by scope, then by selector.
 	selections map[string]map[string]*selection
-	// refused is true if the cluster has hosts that could not be listed.
-	refused bool
+	// unlistable is true if the hosts could not be listed in the cluster.
+	unlistable bool
 }
 
 // selection is the hosts that a selector matches.
 type selection struct {
 	hosts map[*capacity.Host]bool
-	// machines is how many all pools with that selector have.
+	// machines is the total size of all pools with that selector.
 	machines int
 }
 
 func newHostStock(change *compare.Change, kind hostKind) *hostStock {
 	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selections: map[string]map[string]*selection{}}
 	for _, problem := range change.Base.Problems() {
-		s.refused = s.refused || problem.Kind == kind.GroupKind
+		s.unlistable = s.unlistable || problem.Kind == kind.GroupKind
 	}
 
 	for _, o := range change.After.List(kind.GroupKind, "") {
 		host, usable := capacity.ReadHost(o, change.Before.Find(kind.GroupKind, o.Namespace, o.Name))
-		reach := kind.reach(o.Namespace)
-		if s.selections[reach] == nil {
-			s.selections[reach] = map[string]*selection{}
+		scope := kind.scope(o.Namespace)
+		if s.selections[scope] == nil {
+			s.selections[scope] = map[string]*selection{}
 		}
 		if usable {
-			s.hosts[reach] = append(s.hosts[reach], &host)
+			s.hosts[scope] = append(s.hosts[scope], &host)
 		}
 	}
 	return s
 }
 
-// selectionOf is nil if the machine takes no host of this kind, or if the change shows none in its reach.
+// selectionOf returns the hosts that a machine can take. It is nil if the machine needs no host of this
+// kind, or none is known in its scope.
 func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *selection {
-	reach := s.kind.reach(p.Namespace)
-	known := s.selections[reach]
+	scope := s.kind.scope(p.Namespace)
+	known := s.selections[scope]
 	claims, _ := provider.ClaimsOf(spec.Infrastructure.Kind)
 	if known == nil || claims.HostKind != s.kind.Kind {
 		return nil
@@ -84,7 +85,7 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *sele
 	text := selector.String()
 	if known[text] == nil {
 		known[text] = &selection{hosts: map[*capacity.Host]bool{}}
-		for _, host := range s.hosts[reach] {
+		for _, host := range s.hosts[scope] {
 			if selector.Matches(host) {
 				known[text].hosts[host] = true
 			}
@@ -93,7 +94,8 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *sele
 	return known[text]
 }
 
-// withOwnNames applies OwnName to every text in a value.
+// withOwnNames applies Pool.OwnName to every string in v, because spec may have been generated for an
+// equal pool with another name.
 func withOwnNames(p compare.Pool, spec *compare.MachineSpec, v any) any {
 	switch v := v.(type) {
 	case string:
@@ -120,9 +122,9 @@ func (s *hostStock) add(p compare.Pool) {
 	}
 }
 
-func (s *hostStock) usedBy(p compare.Pool) (_ Use, shown bool) {
-	own := s.selectionOf(p, p.After())
-	if own == nil || s.refused {
+func (s *hostStock) usedBy(p compare.Pool) (_ Use, known bool) {
+	selected := s.selectionOf(p, p.After())
+	if selected == nil || s.unlistable {
 		return Use{}, false
 	}
 
@@ -130,20 +132,20 @@ func (s *hostStock) usedBy(p compare.Pool) (_ Use, shown bool) {
 	if old == nil {
 		old = &selection{}
 	}
-	if len(own.hosts)+len(old.hosts) == 0 {
-		return Use{}, false // the hosts of this pool are elsewhere
+	if len(selected.hosts)+len(old.hosts) == 0 {
+		return Use{}, false // the hosts of this pool are not in the input
 	}
 
-	use := Use{Name: s.kind.Kind, What: "matching " + s.kind.plural, Total: len(own.hosts), Each: 1}
-	if inside, outside := old.split(own); inside > 0 && outside == 0 {
-		use.HeldByOld = 1
+	use := Use{Name: s.kind.Kind, Description: "matching " + s.kind.plural, Total: len(selected.hosts), PerNewMachine: 1}
+	if inside, outside := old.overlap(selected); inside > 0 && outside == 0 {
+		use.PerOldMachine = 1
 	}
-	use.ByOthers = max(s.wantedByOthers(p, own), heldByOthers(own, old, oldSize(p)))
+	use.ByOthers = max(s.wantedByOthers(p, selected), heldByOthers(selected, old, oldSize(p)))
 	return use, true
 }
 
-// split counts the hosts of a selection that another one has, and those that it lacks.
-func (s *selection) split(other *selection) (inside, outside int) {
+// overlap counts the hosts of s that are inside and outside other.
+func (s *selection) overlap(other *selection) (inside, outside int) {
 	for host := range s.hosts {
 		if other.hosts[host] {
 			inside++
@@ -152,25 +154,26 @@ func (s *selection) split(other *selection) (inside, outside int) {
 	return inside, len(s.hosts) - inside
 }
 
-// wantedByOthers counts the machines of other pools that have no host outside of a selection.
-func (s *hostStock) wantedByOthers(p compare.Pool, own *selection) int {
+// wantedByOthers counts the selected hosts that other pools need even if they use all their other hosts
+// first.
+func (s *hostStock) wantedByOthers(p compare.Pool, selected *selection) int {
 	sum := 0
-	for _, other := range s.selections[s.kind.reach(p.Namespace)] {
+	for _, other := range s.selections[s.kind.scope(p.Namespace)] {
 		machines := other.machines
-		if other == own {
+		if other == selected {
 			machines -= Size(p)
 		}
-		inside, outside := other.split(own)
+		inside, outside := other.overlap(selected)
 		sum += min(inside, max(0, machines-outside))
 	}
 	return sum
 }
 
-// heldByOthers counts the hosts in use that cannot be those of the pool's old machines.
-func heldByOthers(own, old *selection, oldMachines int) int {
+// heldByOthers counts the selected hosts that are in use, but not by the pool's own old machines.
+func heldByOthers(selected, old *selection, oldMachines int) int {
 	inUse := 0
 	mayBeOwn := 0
-	for host := range own.hosts {
+	for host := range selected.hosts {
 		if !host.InUse {
 			continue
 		}

@@ -1,5 +1,5 @@
-// Package stock finds which hosts and IP addresses the pools of a change compete for.
-// Where the input leaves that open, it assumes the most room.
+// Package stock counts the hosts and IP addresses that the pools of a change compete for. A stock
+// is one limited supply of them. In case of doubt, it assumes that there is enough.
 package stock
 
 import (
@@ -15,14 +15,15 @@ import (
 
 // Use is what the new machines of one pool take from one stock.
 type Use struct {
-	// Name identifies the stock, and What words its units: "addresses of InClusterIPPool nodes".
-	Name, What string
+	// Name identifies the stock. Description names its items, as in "addresses of InClusterIPPool
+	// nodes".
+	Name, Description string
 	// Definition is the object that has the addresses, nil for hosts.
 	Definition *model.Object
 	// Total is the size of the stock, and ByOthers how much of it other pools take at least.
 	Total, ByOthers int
-	// Each is what a new machine takes. HeldByOld is what each old one is certain to hold.
-	Each, HeldByOld int
+	// PerNewMachine is what a new machine takes, and PerOldMachine is what an old one certainly holds.
+	PerNewMachine, PerOldMachine int
 }
 
 // Stocks are the hosts and IP pools of a change, with what all pools take from them.
@@ -56,8 +57,9 @@ func Count(change *compare.Change, pools []compare.Pool) Stocks {
 		return s
 	}
 
-	global := len(change.After.List(capacity.GlobalPoolKind, ""))+len(change.After.List(capacity.HardwareKind, "")) > 0
-	competes := func(namespace string) bool { return global || namespaces[namespace] }
+	// Cluster-scoped IP pools and Tinkerbell Hardware are shared across namespaces.
+	sharedAcrossNamespaces := len(change.After.List(capacity.GlobalPoolKind, ""))+len(change.After.List(capacity.HardwareKind, "")) > 0
+	competes := func(namespace string) bool { return sharedAcrossNamespaces || namespaces[namespace] }
 	for _, p := range slices.AppendSeq(slices.Collect(change.AffectedPools()), change.OtherPools(competes)) {
 		if competes(p.Namespace) && MayClaim(p) {
 			for _, hosts := range s.hosts {
@@ -69,57 +71,57 @@ func Count(change *compare.Change, pools []compare.Pool) Stocks {
 	return s
 }
 
-// UsedBy lists the stocks of a pool that the change shows.
+// UsedBy lists the known stocks that a pool takes from.
 func (s Stocks) UsedBy(p compare.Pool) []Use {
 	uses := s.addresses.usedBy(p)
 	for _, hosts := range s.hosts {
-		if use, shown := hosts.usedBy(p); shown {
+		if use, known := hosts.usedBy(p); known {
 			uses = append(uses, use)
 		}
 	}
 	return uses
 }
 
-// Size is how many machines a pool has at least after the change.
+// Size returns the minimum number of machines that a pool has after the change.
 func Size(p compare.Pool) int {
 	size := poolspec.SizeOf(p.Object)
 	if p.InTopology() {
 		size = poolspec.SizeIn(p.Entry())
 	}
 
-	least, err := strconv.Atoi(p.Annotation(poolspec.AutoscalerMin))
+	minSize, err := strconv.Atoi(p.Annotation(poolspec.AutoscalerMin))
 	autoscaled := err == nil
-	if replicas, written := size.Replicas.Int(); written && !autoscaled {
+	if replicas, hasReplicas := size.Replicas.Int(); hasReplicas && !autoscaled {
 		return replicas
 	}
 	if p.Machines != nil {
-		return max(*p.Machines, least)
+		return max(*p.Machines, minSize)
 	}
 	if autoscaled || len(p.Object.Placeholders) > 0 {
-		return least
+		return minSize
 	}
 	return 1 // the default of the webhooks
 }
 
 // Grows reports whether the change creates a pool, or raises its replicas or its autoscaler's minimum.
 func Grows(p compare.Pool) bool {
-	if p.Created() {
+	if p.IsCreated() {
 		return true
 	}
 	if p.Old == nil {
 		return false
 	}
 
-	old := writtenBefore(p)
-	replicas, written := old.Replicas.Int()
-	least, err := strconv.Atoi(old.Min.Text())
-	if !written && err != nil {
+	old := oldDeclaredSize(p)
+	replicas, hasReplicas := old.Replicas.Int()
+	minSize, err := strconv.Atoi(old.Min.Text())
+	if !hasReplicas && err != nil {
 		return false // the base does not show a size
 	}
-	return Size(p) > max(replicas, least)
+	return Size(p) > max(replicas, minSize)
 }
 
-func writtenBefore(p compare.Pool) poolspec.Size {
+func oldDeclaredSize(p compare.Pool) poolspec.Size {
 	if p.InTopology() {
 		return poolspec.SizeIn(p.TopologyEntry(p.Old))
 	}
@@ -132,12 +134,12 @@ func oldSize(p compare.Pool) int {
 		return 0
 	}
 
-	replicas, written := writtenBefore(p).Replicas.Int()
-	if !written {
+	replicas, hasReplicas := oldDeclaredSize(p).Replicas.Int()
+	if !hasReplicas {
 		replicas = Size(p)
 	}
 
-	// An earlier rollout may have made its spare machine already.
+	// An unfinished rollout may already have created its surge machine.
 	if observed := p.Observed(); observed != nil {
 		running, _ := observed.Get("status", "replicas").Int()
 		return max(replicas, running)
@@ -145,7 +147,7 @@ func oldSize(p compare.Pool) int {
 	return replicas
 }
 
-// oldSpec is the machine before the change. If its template is missing, it is taken to be like a new one.
+// oldSpec returns the machine before the change, or the new one if the old template is missing.
 func oldSpec(p compare.Pool) *compare.MachineSpec {
 	if p.Before().Infrastructure.Known() && !p.Before().Partial {
 		return p.Before()

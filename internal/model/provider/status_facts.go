@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Link leads from a provider's object to one behind it. Without Ref and Owned, both have
-// the same name.
+// Link leads from a provider's object to the object behind it, such as the host of a machine. If
+// neither Ref nor Owned is set, both objects have the same name.
 type Link struct {
 	// From is a kind, and To is KIND.GROUP.
 	From string `json:"from"`
@@ -50,7 +50,7 @@ func RefusableActivity(typ string) bool {
 	return slices.Contains(statusFacts().RefusableActivities, typ)
 }
 
-// InstanceFailure reports whether a provider gives a reason the severity Error.
+// IsInstanceFailure reports whether a provider gives this condition reason the severity Error.
 func InstanceFailure(reason string) bool {
 	return slices.Contains(statusFacts().InstanceFailures, reason)
 }
@@ -58,7 +58,8 @@ func InstanceFailure(reason string) bool {
 // LostInstance reports whether a reason means that an instance was stopped or deleted at the provider.
 func LostInstance(reason string) bool { return slices.Contains(statusFacts().LostInstances, reason) }
 
-// TerminalReason reports whether the provider never retries an infrastructure machine that has a reason.
+// IsTerminalReason reports whether the provider never retries an infrastructure machine with this
+// condition reason.
 func TerminalReason(kind, reason string) bool {
 	return slices.Contains(statusFacts().TerminalReasons[strings.TrimSuffix(kind, "Template")], reason)
 }
@@ -72,12 +73,12 @@ func FirstCondition(typ string) bool { return slices.Contains(statusFacts().Firs
 // BootCondition reports whether a condition type of an infrastructure machine is about the boot of its host.
 func BootCondition(typ string) bool { return slices.Contains(statusFacts().BootConditions, typ) }
 
-// BootLead is how long before it is reported as ready an instance of a kind may have booted.
+// BootLead returns how long an instance of a kind may have been running before it is reported as ready.
 func BootLead(kind string) time.Duration {
 	return time.Duration(statusFacts().BootLeadMinutes[kind]) * time.Minute
 }
 
-// DefaultDeployment is NAMESPACE/NAME of the controller of a kind, "" if that is not known.
+// DefaultDeployment returns NAMESPACE/NAME of the controller of a kind, or "" if that is not known.
 func DefaultDeployment(kind string) string {
 	for _, c := range statusFacts().DefaultDeployments {
 		if matchesAny(c.Kinds, kind) {
@@ -113,6 +114,7 @@ type harmlessCondition struct {
 	Reason string `json:"reason"`
 }
 
+// statusFile is links.yaml, which says how to interpret the status of providers' objects.
 type statusFile struct {
 	Links               []Link              `json:"links"`
 	BareMetal           []string            `json:"bareMetal"`

@@ -12,10 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// FieldNames are the fields that types of Cluster API have, with the types behind them.
+// FieldNames finds fields that Cluster API's Go types do not have. It caches the JSON fields of each
+// struct type.
 type FieldNames map[reflect.Type]map[string]reflect.Type
 
-// Unknown lists what an object has and its type does not; nothing for kinds that are not
+// Unknown lists the fields of an object that its Go type lacks. It returns nil for kinds that are not
 // Cluster API's own.
 func (n FieldNames) Unknown(o *model.Object) []model.Value {
 	return lists.Map(n.UnknownFields(o), func(f UnknownField) model.Value { return f.Value })
@@ -28,21 +29,20 @@ type UnknownField struct {
 	known map[string]reflect.Type
 }
 
-// Meant is the field of the type of which the name looks like a misspelling.
+// Meant returns the known field that this one probably misspells.
 func (f UnknownField) Meant() (name string, found bool) {
 	return model.Nearest(f.name, slices.Sorted(maps.Keys(f.known)))
 }
 
-// UnknownFields is Unknown with the names that were possible instead.
+// UnknownFields is like Unknown, but its results can suggest the intended name.
 func (n FieldNames) UnknownFields(o *model.Object) []UnknownField {
 	if t := engine.TypeOf(o.APIVersion, o.Kind); t != nil {
-		return n.unknown(o.Value, t, nil)
+		return n.appendUnknown(o.Value, t, nil)
 	}
 	return nil
 }
 
-// unknown collects what a value has and its type does not.
-func (n FieldNames) unknown(v model.Value, t reflect.Type, out []UnknownField) []UnknownField {
+func (n FieldNames) appendUnknown(v model.Value, t reflect.Type, out []UnknownField) []UnknownField {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
@@ -50,17 +50,17 @@ func (n FieldNames) unknown(v model.Value, t reflect.Type, out []UnknownField) [
 	switch {
 	case v.IsList() && t.Kind() == reflect.Slice:
 		for _, item := range v.Items() {
-			out = n.unknown(item, t.Elem(), out)
+			out = n.appendUnknown(item, t.Elem(), out)
 		}
 	case v.IsMap() && t.Kind() == reflect.Map:
 		for _, field := range v.Fields() {
-			out = n.unknown(field, t.Elem(), out)
+			out = n.appendUnknown(field, t.Elem(), out)
 		}
 	case v.IsMap() && t.Kind() == reflect.Struct:
-		known := n.of(t)
+		known := n.fieldsOf(t)
 		for key, field := range v.Fields() {
 			if want, ok := known[key]; ok {
-				out = n.unknown(field, want, out)
+				out = n.appendUnknown(field, want, out)
 			} else if known != nil {
 				out = append(out, UnknownField{Value: field, name: key, known: known})
 			}
@@ -69,8 +69,9 @@ func (n FieldNames) unknown(v model.Value, t reflect.Type, out []UnknownField) [
 	return out
 }
 
-// of returns nil for types that read their JSON themselves: they take any name.
-func (n FieldNames) of(t reflect.Type) map[string]reflect.Type {
+// fieldsOf returns the JSON fields of a struct type, or nil if it has its own unmarshaler and may
+// accept any name.
+func (n FieldNames) fieldsOf(t reflect.Type) map[string]reflect.Type {
 	if known, seen := n[t]; seen {
 		return known
 	}
@@ -88,13 +89,13 @@ func (n FieldNames) of(t reflect.Type) map[string]reflect.Type {
 			known[name] = field.Type
 			continue
 		}
-		for name, inner := range n.of(field.Type) {
+		for name, inner := range n.fieldsOf(field.Type) {
 			known[name] = inner
 		}
 	}
 
 	if name := t.Name(); name == "MachineDeploymentTopology" || name == "MachinePoolTopology" {
-		known["version"] = reflect.TypeFor[string]() // a pin, which has rules of its own
+		known["version"] = reflect.TypeFor[string]() // a pool's own version (a pin), which other rules check
 	}
 	return known
 }

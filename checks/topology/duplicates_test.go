@@ -28,7 +28,7 @@ func TestClustersOfOneKindAreJudgedAsAlone(t *testing.T) {
 			wanted, _ := EvaluateAll(alone)
 			for i, want := range wanted {
 				at := 2*i + 1
-				if both[at].first != nil {
+				if both[at].representative != nil {
 					followed++
 				}
 				assert.Equal(t, alone[i].Owners(), both[at].Owners(), rule.ID)
@@ -79,9 +79,9 @@ func TestTopologyAddedToSeveral(t *testing.T) {
 		}
 		return b.Snapshot()
 	}
-	changes := Changes(Input{Settings: gateOn(), New: side(cluster("v1.32.1", "md-0").manifest()), Base: side(unmanaged)})
+	changes := Changes(Input{Settings: gateOn(), New: side(cluster("v1.32.1", "md-0").manifest()), Base: side(clusterWithoutTopology)})
 	require.Len(t, changes, 2)
-	require.NotNil(t, changes[1].first)
+	require.NotNil(t, changes[1].representative)
 	_, found := EvaluateAll(changes)
 	require.Len(t, found.Findings, 2)
 	assert.Equal(t, "two.yaml", found.Findings[1].File)

@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// On platforms such as Tanzu and NKP the vendor's ClusterClass is not in git, or leaves its patches to
-// an extension. This file finds the edits of a topology that replace no machines whatever those do.
+// On platforms such as Tanzu and NKP, the vendor's ClusterClass is not in git, or an extension
+// does its patching. This file finds the edits of a topology that replace no machines anyway.
 
 // hiddenFromPatches are fields of a pool's entry that Cluster API updates in place, and that are
 // not among the builtin variables.
@@ -21,10 +21,10 @@ var hiddenFromPatches = []string{
 	"healthCheck", "machineHealthCheck", "deletion", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds",
 }
 
-// keepsWithoutClass reports whether a pool keeps its machines although its class is on neither
-// side. A patch could read the size of the pool, or a routine label of the Cluster: that it does
-// not is noted as an assumption.
-func (t *topology) keepsWithoutClass(p *pool) bool {
+// keepsMachinesWithoutClass reports whether a pool keeps its machines although its ClusterClass is
+// unknown. It assumes that no patch reads the pool's size or routine labels, and adds a note if it
+// relies on that.
+func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 	if t.before.blueprint != nil || t.after.blueprint != nil {
 		return false
 	}
@@ -40,7 +40,7 @@ func (t *topology) keepsWithoutClass(p *pool) bool {
 		assumed = append(assumed, "replicas or autoscaler limits")
 	}
 
-	if t.relabelled() {
+	if t.editsMetadata() {
 		assumed = append(assumed, "the changed labels or annotations of the Cluster")
 	}
 	if len(assumed) == 0 {
@@ -48,19 +48,20 @@ func (t *topology) keepsWithoutClass(p *pool) bool {
 	}
 
 	class := classOf(t.new)
-	p.missing = append(p.missing, model.NotEvaluated{
+	p.notes = append(p.notes, model.NotEvaluated{
 		ID: "class-assumed", Object: t.new.Ref(),
 		Because: "ClusterClass " + class.namespace + "/" + class.name + " is not in the input, and is assumed not to put " + strings.Join(assumed, ", or ") + " into a machine's template",
-		How:     supplyClass(class),
+		How:     supplyClassAdvice(class),
 	})
 	return true
 }
 
-// keepsUnderExtensions reports whether a pool keeps its machines although its class has external
-// patches. They get the size of the pool: that they leave it out of templates is noted as an assumption.
-func (t *topology) keepsUnderExtensions(p *pool) bool {
+// keepsMachinesWithExtensions reports whether a pool keeps its machines although its class has external
+// patches. It assumes that they do not put the pool's size into templates, and adds a note if it relies
+// on that.
+func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
 	switch {
-	case !t.sameClass(), t.relabelled(), !maps.Equal(t.before.versions, t.after.versions):
+	case !t.sameClass(), t.editsMetadata(), !maps.Equal(t.before.versions, t.after.versions):
 		return false
 	case t.sameInputsWithout(p, dropHiddenFromPatches):
 		return true
@@ -71,7 +72,7 @@ func (t *topology) keepsUnderExtensions(p *pool) bool {
 	}
 
 	class := classOf(t.new)
-	p.missing = append(p.missing, model.NotEvaluated{
+	p.notes = append(p.notes, model.NotEvaluated{
 		ID: "tool-assumed", Object: t.new.Ref(),
 		Because: "the external patches of ClusterClass " + class.namespace + "/" + class.name + " are assumed not to put replicas or autoscaler limits into a machine's template",
 		How:     "scale a test cluster that has the extension, and see that its machines stay",
@@ -79,11 +80,10 @@ func (t *topology) keepsUnderExtensions(p *pool) bool {
 	return true
 }
 
-// hasExtensions is false for a class that is missing or unreadable.
-func (b *blueprint) hasExtensions() bool { return b.readable() && b.External }
+func (b *blueprint) hasExtensions() bool { return b.isReadable() && b.External }
 
-// readable is false for a class that is missing, too.
-func (b *blueprint) readable() bool { return b != nil && b.Blueprint != nil }
+// isReadable reports whether the class exists and could be decoded.
+func (b *blueprint) isReadable() bool { return b != nil && b.Blueprint != nil }
 
 func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
 	return reflect.DeepEqual(inputsWithout(t.before.data(t.old), p.key, drop), inputsWithout(t.after.data(t.new), p.key, drop))
@@ -92,13 +92,13 @@ func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bo
 // deliveryDomains are those of the labels and annotations of Flux, Argo CD and Helm.
 var deliveryDomains = []string{"fluxcd.io", "fluxcd.controlplane.io", "argoproj.io", "helm.sh"}
 
-// onlyRoutineMetadata reports whether the Cluster's metadata changes in no more than labels without
-// a prefix, and the keys of delivery tools. A vendor acts on its own keys: Tanzu selects images by annotation.
+// onlyRoutineMetadata reports whether only unprefixed labels and the keys of delivery tools change on
+// the Cluster. Vendors act on their own keys: Tanzu selects images by annotation.
 func (t *topology) onlyRoutineMetadata() bool {
 	for _, section := range []string{"labels", "annotations"} {
 		for _, key := range t.editedKeys(section) {
 			plainLabel := section == "labels" && !strings.Contains(key, "/")
-			if !plainLabel && !ofDeliveryTool(key) {
+			if !plainLabel && !isDeliveryToolKey(key) {
 				return false
 			}
 		}
@@ -106,22 +106,23 @@ func (t *topology) onlyRoutineMetadata() bool {
 	return true
 }
 
-func ofDeliveryTool(key string) bool {
+func isDeliveryToolKey(key string) bool {
 	prefix, _, qualified := strings.Cut(key, "/")
 	return qualified && slices.ContainsFunc(deliveryDomains, func(domain string) bool { return strings.HasSuffix("."+prefix, "."+domain) })
 }
 
-// inputsWithout is what a pool is made from, without some fields of its entry.
-func inputsWithout(cluster engine.Object, key madeKey, drop func(entry engine.Object)) any {
-	all, _ := inputs(cluster, key, true).(engine.Object)
+// inputsWithout returns the parts of a Cluster that a pool is generated from, after drop has removed
+// fields from the pool's entry.
+func inputsWithout(cluster engine.Object, key poolKey, drop func(entry engine.Object)) any {
+	all, _ := poolInputs(cluster, key, withReplicas).(engine.Object)
 	field := "workers"
-	if key.pool == "" {
+	if key.isControlPlane() {
 		field = "controlPlane"
 	}
 
-	written, _ := all[field].(engine.Object)
+	original, _ := all[field].(engine.Object)
 	entry := engine.Object{}
-	maps.Copy(entry, written)
+	maps.Copy(entry, original)
 	drop(entry)
 	all[field] = entry
 	return all
@@ -131,6 +132,7 @@ func dropHiddenFromPatches(entry engine.Object) {
 	maps.DeleteFunc(entry, func(field string, _ any) bool { return slices.Contains(hiddenFromPatches, field) })
 }
 
+// dropSize also removes the replicas and the autoscaler's limits from an entry.
 func dropSize(entry engine.Object) {
 	dropHiddenFromPatches(entry)
 	delete(entry, "replicas")
@@ -147,14 +149,14 @@ func dropSize(entry engine.Object) {
 	entry["metadata"] = kept
 }
 
-func supplyClass(class className) string {
+func supplyClassAdvice(class className) string {
 	return "use --base live, or add the class and its templates with --filename: kubectl get clusterclass " + class.name + " -n " + class.namespace + " -o yaml"
 }
 
-// editedFields names what changes in the Cluster, as the object of "the effect of".
+// editedFields describes the Cluster's edits for a message, as in "changing variables[image]".
 func (t *topology) editedFields() string {
 	var fields []string
-	for _, s := range t.clusterSuspects() {
+	for _, s := range t.clusterCandidates() {
 		field := s.cause.Field
 		if field == "" {
 			field = s.cause.Path

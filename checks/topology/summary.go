@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Stay is a pool that does not follow a new topology version.
+// Stay describes a pool that does not follow a new topology version.
 type Stay struct {
 	Pool    string
 	Version version.Version
@@ -19,8 +19,8 @@ type Stay struct {
 	Headroom int
 }
 
-// stays describes the pools of plan.Held.
-func (c *Change) stays() []Stay {
+// heldPools describes the pools that stay at their version while the topology upgrades.
+func (c *Change) heldPools() []Stay {
 	held := map[string]bool{}
 	for _, name := range c.plan.Held {
 		held[name] = true
@@ -31,9 +31,9 @@ func (c *Change) stays() []Stay {
 			continue
 		}
 		s := Stay{Pool: p.String(), Version: p.pin, Why: "pinned"}
-		if !p.pinned() {
-			_, s.Why = p.New.keeper()
-			s.Version, _ = c.running(p)
+		if !p.isPinned() {
+			_, s.Why = p.New.holdingAnnotation()
+			s.Version, _ = c.runningVersion(p)
 		}
 		s.Headroom = plan.Headroom(c.To(), s.Version)
 		out = append(out, s)
@@ -41,8 +41,8 @@ func (c *Change) stays() []Stay {
 	return out
 }
 
-// cureFirst lists the rules whose findings no order of edits can get around.
-var cureFirst = map[string]bool{
+// mustFixFirst lists the rules whose errors no sequence of edits can avoid.
+var mustFixFirst = map[string]bool{
 	versionSyntaxID: true, notInClassID: true, "topology/class-missing": true, "topology/gate-off": true,
 	"topology/pool-name-invalid": true, "topology/upgrade-concurrency-invalid": true,
 	"topology/added-to-existing": true, "topology/removed-from-existing": true,
@@ -50,12 +50,12 @@ var cureFirst = map[string]bool{
 	fieldNotServedID: true, "pin/annotation-conflict": true, "pin/max-minor-skew": true, "pin/downgrade": true,
 }
 
-// nextEdits is the way to what the user wanted, for a change that is refused:
-// what has to be cured in any case, else a legal order of edits.
+// nextEdits tells the user how to make a refused change: the errors to fix first, or else a sequence of
+// edits that admission accepts.
 func (c *Change) nextEdits(findings []model.Finding) []string {
 	var out []string
 	for _, f := range findings {
-		if f.Severity != model.Error || !cureFirst[f.Rule] {
+		if f.Severity != model.Error || !mustFixFirst[f.Rule] {
 			continue
 		}
 		text := "fix " + f.Rule
@@ -70,19 +70,19 @@ func (c *Change) nextEdits(findings []model.Finding) []string {
 	if len(out) > 0 || !c.plannable {
 		return out
 	}
-	return plan.Sentences(plan.NextEdits(c.planned(), c.stability.settled()))
+	return plan.Sentences(plan.NextEdits(c.planInputIfPlannable(), c.stability.isStable()))
 }
 
-// settled reports whether nothing is known to move.
-func (s stability) settled() bool {
-	return s.controlPlane == "" && len(s.upgrade) == 0 && len(s.pools) == 0 && len(s.strays) == 0
+// isStable reports whether no upgrade is known to be in progress.
+func (s stability) isStable() bool {
+	return s.controlPlaneReason == "" && len(s.upgradeSigns) == 0 && len(s.poolReasons) == 0 && len(s.orphans) == 0
 }
 
 // Headline says in a few words what the change is about.
 func (c *Change) Headline() string {
 	from, to := c.From(), c.To()
 	switch {
-	case c.bumps():
+	case c.changesVersion():
 		return fmt.Sprintf("%s -> %s", from, to)
 	case !to.IsZero():
 		return to.String()
@@ -93,12 +93,11 @@ func (c *Change) Headline() string {
 // Paused reports whether nothing is reconciled until the Cluster is unpaused.
 func (c *Change) Paused() bool { return poolspec.TopologyPause(c.New.Object).Active() }
 
-// Present is the version of the control plane before the change, zero when there
-// is none.
+// Present returns the control plane's version before the change, or zero for a new Cluster.
 func (c *Change) Present() version.Version {
-	if c.creates() {
+	if c.isCreate() {
 		return version.Version{}
 	}
-	v, _ := c.present()
+	v, _ := c.currentControlPlaneVersion()
 	return v
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Label names the machines among those of their Cluster: "control plane", or the
-// pool as its Cluster calls it.
+// Label names the pool within its Cluster: "control plane", or the name of its topology entry or
+// object.
 func (r Rollout) Label() string {
 	switch {
 	case r.Pool != "":
@@ -30,10 +30,9 @@ func (r Rollout) Subject() string {
 // Owner is the Cluster that the machines belong to, or else the namespace.
 func (r Rollout) Owner() string { return cmp.Or(r.Cluster, r.Namespace) }
 
-// underWay is the cause of what the change does not cause.
-const underWay = "a rollout is already under way or due: the change adds nothing"
+const underWayReason = "a rollout is already under way or due: the change adds nothing"
 
-// Cause is the first cause in a few words, with the number of further ones.
+// Cause describes the first cause in a few words, and says whether there are more.
 func (r Rollout) Cause() string {
 	explainedDeletion := r.How == Deleted && r.Why != ""
 	if len(r.Because) == 0 || explainedDeletion {
@@ -46,7 +45,7 @@ func (r Rollout) Cause() string {
 	return text
 }
 
-// Inside are the differences in the templates that are named anew.
+// Inside returns the causes that are differences between an old template and its replacement.
 func (r Rollout) Inside() []Cause {
 	return slices.DeleteFunc(slices.Clone(r.Because), func(c Cause) bool { return !c.Inside })
 }
@@ -56,7 +55,7 @@ func (c Cause) String() string {
 	switch {
 	case c.From == "" && c.To == "":
 		return c.Path + " changed"
-	case c.From == "" && c.To == changed:
+	case c.From == "" && c.To == maskedValue:
 		return c.Path + " set"
 	case c.From == "":
 		return c.Path + " set to " + c.To

@@ -11,14 +11,14 @@ import (
 )
 
 func TestDependsOn(t *testing.T) {
-	apart := depends{names: true, written: true}
-	for text, want := range map[string]depends{
+	apart := builtinUsage{branchesOnName: true, writesName: true}
+	for text, want := range map[string]builtinUsage{
 		`template: "{{ if .builtin.controlPlane.version }}name: a, replicas: 1{{ end }}"`: {},
 		`template: "{{ range .files }}{{ . }}{{ end }}"`:                                  {},
 		`value: {template: "{{ toJson . }}"}`:                                             {},
-		`template: "{{ .builtin.cluster.name }}"`:                                         {written: true},
-		`variable: builtin.cluster.namespace`:                                             {written: true, namespace: true},
-		`template: "{{ if .builtin.machineDeployment.replicas }}b{{ end }}"`:              {replicas: true},
+		`template: "{{ .builtin.cluster.name }}"`:                                         {writesName: true},
+		`variable: builtin.cluster.namespace`:                                             {writesName: true, readsNamespace: true},
+		`template: "{{ if .builtin.machineDeployment.replicas }}b{{ end }}"`:              {readsReplicas: true},
 		`template: "{{ .builtin.cluster.name | upper }}"`:                                 apart,
 		`enabledIf: "{{ .builtin.cluster.name }}"`:                                        apart,
 		`variable: builtin.machinePool.metadata.labels`:                                   apart,
@@ -27,6 +27,6 @@ func TestDependsOn(t *testing.T) {
 	} {
 		var doc yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &doc))
-		assert.Equal(t, want, dependsOn(model.NewValue(doc.Content[0])), text)
+		assert.Equal(t, want, builtinUsageOf(model.NewValue(doc.Content[0])), text)
 	}
 }

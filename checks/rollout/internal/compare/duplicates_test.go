@@ -35,6 +35,6 @@ func TestClustersThatDifferInTheirNamesAreJudgedOnce(t *testing.T) {
 
 	require.Len(t, m.topologies, 3)
 	for _, c := range m.topologies[1:] {
-		assert.Same(t, m.topologies[0], c.leader)
+		assert.Same(t, m.topologies[0], c.representative)
 	}
 }

@@ -8,10 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// asApplied is the base without the fields that API servers and the webhooks of
-// providers filled in: to apply a manifest that lacks them takes nothing away. Of Clusters,
-// classes and pools the defaults are known, and both sides get them.
-func asApplied(base, desired *model.Snapshot) *model.Snapshot {
+// withoutServerDefaults removes from the base the fields that the API server or providers' webhooks
+// filled in. Applying a manifest that lacks them does not remove them, so they are no change. Cluster
+// API's own kinds are skipped, because both sides get their known defaults.
+func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 	var out []*model.Object
 	for _, gk := range desired.Kinds() {
 		if !Reads(gk) || gk.Group == ClusterGroup {
@@ -23,19 +23,20 @@ func asApplied(base, desired *model.Snapshot) *model.Snapshot {
 			if !exists || old == o {
 				continue
 			}
-			if old.Rendered() {
+			if old.Rendered() { // a manifest has no server defaults
 				continue
 			}
 			if old.Version() != o.Version() && strings.HasPrefix(gk.Group, "infrastructure.") {
 				continue // a provider may have renamed fields from one version to the next
 			}
-			if old = InVersionOf(old, o); old.Version() != o.Version() {
+			old = InVersionOf(old, o)
+			if old.Version() != o.Version() {
 				continue
 			}
-			if drop := ownership.Of(old, InVersionOf).Get("spec").Unowned(old.Get("spec"), o.Get("spec")); len(drop) > 0 {
-				applied := *old
-				applied.Value = old.Trim(lists.Map(drop, func(f ownership.Field) model.Value { return f.Value }), nil, nil)
-				out = append(out, &applied)
+			if serverSet := ownership.Of(old, InVersionOf).Get("spec").Unowned(old.Get("spec"), o.Get("spec")); len(serverSet) > 0 {
+				trimmed := *old
+				trimmed.Value = old.Trim(lists.Map(serverSet, func(f ownership.Field) model.Value { return f.Value }), nil, nil)
+				out = append(out, &trimmed)
 			}
 		}
 	}

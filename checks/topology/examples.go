@@ -14,10 +14,9 @@ const (
 	sampleClass = "class-a"
 )
 
-// sample is a Cluster of an example. Pools are written as "md-0",
-// "md-0@v1.31.4" (pinned) and "mp-0" (a MachinePool); a "+key" after it is an
-// annotation of the entry.
-type sample struct {
+// exampleCluster builds the Cluster manifests in the examples of the rules. A pool is written as
+// "md-0", "md-0@v1.31.4" (pinned) or "mp-0" (a MachinePool). "+key" adds an annotation to its entry.
+type exampleCluster struct {
 	version     string
 	pools       []string
 	annotations []string // lines "key: value"
@@ -25,55 +24,55 @@ type sample struct {
 	status      string // as YAML
 }
 
-func cluster(version string, pools ...string) sample {
-	return sample{version: version, pools: pools, class: sampleClass}
+func cluster(version string, pools ...string) exampleCluster {
+	return exampleCluster{version: version, pools: pools, class: sampleClass}
 }
 
-func (s sample) annotated(lines ...string) sample {
+func (s exampleCluster) withAnnotations(lines ...string) exampleCluster {
 	s.annotations = append([]string{}, lines...)
 	return s
 }
 
-func (s sample) reporting(status string) sample {
+func (s exampleCluster) withStatus(status string) exampleCluster {
 	s.status = status
 	return s
 }
 
-// manifest is what stands in git.
-func (s sample) manifest() string { return s.yaml("") }
+// manifest returns the Cluster as it is in git.
+func (s exampleCluster) manifest() string { return s.yaml("") }
 
-// persisted is what a cluster returns.
-func (s sample) persisted() string { return s.yaml("  resourceVersion: \"4711\"\n") }
+// stored returns the Cluster as an API server returns it.
+func (s exampleCluster) stored() string { return s.yaml("  resourceVersion: \"4711\"\n") }
 
-func (s sample) yaml(meta string) string {
+func (s exampleCluster) yaml(meta string) string {
 	var b strings.Builder
 	b.WriteString(model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", meta))
 	if len(s.annotations) > 0 {
 		b.WriteString("  annotations:\n    " + strings.Join(s.annotations, "\n    ") + "\n")
 	}
 	fmt.Fprintf(&b, "spec:\n  topology:\n    classRef:\n      name: %s\n    version: %s\n", s.class, s.version)
-	s.workers(&b)
+	s.writeWorkers(&b)
 	return b.String() + s.status
 }
 
-func (s sample) workers(b *strings.Builder) {
+func (s exampleCluster) writeWorkers(b *strings.Builder) {
 	if len(s.pools) > 0 {
 		b.WriteString("    workers:\n")
 	}
-	for _, lane := range lanes {
-		head := "      " + lane.list + ":\n"
+	for _, kind := range workerKinds {
+		head := "      " + kind.listField + ":\n"
 		for _, p := range s.pools {
-			if strings.HasPrefix(p, "mp") != (lane.Lane == MachinePool) {
+			if strings.HasPrefix(p, "mp") != (kind.Lane == MachinePool) {
 				continue
 			}
 			b.WriteString(head)
 			head = ""
-			entryYAML(b, p)
+			writeEntry(b, p)
 		}
 	}
 }
 
-func entryYAML(b *strings.Builder, pool string) {
+func writeEntry(b *strings.Builder, pool string) {
 	pool, annotation, _ := strings.Cut(pool, "+")
 	name, pin, pinned := strings.Cut(pool, "@")
 	fmt.Fprintf(b, "      - class: workers\n        name: %s\n", name)
@@ -85,8 +84,8 @@ func entryYAML(b *strings.Builder, pool string) {
 	}
 }
 
-// controlPlane is an observed control plane: what it asks for and what it runs.
-func controlPlane(spec, status string) string {
+// controlPlaneYAML is an existing control plane with a desired and a running version.
+func controlPlaneYAML(spec, status string) string {
 	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
@@ -96,8 +95,8 @@ status:
 `, spec, status))
 }
 
-// runs is the observed object of a pool.
-func runs(pool, version string) string {
+// workerYAML is the existing MachineDeployment or MachinePool of a pool.
+func workerYAML(pool, version string) string {
 	kind, label := "MachineDeployment", deploymentLabel
 	if strings.HasPrefix(pool, "mp") {
 		kind, label = "MachinePool", poolLabel
@@ -114,8 +113,8 @@ spec:
 `, label, pool, version))
 }
 
-// machine is an observed Machine of a MachineDeployment.
-func machine(pool, version, kubelet string) string {
+// machineYAML is an observed Machine of a MachineDeployment.
+func machineYAML(pool, version, kubelet string) string {
 	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "prod-"+pool+"-abcde", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
     %s: %s
@@ -131,8 +130,8 @@ status:
 // classYAML is a ClusterClass with the versions that it lists.
 func classYAML(name string, versions ...string) string {
 	text := model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", name, "spec:\n  workers:\n")
-	for _, lane := range lanes {
-		text += "    " + lane.list + `:
+	for _, kind := range workerKinds {
+		text += "    " + kind.listField + `:
     - class: workers
       bootstrap:
         templateRef:
@@ -167,25 +166,22 @@ func example(args string, newDocs []string, baseDocs ...string) model.Example {
 	return model.Example{Args: args, Files: text}
 }
 
-// update is an example of a change of a Cluster, with what else is observed.
-func update(to, from sample, observed ...string) model.Example {
-	return example(sampleArgs, []string{to.manifest()}, append([]string{from.persisted()}, observed...)...)
+// updateExample changes a Cluster. observed are other objects in the old state.
+func updateExample(to, from exampleCluster, observed ...string) model.Example {
+	return example(sampleArgs, []string{to.manifest()}, append([]string{from.stored()}, observed...)...)
 }
 
-// flagged is an example with one more argument.
-func flagged(e model.Example, flag string) model.Example {
+func withFlag(e model.Example, flag string) model.Example {
 	e.Args += " " + flag
 	return e
 }
 
-// unpinning is an example with the gate of pins switched off.
-func unpinning(e model.Example) model.Example {
+func withPinningGateOff(e model.Example) model.Example {
 	e.Args = strings.Replace(e.Args, PinningGate+"=true", PinningGate+"=false", 1)
 	return e
 }
 
-// creation is an example of a new Cluster.
-func creation(s sample) model.Example {
+func createExample(s exampleCluster) model.Example {
 	return example(createArgs+" --feature-gates "+PinningGate+"=true", []string{s.manifest()})
 }
 
@@ -210,8 +206,8 @@ spec:
                   workers:
                     properties:
 `)
-	for _, lane := range lanes {
-		fmt.Fprintf(&b, "                      %s:\n                        items:\n                          properties:\n", lane.list)
+	for _, kind := range workerKinds {
+		fmt.Fprintf(&b, "                      %s:\n                        items:\n                          properties:\n", kind.listField)
 		b.WriteString("                            name: {type: string}\n")
 		if field != "" {
 			b.WriteString("                            " + field + "\n")
@@ -220,7 +216,7 @@ spec:
 	return b.String()
 }
 
-var unmanaged = model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", `  resourceVersion: "4711"
+var clusterWithoutTopology = model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", `  resourceVersion: "4711"
 spec:
   paused: false
 `)
@@ -229,8 +225,9 @@ func coreProviderYAML(release string) string {
 	return model.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: "+release+"\n")
 }
 
-// drafted pins a pool that an annotation kept back, with the update checks disabled.
-func drafted(to sample) model.Example {
-	kept := update(to.annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlane("v1.32.0", "v1.32.0"), runs("md-0", "v1.31.0"))
-	return flagged(kept, "--profile "+string(DraftImpl))
+// draftProfileExample pins a deferred pool under the draft implementation, with the update checks
+// disabled.
+func draftProfileExample(to exampleCluster) model.Example {
+	e := updateExample(to.withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlaneYAML("v1.32.0", "v1.32.0"), workerYAML("md-0", "v1.31.0"))
+	return withFlag(e, "--profile "+string(DraftImpl))
 }

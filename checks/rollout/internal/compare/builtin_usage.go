@@ -1,0 +1,212 @@
+package compare
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// Pools and Clusters that differ only in their names (duplicates) can share one verdict, unless
+// the patches of their class treat them differently. This file finds the builtin variables that
+// patches read. A builtin that is in none of the following lists turns the sharing off.
+var (
+	// declaredBuiltins only repeat fields of spec.topology.
+	declaredBuiltins = []string{
+		"builtin.cluster.topology", "builtin.controlPlane.version",
+		"builtin.machineDeployment.version", "builtin.machineDeployment.class",
+		"builtin.machinePool.version", "builtin.machinePool.class",
+	}
+	// fingerprintedBuiltins are in the fingerprint of an existing Cluster, but not in that of a new one.
+	fingerprintedBuiltins = []string{"builtin.cluster.network", "builtin.cluster.metadata"}
+	// replicaBuiltins make pools of different sizes differ.
+	replicaBuiltins = []string{"builtin.controlPlane.replicas", "builtin.machineDeployment.replicas", "builtin.machinePool.replicas"}
+	// nameBuiltins differ between duplicates, but a change does not alter them. Patches may copy them.
+	nameBuiltins = []string{
+		"builtin.cluster.name", "builtin.cluster.namespace",
+		"builtin.controlPlane.name", "builtin.controlPlane.machineTemplate.infrastructureRef.name",
+		"builtin.machineDeployment.name", "builtin.machineDeployment.topologyName",
+		"builtin.machineDeployment.bootstrap.configRef.name", "builtin.machineDeployment.infrastructureRef.name",
+		"builtin.machinePool.name", "builtin.machinePool.topologyName",
+		"builtin.machinePool.bootstrap.configRef.name", "builtin.machinePool.infrastructureRef.name",
+	}
+)
+
+// builtinUsage says how the patches of a class use builtin variables.
+type builtinUsage struct {
+	// branchesOnName is true if a patch may decide by a name, so that no verdict can be shared.
+	branchesOnName bool
+	writesName     bool
+	readsReplicas  bool
+	readsNamespace bool
+}
+
+func (u builtinUsage) union(other builtinUsage) builtinUsage {
+	return builtinUsage{u.branchesOnName || other.branchesOnName, u.writesName || other.writesName, u.readsReplicas || other.readsReplicas, u.readsNamespace || other.readsNamespace}
+}
+
+// variableReads lists the variables that a list of patches, or any part of one, reads.
+func variableReads(v model.Value) []patchvars.Read {
+	var out []patchvars.Read
+	for key, field := range v.Fields() {
+		switch key {
+		case "value": // a literal, even if it looks like a template
+		case "variable":
+			out = append(out, patchvars.OfVariable(field.Text()))
+		case "template":
+			out = append(out, patchvars.OfTemplate(field.Text())...)
+		case "enabledIf":
+			// A condition never just copies a variable, so Copied stays false.
+			for _, r := range patchvars.OfTemplate(field.Text()) {
+				out = append(out, patchvars.Read{Path: r.Path})
+			}
+		default:
+			out = append(out, variableReads(field)...)
+		}
+	}
+	for _, item := range v.Items() {
+		out = append(out, variableReads(item)...)
+	}
+	return out
+}
+
+// builtinUsageOf classifies the variables that patches read. A read that is not known to be harmless
+// counts as branching on a name.
+func builtinUsageOf(patches model.Value) builtinUsage {
+	var out builtinUsage
+	for _, r := range variableReads(patches) {
+		out.readsReplicas = out.readsReplicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
+		out.readsNamespace = out.readsNamespace || r.Touches("builtin.cluster.namespace")
+		switch {
+		case isDeclared(r), slices.ContainsFunc(fingerprintedBuiltins, r.Within):
+		case r.Copied && slices.Contains(nameBuiltins, r.Path):
+			out.writesName = true
+		default:
+			out.branchesOnName = true
+			out.writesName = true
+		}
+	}
+	return out
+}
+
+// isDeclared reports whether a read yields only what spec.topology says.
+func isDeclared(r patchvars.Read) bool {
+	return !r.Touches("builtin") || slices.ContainsFunc(declaredBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
+}
+
+// variesByCluster reports whether a class may generate different objects for Clusters that differ only
+// in name or network.
+func variesByCluster(spec model.Value) bool {
+	for _, r := range variableReads(spec.Get("patches")) {
+		if !isDeclared(r) {
+			return true
+		}
+	}
+	for _, template := range namingTemplates(spec) {
+		if slices.ContainsFunc(patchvars.OfTemplate(template), func(r patchvars.Read) bool { return !r.Copied }) {
+			return true
+		}
+	}
+	return false
+}
+
+// namingTemplates lists the templates for the names of generated objects, each after the name of its
+// worker class.
+func namingTemplates(spec model.Value) []string {
+	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
+	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
+	for _, workerKind := range workerKinds {
+		parts = append(parts, spec.Get("workers", workerKind.listField).Items()...)
+	}
+	for _, part := range parts {
+		if template := part.Get("naming", "template").Text() + part.Get("namingStrategy", "template").Text(); template != "" {
+			out = append(out, part.Get("class").Text(), template)
+		}
+	}
+	return out
+}
+
+// namingInputs returns the patches that write names, and the naming templates. If these change, one
+// duplicate may roll while another does not.
+func namingInputs(spec model.Value) []any {
+	var out []any
+	for _, patch := range spec.Get("patches").Items() {
+		if data, err := poolspec.Plain(patch); err == nil && builtinUsageOf(patch).writesName {
+			out = append(out, data)
+		}
+	}
+	if out == nil {
+		return nil
+	}
+	return append(out, namingTemplates(spec))
+}
+
+// builtinUsage combines the usage of the old and the new class.
+func (t *topology) builtinUsage() builtinUsage {
+	var out builtinUsage
+	for _, v := range []*topologySide{&t.before, &t.after} {
+		if v.blueprint != nil {
+			out = out.union(v.blueprint.builtinUsage)
+		}
+	}
+	if oldClass, newClass := t.before.blueprint, t.after.blueprint; oldClass != nil && newClass != nil {
+		out.branchesOnName = out.branchesOnName || !reflect.DeepEqual(oldClass.namingInputs, newClass.namingInputs)
+	}
+	return out
+}
+
+// patchLiterals are the fixed texts that patches can put into a Cluster's templates. If a change swaps
+// a copied name for a literal, the pool or Cluster with exactly that name does not roll, so it cannot
+// share a verdict.
+type patchLiterals []string
+
+func (t *topology) patchLiterals(usage builtinUsage) patchLiterals {
+	if !usage.writesName {
+		return nil
+	}
+	var out patchLiterals
+	var clusterValues strings.Builder
+	for _, v := range []*topologySide{&t.before, &t.after} {
+		if v.blueprint != nil {
+			out = append(out, v.blueprint.literals())
+			writeValues(&clusterValues, v.cluster.Get("spec", "topology"), false)
+		}
+	}
+	return append(out, clusterValues.String())
+}
+
+func (l patchLiterals) contain(name string) bool {
+	return slices.ContainsFunc(l, func(text string) bool { return strings.Contains(text, name) })
+}
+
+// classLiterals returns the literals in the class and its templates.
+func (b *blueprint) classLiterals() string {
+	var out strings.Builder
+	for _, other := range b.classAndTemplates {
+		writeValues(&out, other.Get("spec"), false)
+	}
+	return out.String()
+}
+
+// valueFields are the fields whose content can reach a generated template.
+var valueFields = []string{"value", "default", "template"}
+
+// writeValues writes the keys and scalars below any of the valueFields. inValue is true if v is already
+// below one.
+func writeValues(out *strings.Builder, v model.Value, inValue bool) {
+	if inValue && v.IsScalar() {
+		out.WriteString(v.Text() + "\n")
+	}
+	for key, field := range v.Fields() {
+		if inValue {
+			out.WriteString(key + "\n")
+		}
+		writeValues(out, field, inValue || slices.Contains(valueFields, key))
+	}
+	for _, item := range v.Items() {
+		writeValues(out, item, inValue)
+	}
+}

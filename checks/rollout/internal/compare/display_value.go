@@ -1,0 +1,35 @@
+package compare
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+)
+
+// maskedValue stands for content that is not shown.
+const maskedValue = "(changed)"
+
+// displayValue returns a value for a report. It masks maps, lists, bootstrap content and possible
+// secrets. names are the variables or patches that the value belongs to, which may suggest a secret.
+func displayValue(v model.Value, names ...string) string {
+	if !v.Exists() {
+		return ""
+	}
+	if !v.IsScalar() || mask.Bootstrap(v.Path()) {
+		return maskedValue
+	}
+
+	text := v.Text()
+	if !mask.Printable(strings.Join(append(names, v.Path()), "."), text) {
+		return maskedValue
+	}
+	return text
+}
+
+func maskIfPresent(v model.Value) string {
+	if !v.Exists() {
+		return ""
+	}
+	return maskedValue
+}

@@ -1,0 +1,205 @@
+package compare
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// missingClassNote returns a note if the objects of a topology cannot be fully generated, because its
+// ClusterClass or a template is missing, or the class has external patches.
+func (t *topology) missingClassNote() (model.NotEvaluated, bool) {
+	note := model.NotEvaluated{Object: t.new.Ref()}
+	for _, side := range []*topologySide{&t.before, &t.after} {
+		class := classOf(side.cluster)
+		where := "the base"
+		if side == &t.after {
+			where = "the input and the base"
+		}
+
+		switch {
+		case side.blueprint == nil:
+			note.ID = "cluster-class"
+			note.Because = fmt.Sprintf("ClusterClass %s/%s is not in %s, so the effect of %s is unknown", class.namespace, class.name, where, t.editedFields())
+			note.How = "add the ClusterClass with its templates to --base, or use --base live"
+			if !t.hasClassOnOneSideOnly() {
+				note.How = supplyClassAdvice(class)
+			}
+		case side.blueprint.Blueprint != nil && len(side.blueprint.Missing) > 0:
+			note.ID = "template-missing"
+			note.Because = fmt.Sprintf("templates of ClusterClass %s/%s are not in %s: %s", class.namespace, class.name, where, strings.Join(side.blueprint.Missing, ", "))
+			note.How = "add the templates to --base, or use --base live"
+			if gone := lists.Filter(side.blueprint.Missing, t.isTemplateRemoved); len(gone) > 0 {
+				note.Because = fmt.Sprintf("the input no longer has %s, which ClusterClass %s/%s refers to: once it is deleted, the topology stops reconciling", strings.Join(gone, ", "), class.namespace, class.name)
+				note.How = "keep the template, or point the ClusterClass at its replacement"
+			}
+		case side.blueprint.Blueprint != nil && side.blueprint.External:
+			note.ID = "external-patches"
+			note.Because = fmt.Sprintf("ClusterClass %s/%s has external patches, and runtime extensions cannot be called offline", class.namespace, class.name)
+			note.How = "apply the change to a test cluster with the extension"
+		default:
+			continue
+		}
+		return note, true
+	}
+	return note, false
+}
+
+// isTemplateRemoved reports whether the change deletes a template, given as "KIND NAME".
+func (m *assessment) isTemplateRemoved(template string) bool {
+	return slices.ContainsFunc(m.Gone, func(o *model.Object) bool { return o.Kind+" "+o.Name == template })
+}
+
+// canRuleOutRollout reports whether equal generated objects prove that a pool does not roll, although
+// something is missing. They do if both sides lack the same templates and the patches ran. Otherwise
+// the pool's inputs must be unchanged.
+func (t *topology) canRuleOutRollout(p *pool) bool {
+	oldClass := t.before.blueprint
+	newClass := t.after.blueprint
+	if oldClass.hasExtensions() || newClass.hasExtensions() {
+		return t.keepsMachinesWithExtensions(p)
+	}
+
+	onBothSides := oldClass != nil && newClass != nil
+	patchesRan := onBothSides && !t.after.unpatched
+	if patchesRan && slices.Equal(oldClass.Missing, newClass.Missing) {
+		return true
+	}
+	return t.sameInputs(p) || t.keepsMachinesWithoutClass(p)
+}
+
+// sameInputs reports whether everything that a pool is generated from is unchanged.
+func (t *topology) sameInputs(p *pool) bool {
+	if !t.sameClass() {
+		return false
+	}
+
+	old := t.before.data(t.old)
+	changed := t.after.data(t.new)
+	mayReadLabels := !t.before.blueprint.isReadable() || t.before.blueprint.External
+	if mayReadLabels && t.editsMetadata() {
+		return false
+	}
+
+	replicasMatter := t.before.blueprint == nil || t.builtinUsage().readsReplicas
+	sameTopology := reflect.DeepEqual(poolInputs(old, p.key, replicasMatter), poolInputs(changed, p.key, replicasMatter))
+	return sameTopology && reflect.DeepEqual(t.before.versions, t.after.versions)
+}
+
+// editsMetadata reports whether the change edits labels or annotations of the Cluster that a patch may
+// read.
+func (t *topology) editsMetadata() bool {
+	return len(t.editedKeys("labels"))+len(t.editedKeys("annotations")) > 0
+}
+
+// editedKeys lists the Cluster's changed labels or annotations. It skips the keys of Kubernetes and of
+// this tool, which patches are assumed not to read.
+func (t *topology) editedKeys(section string) []string {
+	var keys []string
+	oldValues := t.old.Get("metadata", section)
+	newValues := t.new.Get("metadata", section)
+	for key, value := range newValues.Fields() {
+		if value.Text() != oldValues.Get(key).Text() {
+			keys = append(keys, key)
+		}
+	}
+
+	for key := range oldValues.Fields() {
+		// A live object may have keys that others wrote, which applying the manifest does not remove.
+		if !newValues.Get(key).Present() && !t.old.Get("metadata", "resourceVersion").Exists() {
+			keys = append(keys, key)
+		}
+	}
+
+	return slices.DeleteFunc(keys, func(key string) bool {
+		domain, _, _ := strings.Cut(key, "/")
+		ofKubernetes := strings.HasSuffix(domain, "k8s.io") || strings.HasSuffix(domain, "kubernetes.io")
+		return ofKubernetes || domain == "rollout-pin.dev"
+	})
+}
+
+func (m *assessment) sameClassCached(t *topology) bool {
+	name := classOf(t.new)
+	same, known := m.classUnchanged[name]
+	if !known {
+		same = t.sameClass()
+		m.classUnchanged[name] = same
+	}
+	return same
+}
+
+// sameClass reports whether the old and the new class have the same content, or are both missing. It
+// ignores their names.
+func (t *topology) sameClass() bool {
+	if t.hasClassOnOneSideOnly() {
+		return false
+	}
+	if t.before.blueprint == nil {
+		return true
+	}
+	return t.sameContent(t.before.blueprint, t.after.blueprint)
+}
+
+func (t *topology) hasClassOnOneSideOnly() bool {
+	return (t.before.blueprint == nil) != (t.after.blueprint == nil)
+}
+
+// withReplicas is an argument of poolInputs.
+const withReplicas = true
+
+// poolInputs returns the parts of a Cluster that one pool is generated from: its network, and
+// its topology without the other pools.
+func poolInputs(cluster map[string]any, key poolKey, replicasMatter bool) any {
+	spec, _ := cluster["spec"].(map[string]any)
+	topology, _ := spec["topology"].(map[string]any)
+	out := map[string]any{"network": spec["clusterNetwork"]}
+	for field, value := range topology {
+		switch {
+		case field == "workers":
+			out[field] = withoutRedundantPin(withoutIrrelevantReplicas(entryOf(value, key), replicasMatter), topology["version"])
+		case field != "controlPlane" || key.isControlPlane():
+			out[field] = withoutIrrelevantReplicas(value, replicasMatter)
+		}
+	}
+	return out
+}
+
+func withoutIrrelevantReplicas(entry any, replicasMatter bool) any {
+	fields, ok := entry.(map[string]any)
+	if !ok || replicasMatter {
+		return entry
+	}
+	fields = maps.Clone(fields)
+	delete(fields, "replicas")
+	return fields
+}
+
+// withoutRedundantPin drops an entry's own version if it equals the topology's.
+func withoutRedundantPin(entry, version any) any {
+	fields, ok := entry.(map[string]any)
+	if !ok || fields["version"] != version {
+		return entry
+	}
+	fields = maps.Clone(fields)
+	delete(fields, "version")
+	return fields
+}
+
+// entryOf returns a pool's entry in the decoded spec.topology.workers, or nil.
+func entryOf(workers any, key poolKey) any {
+	lists, _ := workers.(map[string]any)
+	for _, workerKind := range workerKinds {
+		list, _ := lists[workerKind.listField].([]any)
+		for _, item := range list {
+			if e, _ := item.(map[string]any); workerKind.kind.Kind == key.kind && e["name"] == key.pool {
+				return e
+			}
+		}
+	}
+	return nil
+}

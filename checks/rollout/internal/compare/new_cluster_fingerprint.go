@@ -1,0 +1,70 @@
+package compare
+
+import (
+	"net/netip"
+	"regexp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// dnsLabel matches names that are valid wherever Cluster API writes them.
+var dnsLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
+
+// newClusterFingerprint is equal for new Clusters that differ only in their names and network ranges,
+// so that admission and generation need to run for only one of them. It is nil if the Cluster must be
+// evaluated by itself. The next call overwrites the result.
+func (t *topology) newClusterFingerprint() []byte {
+	cluster := t.new
+	class := t.after.blueprint
+	// Only a check against an empty old state takes this shortcut.
+	if t.Base.Objects() > 0 || len(cluster.Placeholders) > 0 || !dnsLabel.MatchString(cluster.Name) {
+		return nil
+	}
+	if class != nil && class.variesByCluster || t.Refused != nil && t.Refused(cluster) {
+		return nil
+	}
+
+	t.fingerprintBuffer = t.fingerprintBuffer[:0]
+	if class != nil {
+		t.fingerprintBuffer = append(t.fingerprintBuffer, classOf(cluster).namespace...)
+	}
+	t.fingerprintBuffer = append(t.fingerprintBuffer, 0)
+
+	ignored := appendCIDRs(cluster.Get("spec", "clusterNetwork"), nil)
+	// Mark serializes the manifest without its name and the ignored values.
+	fingerprint, ok := cluster.Mark(t.fingerprintBuffer, ignored...)
+	t.fingerprintBuffer = fingerprint
+	if !ok {
+		return nil
+	}
+	return fingerprint
+}
+
+func appendCIDRs(v model.Value, out []model.Value) []model.Value {
+	if isCIDR(v.Text()) {
+		return append(out, v)
+	}
+	for _, field := range v.Fields() {
+		out = appendCIDRs(field, out)
+	}
+	for _, item := range v.Items() {
+		out = appendCIDRs(item, out)
+	}
+	return out
+}
+
+func isCIDR(text string) bool {
+	_, err := netip.ParsePrefix(text)
+	return err == nil
+}
+
+// hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply
+// order.
+func (t *topology) hasNothingToReport() bool {
+	for _, p := range t.pools {
+		if len(p.refusals)+len(p.notes) > 0 {
+			return false
+		}
+	}
+	return len(t.refusals) == 0 && t.applyOrder == nil
+}

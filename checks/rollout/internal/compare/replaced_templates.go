@@ -1,0 +1,65 @@
+package compare
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// compareReferencedTemplates compares the old and the new template of a reference whose name changes.
+// Templates are immutable, so users edit one by referring to a new one. path is the path of the
+// reference's name.
+func compareReferencedTemplates(before, after *objectStore, old, changed *model.Object, path string) (editedObject, bool) {
+	refPath, isName := strings.CutSuffix(path, ".name")
+	oldTemplates := before.findReferenced(old.Follow(refPath), changed.Namespace)
+	newTemplates := after.findReferenced(changed.Follow(refPath), changed.Namespace)
+	if len(oldTemplates) == 0 || len(newTemplates) == 0 {
+		return editedObject{}, false
+	}
+	if !isName || oldTemplates[0].GroupKind() != newTemplates[0].GroupKind() {
+		return editedObject{}, false
+	}
+
+	s := editedObject{old: InVersionOf(oldTemplates[0], newTemplates[0]), new: newTemplates[0], path: []string{"spec"}}
+	var err error
+	s.edits, err = findEdits(s.old.Get("spec"), s.new.Get("spec"))
+	return s, err == nil
+}
+
+// replacedTemplates compares the templates that a class replaces, and marks the edits of their names. A
+// new name alone does not make a topology replace machines.
+func (t *topology) replacedTemplates(class editedObject) []editedObject {
+	var out []editedObject
+	for i, e := range class.edits {
+		if s, ok := compareReferencedTemplates(t.before.objectStore, t.after.objectStore, class.old, class.new, e.value().Path()); ok {
+			class.edits[i].isTemplateRename = true
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// addTemplateCauses adds, after each cause that refers to a new template, how that template differs
+// from the old one.
+func (m *assessment) addTemplateCauses(p *pool) {
+	old := InVersionOf(p.old, p.new)
+	causes := p.Because
+	p.Because = causes[:0:0] // empty, and not sharing memory with causes
+	for _, c := range causes {
+		p.Because = append(p.Because, c)
+		s, ok := compareReferencedTemplates(m.before, m.after, old, p.new, c.Path)
+		if !ok {
+			continue
+		}
+		if len(s.edits) == 0 {
+			p.renamedTemplates++
+		}
+
+		for _, e := range s.edits {
+			cause := s.cause(e)
+			cause.Inside = true
+			cause.Via = []string{s.new.Kind + " " + s.new.Name}
+			p.Because = append(p.Because, cause)
+		}
+	}
+}

@@ -1,0 +1,163 @@
+package topology
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// A note tells the user that a check lacked input, and how to supply it. These are the ids of the
+// notes.
+const (
+	controlPlaneNoteID   = "control-plane-version"
+	workerVersionsNoteID = "running-worker-version"
+	stabilityNoteID      = "cluster-stability"
+	kubeletsNoteID       = "machine-pool-kubelets"
+	classNoteID          = "class-kubernetes-versions"
+	planExtensionNoteID  = "upgrade-plan-extension"
+	featureGateNoteID    = "feature-gate-state"
+	crdSchemaNoteID      = "crd-serves-pin"
+	bootstrapKindNoteID  = "bootstrap-kind"
+	baseNotLiveNoteID    = "persisted-is-live"
+)
+
+var irrelevantToPlan = map[string]bool{bootstrapKindNoteID: true}
+
+func (c *Change) newNote(id, advice, format string, args ...any) model.NotEvaluated {
+	text := fmt.Sprintf(format, args...)
+	if denied := c.inventory.readErrors(id); denied != "" {
+		text += " (" + denied + ")"
+	}
+	return model.NotEvaluated{ID: id, Because: text, How: advice, Object: c.New.Ref()}
+}
+
+// readErrors describes the failures to list the kinds that a note's missing input comes from.
+func (inv *inventory) readErrors(id string) string {
+	if inv.base == nil {
+		return ""
+	}
+	return abbreviateReasons(lists.Pick(inv.base.Problems(), func(p model.Problem) (string, bool) {
+		return p.Message, p.Kind.Kind != "" && noteConcernsKind(id, p.Kind)
+	}))
+}
+
+func noteConcernsKind(id string, gk model.GroupKind) bool {
+	worker := gk == workerGroupKinds[MachineDeployment] || gk == workerGroupKinds[MachinePool]
+	switch id {
+	case controlPlaneNoteID:
+		return isControlPlaneKind(gk)
+	case workerVersionsNoteID:
+		return worker
+	case stabilityNoteID:
+		return worker || gk == machineKind || isControlPlaneKind(gk)
+	case classNoteID:
+		return gk == classKind
+	case crdSchemaNoteID:
+		return gk == crdKind
+	}
+	return false
+}
+
+func (c *Change) missingControlPlaneNote() model.NotEvaluated {
+	return c.newNote(controlPlaneNoteID, "add the control plane object to --base, or use --base live",
+		"the control plane object is not in the base, so it is assumed to run the current topology version; if it does not, version and pin changes are refused")
+}
+
+func (c *Change) missingClassNote() model.NotEvaluated {
+	return c.newNote(classNoteID, "add the ClusterClass to --filename or --base, or use --base live",
+		"ClusterClass %s was not found: if it lists kubernetesVersions, any other version is refused", c.New.class)
+}
+
+func (c *Change) planExtensionNote() model.NotEvaluated {
+	return c.newNote(planExtensionNoteID, "ask the extension for its upgrade plan",
+		"ClusterClass %s leaves the upgrade plan to a runtime extension, whose answer is unknown", c.New.class)
+}
+
+func (c *Change) unknownGateNote() model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: featureGateNoteID, How: "pass --feature-gates " + PinningGate + "=true or false to match the controllers",
+		Because: "it is unknown whether the feature gate " + PinningGate + " is on in the controllers and webhooks; while it is off, a changed pin is refused",
+	}
+}
+
+// noteInvalidOldVersions adds a note if the base (the old state) has invalid versions. Unresolved
+// variables are reported elsewhere.
+func (c *Change) noteInvalidOldVersions(out *model.Sink) {
+	invalid := lists.Map(c.poolNames(func(p *Pool) bool { return p.Old != nil && p.Old.pin.isMalformed() }),
+		func(pool string) string { return "the pin of " + pool })
+	if c.Old != nil && !c.Old.version.isValid() && !c.Old.version.isPlaceholder {
+		invalid = append([]string{"spec.topology.version"}, invalid...)
+	}
+	if len(invalid) > 0 {
+		note := c.newNote(baseNotLiveNoteID, "correct the base, or use --base live",
+			"%s in the base is not a valid version, so it cannot be compared", abbreviateNames(invalid))
+		note.InvalidBase = true
+		out.Skip(note)
+	}
+}
+
+func (c *Change) manifestBaseNote() model.NotEvaluated {
+	return c.newNote(baseNotLiveNoteID, "use --base live, or a dump of the cluster",
+		"the base is a manifest without status, so the cluster is assumed to match it")
+}
+
+// noteMissingWorkersIfAny adds a note if the running version of any pool that a rule concerns is
+// unknown.
+func (c *Change) noteMissingWorkersIfAny(out *model.Sink, concerns func(*Pool) bool) {
+	if slices.ContainsFunc(c.Pools, func(p *Pool) bool { return concerns(p) && c.isWorkerUnknown(p) }) {
+		c.noteMissingWorkers(out)
+	}
+}
+
+// isWorkerUnknown reports whether a pool's object may exist although the base lacks it.
+func (c *Change) isWorkerUnknown(p *Pool) bool {
+	return p.Old != nil && !c.baseHasAll(workerGroupKinds[p.Lane])
+}
+
+func joinAll(items []string) string { return strings.Join(items, ", ") }
+
+// noteMissingWorkers adds a note that names the pools whose running version is unknown.
+func (c *Change) noteMissingWorkers(out *model.Sink) {
+	if pools := c.poolNames(c.isWorkerUnknown); len(pools) > 0 {
+		out.Skip(c.newNote(workerVersionsNoteID, "add the MachineDeployments and MachinePools of the cluster to --base, or use --base live",
+			"the running version of these pools is unknown: %s", abbreviateNames(pools)))
+	}
+}
+
+func (c *Change) noteMissingControlPlane(out *model.Sink) {
+	if !c.isCreate() && !c.controlPlane.canCheckStability() {
+		out.Skip(c.missingControlPlaneNote())
+	}
+}
+
+func (c *Change) noteMissingClass(out *model.Sink) {
+	known := c.class != nil || (c.isClassMissing() && !c.isCreate()) // without its class, an update is refused anyway
+	if !known && c.Kind != Unchanged {
+		out.Skip(c.missingClassNote())
+	}
+}
+
+// notesAffectPlan reports whether the input that the notes ask for could change the plan.
+func (c *Change) notesAffectPlan(notes []model.NotEvaluated) bool {
+	hasUpgrade := len(c.plan.Steps) > 0 || c.whyStepsUnknown() != ""
+	return hasUpgrade && slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return !irrelevantToPlan[n.ID] })
+}
+
+// noteUnknownStability adds a note if an upgrade in progress cannot be ruled out.
+func (c *Change) noteUnknownStability(out *model.Sink) {
+	if missing := strings.Join(c.stability.missingInput, ", "); missing != "" {
+		out.Skip(c.newNote(stabilityNoteID, "add "+missing+" to --base, or use --base live",
+			"an upgrade in progress cannot be ruled out without %s; during one, version and pin changes are refused", missing))
+	}
+}
+
+// noteMissingKubelets adds a note for MachinePools whose Nodes are unknown.
+func (c *Change) noteMissingKubelets(out *model.Sink) {
+	if len(c.stability.poolsWithUnknownNodes) > 0 {
+		out.Skip(c.newNote(kubeletsNoteID, "add the Nodes of the workload cluster to --base; this program never connects to it",
+			"the kubelet versions of these pools are unknown, and a version change is refused while any of them lags: %s", abbreviateNames(c.stability.poolsWithUnknownNodes)))
+	}
+}

@@ -1,0 +1,73 @@
+package topology
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+// disablePinsIfUnsupported switches to the profile Released, which has no pins (per-pool versions), if
+// the controller's release or the CRD does not support them. The plan then upgrades pinned pools like
+// any other.
+func (c *Change) disablePinsIfUnsupported() {
+	if c.release.HoldsNoPin() || c.crdLacksPins() {
+		c.Profile = Released
+	}
+}
+
+// crdLacksPins reports whether the CRD has no pin field at all, or lacks it for a pool that sets one.
+func (c *Change) crdLacksPins() bool {
+	lacks := func(kind plan.Lane) bool { return c.pinSupport(kind) == fieldAbsent }
+	if lacks(MachineDeployment) && lacks(MachinePool) {
+		return true
+	}
+	return slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.isSet() && lacks(e.kind) })
+}
+
+// pinEffect is what Cluster API does with a pin in a manifest.
+type pinEffect int
+
+const (
+	// pinHonored is assumed unless there is evidence against it.
+	pinHonored pinEffect = iota
+	// pinDropped means that the API has no such field.
+	pinDropped
+	// pinIgnored means that the API stores the pin, and the controller does not read it.
+	pinIgnored
+)
+
+// effectOfPin returns what happens to a pool's pin and, unless it is honored, the reason.
+func (c *Change) effectOfPin(p *Pool) (effect pinEffect, reason string) {
+	support := c.pinSupport(p.Lane)
+	switch {
+	case c.Profile != Released, p.New == nil, !p.New.pin.isSet():
+		return pinHonored, ""
+	case support == fieldAbsent:
+		return pinDropped, "the CRD of " + c.New.APIVersion + " has no field for pins"
+	case support == supportUnknown && c.release.LacksPinField():
+		return pinDropped, c.release.String() + " has no field for pins"
+	case c.release.HoldsNoPin():
+		return pinIgnored, c.release.String() + " does not act on pins"
+	case c.crdLacksPins():
+		return pinIgnored, "the CRD lacks the field for other pools, so no pin is taken to hold"
+	case support == fieldPresent, !c.release.Version.IsZero():
+		return pinIgnored, "the profile released says that Cluster API does not act on pins"
+	}
+	return pinDropped, "the profile released says that Cluster API has no pins"
+}
+
+// pinAlternativeAdvice says how to get the effect of a pin with annotations.
+func (c *Change) pinAlternativeAdvice(p *Pool) string {
+	pin := p.New.pin.Version
+	if pin.IsZero() || !version.Newer(pin, c.To(), version.BuildTags) {
+		return "remove the pin; to hold the pool during an upgrade, annotate its entry with " + deferAnnotation
+	}
+	others := c.poolNames(func(other *Pool) bool {
+		return other.existsOnBothSides() && !version.Newer(other.New.pin.Version, c.To(), version.BuildTags)
+	})
+	if len(others) == 0 {
+		return "remove the pin, and set topology.version to " + pin.String()
+	}
+	return "remove the pin; to upgrade this pool first, annotate " + abbreviateNames(others) + " with " + deferAnnotation + " and set topology.version to " + pin.String()
+}
